@@ -49,6 +49,8 @@ export interface Protocol<S, M, T, C> {
   monitors?(world: LiveWorld<S>): InvariantMonitors
   /** Fields of a node's state that only say what it waits for: a change of one is not what a step is about. */
   readonly bookkeeping?: readonly string[]
+  /** Display names of the fields of node states, at any depth, such as `votedFor` → "voted for". */
+  readonly fieldLabels?: Readonly<Record<string, string>>
   /** A crash or a recovery may name a machine, which is no node: `instructions` says which nodes that means. */
   readonly hasMachines?: true
   /** The pseudo-code of a variant of the protocol. */
