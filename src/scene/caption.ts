@@ -1,7 +1,6 @@
 import { type Address, node, plain, type Sentence } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
-import { type Names, narrate, narrateArrival, narrateSending } from '../engine/record/narrate.ts'
-import { focusOf } from './focus.ts'
+import { type Names, narrate } from '../engine/record/narrate.ts'
 
 /** Two lines of narration hold about this many characters. */
 const TWO_LINES = 140
@@ -10,7 +9,11 @@ const TWO_LINES = 140
 function withQuestion(told: Sentence, { next }: Frame<unknown>): Sentence {
   const question: Sentence =
     next?.kind === 'message'
-      ? [' What does ', node(next.node as Address), ' do next?']
+      ? [
+          typeof next.node === 'number' ? ' What does node ' : ' What does ',
+          node(next.node as Address),
+          ' do next?',
+        ]
       : next === undefined
         ? []
         : [' What happens next?']
@@ -32,20 +35,12 @@ export function openingOf({ summary, title }: { readonly summary: string; readon
 }
 
 /**
- * The narration of a frame: at most two sentences. What the last step did; where it changed nothing and only
- * sent a message, what was sent and what its arrival changes.
+ * The narration of a frame: what its last step did.
  *
  * @param opening the sentence at the start, before any step.
  */
 export function captionOf(frame: Frame<unknown>, names: Names, opening: string): Sentence {
-  const { done, coming, onArrival } = focusOf(frame)
-  if (done === undefined) return [opening]
-  const whole = narrate(done, names)
-  if (!frame.foretells) return withQuestion(whole, frame)
-  if (coming === undefined || !onArrival) return whole
-  const sending = narrateSending(done)
-  const arrival = narrateArrival(coming, names)
-  if (sending === undefined || arrival === undefined) return whole
-  const both: Sentence = [...sending, ' When it arrives, ', ...arrival, '.']
-  return plain(both).length <= TWO_LINES ? both : sending
+  if (frame.last === undefined) return [opening]
+  const narration = narrate(frame.last, names)
+  return frame.foretells ? narration : withQuestion(narration, frame)
 }

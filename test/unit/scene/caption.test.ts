@@ -32,18 +32,10 @@ describe('while the user predicts what comes next', () => {
 
   test('the narration asks instead of telling', () => {
     const narration = (step: number) => plain(narrate(recording.step(step), chord))
-    const changesIn = (foretells: boolean) =>
-      captionOf(recording.frame(10, foretells), chord as never, '').filter(
-        (part) => part.change !== undefined,
-      )
-    expect(changesIn(true)).not.toEqual([])
-    expect(changesIn(false)).toEqual([])
-    expect(captionAt(10, true)).toMatchInlineSnapshot(
-      `"50 sends notify(50) to its successor 58. When it arrives, 58 changes its predecessor from 44 to 50."`,
-    )
-    expect(captionAt(10, false)).toContain(narration(10))
-    expect(captionAt(10, false)).toMatch(/\?$/)
-    expect(captionAt(10, false)).toMatchInlineSnapshot(
+    expect(captionAt(10, true)).toBe(narration(10))
+    expect(captionAt(8, false)).toContain(narration(8))
+    expect(captionAt(8, false)).toMatch(/\?$/)
+    expect(captionAt(8, false)).toMatchInlineSnapshot(
       `"50 keeps its successor 58: 44 is not between 50 and 58. It sends notify(50) to its successor 58. What does 58 do next?"`,
     )
     expect(captionAt(recording.length, false)).toBe(narration(recording.length))
