@@ -52,11 +52,12 @@ export function optionFaults(
 ): Fault[] {
   return Object.entries(options).flatMap(([name, value]): Fault[] => {
     const path = name.startsWith('-') ? name : `--${name}`
-    if (switches.includes(name)) return value === undefined ? [] : [{ path, text: 'takes no value' }]
-    if (known.includes(name)) return value === undefined ? [{ path, text: 'its value is missing' }] : []
+    if (switches.includes(name))
+      return value === undefined ? [] : [{ path, text: 'this option does not take a value' }]
+    if (known.includes(name)) return value === undefined ? [{ path, text: 'this option needs a value' }] : []
     const all = [...known, ...switches]
-    const others = all.length === 0 ? 'There are none here.' : `There are ${dashed(all)}.`
-    return [{ path, text: `is no option. ${meant(name, all, '--') ?? others}` }]
+    const others = all.length === 0 ? 'This command has no options.' : `The options are ${dashed(all)}.`
+    return [{ path, text: `unknown option. ${meant(name, all, '--') ?? others}` }]
   })
 }
 

@@ -21,17 +21,17 @@ const MOST: Readonly<Bounds> = {
 }
 
 const MEANINGS: Readonly<Record<keyof Bounds, string>> = {
-  depth: 'events in a row',
-  states: 'states that are looked at',
-  memory: 'MB that the search may use; never more than fits in the heap of Node.js',
-  losses: 'messages that may be lost',
-  duplicates: 'messages that may arrive twice',
-  crashes: 'nodes that may crash',
-  rounds: 'how often periodic timers go off, all together',
+  depth: 'maximum number of transitions in a trace',
+  states: 'maximum number of states to check',
+  memory: 'memory limit of the search in MB, capped by the Node.js heap size',
+  losses: 'maximum number of lost messages',
+  duplicates: 'maximum number of duplicated messages',
+  crashes: 'maximum number of node crashes',
+  rounds: 'maximum number of periodic timeouts, summed over all nodes',
 }
 
 export const checkOptions: Readonly<Record<string, Option>> = {
-  property: { means: 'the property to break; without it, all that must hold always' },
+  property: { means: 'the invariant to check; by default, all safety invariants' },
   ...Object.fromEntries(
     Object.entries(MEANINGS).map(([name, means]) => [
       name,
@@ -64,7 +64,7 @@ export async function check(source: string, options: Options): Promise<number> {
   const checkHeap = heapGuard()
   const found = explore({ ...question, bounds: { ...bounds, memory } }, ({ states, depth }) => {
     checkHeap()
-    progress.at(() => `${states.toLocaleString('en')} states, ${depth} events deep`)
+    progress.at(() => `${states.toLocaleString('en')} states checked, search depth ${depth}`)
   })
   progress.end()
   await writeLine(found)
@@ -73,7 +73,7 @@ export async function check(source: string, options: Options): Promise<number> {
 
 function propertyFaults(property: string | undefined, names: readonly string[]): Fault[] {
   if (property === undefined || names.includes(property)) return []
-  const text = `is no property of this lab. ${meant(property, names) ?? `There are ${names.join(', ')}.`}`
+  const text = `this lab has no such invariant. ${meant(property, names) ?? `The invariants are ${names.join(', ')}.`}`
   return [{ path: property, text }]
 }
 
@@ -81,6 +81,6 @@ function limitFaults(limits: Options): Fault[] {
   return Object.entries(limits).flatMap(([name, value = '']) => {
     const most = MOST[name as keyof Bounds]
     const isRight = /^\d{1,9}$/.test(value) && Number(value) <= most
-    return isRight ? [] : [{ path: `--${name}`, text: `expected an integer 0..${most}, got ${value}` }]
+    return isRight ? [] : [{ path: `--${name}`, text: `expected an integer from 0 to ${most}, got ${value}` }]
   })
 }

@@ -9,7 +9,7 @@ import { Progress } from './progress.ts'
 
 /** What every experiment takes beside its own parameters. */
 const SWEEP: Readonly<Record<string, Option>> = {
-  sweep: { means: 'one run for each value of its sweep with this number, a result a line' },
+  sweep: { means: 'run the parameter sweep with this number and print one result per line' },
 }
 
 /**
@@ -53,8 +53,8 @@ export async function experimentOptions(name: string | undefined): Promise<Reado
 async function experimentCalled(name: string): Promise<Experiment> {
   const found = await loadExperiment(name)
   if (found !== undefined) return found
-  const others = meant(name, experimentNames) ?? `There are ${experimentNames.join(', ')}.`
-  throw new InputError([{ path: name, text: `is no experiment. ${others}` }])
+  const others = meant(name, experimentNames) ?? `The experiments are ${experimentNames.join(', ')}.`
+  throw new InputError([{ path: name, text: `unknown experiment. ${others}` }])
 }
 
 /** The values of each run of a sweep, which is given by its number from 1. */
@@ -68,7 +68,9 @@ function sweptPoints(experiment: Experiment, given: string, values: Values): rea
   }
   const known = sweeps.map(({ title }, i) => `${i + 1} (${title})`)
   const text =
-    known.length === 0 ? `${name} has no sweeps` : `expected one of ${known.join(', ')}, got ${given}`
+    known.length === 0
+      ? `the experiment ${name} has no parameter sweeps`
+      : `expected one of ${known.join(', ')}, got ${given}`
   throw new InputError([{ path: 'sweep', text }])
 }
 

@@ -12,12 +12,12 @@ const described = Object.entries(verbs).map(([name, { operand, needsOperand, doe
 export const USAGE: string = `Usage: ${command} VERB FILE
 ${described.join('\n')}
 
-FILE may be - for standard input, or name a scenario that comes with Clusterscope: chord-join-50.
-VERB --help tells the options of a verb, experiment NAME --help those of an experiment.${
-  isPackage ? '\nWithout a verb: page.' : ''
+FILE is a path, - for standard input, or the name of a built-in scenario, such as chord-join-50.
+VERB --help lists the options of a verb. experiment NAME --help lists the options of an experiment.${
+  isPackage ? '\nWithout a verb, Clusterscope runs the verb page.' : ''
 }
-Exit status: 0; 1 an "expect" of the scenario fails; 2 bad input; 3 an error of the program itself;
-4 the output cannot be written.`
+Exit status: 0 success; 1 an "expect" entry of the scenario failed; 2 invalid input; 3 internal error;
+4 the output could not be written.`
 
 /** What `VERB --help` prints, with the options that the verb has for this operand. */
 export function helpOf(

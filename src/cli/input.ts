@@ -61,12 +61,12 @@ async function readBytes(file: string, max: number): Promise<Buffer<ArrayBuffer>
 }
 
 function whyUnread(file: string, code: string | undefined): string {
-  if (code === 'EISDIR') return 'is a folder, not a file'
-  if (code === 'EACCES') return 'may not be read: it belongs to somebody else'
-  if (code !== 'ENOENT') return `cannot be read (${code})`
+  if (code === 'EISDIR') return 'this is a folder, not a file'
+  if (code === 'EACCES') return 'you do not have permission to read this file'
+  if (code !== 'ENOENT') return `the file cannot be read (${code})`
   // With a folder it is the user's own file.
   const question = file.includes('/') ? undefined : meant(basename(file, '.json'), scenarioNames())
-  return `there is no such file${question === undefined ? '' : `. ${question}`}`
+  return `file not found${question === undefined ? '' : `. ${question}`}`
 }
 
 /** Standard input, up to the size of the largest file that is read. */
@@ -84,7 +84,10 @@ async function readStandardInput(max: number): Promise<Buffer<ArrayBuffer>> {
 export function tooLarge(name: string, size: number, max: number): InputError {
   const limit = max / 1e6
   return new InputError([
-    { path: name, text: `has ${Math.round(size / 1e6)} MB or more; at most ${limit} MB are read` },
+    {
+      path: name,
+      text: `the input is too large (at least ${Math.round(size / 1e6)} MB); the limit is ${limit} MB`,
+    },
   ])
 }
 
@@ -112,7 +115,7 @@ export async function scenarioFrom(
   const placed = placeActions(protocolOf(scenario.lab), scenario)
   for (const { at_step, at_event = 'its message' } of placed.strays) {
     console.error(
-      `The run has changed: ${at_event} does not happen any more; its action stays at step ${at_step}`,
+      `The run has changed: the event ${at_event} no longer occurs, so the action that followed it stays at step ${at_step}.`,
     )
   }
   return placed.scenario

@@ -19,12 +19,13 @@ export async function scenarioJsonSchema() {
     const { properties } = schema as { properties: Record<string, JsonSchema> }
     // What may happen besides are actions, too: their schema stands once.
     const may = { ...properties.may, items: { $ref: `#/oneOf/${i}/properties/actions/items` } }
-    return { title: `A scenario of ${lab}`, ...schema, properties: { ...properties, may } }
+    return { title: `A scenario for the ${lab} lab`, ...schema, properties: { ...properties, may } }
   })
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
     title: `Clusterscope scenario (${SCHEMA})`,
-    description: 'Everything that one run of a distributed system needs.',
+    description:
+      'Describes one run of a distributed system: its initial configuration, its network and the actions to perform.',
     oneOf: labs,
   }
 }

@@ -18,7 +18,7 @@ const BOUND = 2_000_000
 export const linearizableOptions = {
   initial: {
     default: 'null',
-    means: 'what a key holds before its first put: 0 is a number, a is a text, null is NIL',
+    means: 'the value of a key before its first write: 0 is a number, a is a string, null is NIL',
   },
 } satisfies Record<string, Option>
 
@@ -30,11 +30,12 @@ export async function linearizable(file: string, options: Options): Promise<numb
     scalarFrom(options.initial ?? linearizableOptions.initial.default),
     ({ done, keys, configurations }) =>
       progress.at(
-        () => `${done} of ${keys} keys, ${configurations.toLocaleString('en')} orders tried for the next`,
+        () =>
+          `${done} of ${keys} keys checked; ${configurations.toLocaleString('en')} operation orders tried for the current key`,
       ),
   )
   progress.end()
-  if (why !== undefined) console.error(`Not decided: ${why}`)
+  if (why !== undefined) console.error(`Linearizability could not be decided: ${why}`)
   await writeJson(json)
   return 0
 }

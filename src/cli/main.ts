@@ -28,7 +28,7 @@ async function main(args: readonly string[]): Promise<number> {
   const verb = Object.hasOwn(verbs, name) ? verbs[name] : undefined
   if (verb !== undefined) return call(name, verb, rest)
   const names = Object.keys(verbs)
-  return refuse(`There is no verb "${name}". ${meant(name, names) ?? `There are ${names.join(', ')}.`}`)
+  return refuse(`Unknown verb "${name}". ${meant(name, names) ?? `The verbs are ${names.join(', ')}.`}`)
 }
 
 const isAsked = (option: string) => option === '--help' || option === '--version'
@@ -46,8 +46,8 @@ async function call(name: string, verb: Verb, args: readonly string[]): Promise<
     startProgressWatchdog()
     return verb.run(operand ?? '', options)
   }
-  const taken = verb.operand === '' ? 'no file' : `one ${verb.operand}`
-  return refuse(`${name} takes ${taken}.\n${helpOf(name, verb, operand, known)}`)
+  const taken = verb.operand === '' ? 'no file argument' : `exactly one ${verb.operand} argument`
+  return refuse(`The verb ${name} takes ${taken}.\n${helpOf(name, verb, operand, known)}`)
 }
 
 async function say(text: string): Promise<number> {
@@ -71,7 +71,7 @@ function answerTo(error: unknown): number {
   if (error instanceof OutputError) {
     // A reader such as `head` has seen enough.
     if (error.code === 'EPIPE') return 0
-    console.error(`Standard output cannot be written: ${error.message}`)
+    console.error(`Cannot write to standard output: ${error.message}`)
     return OUTPUT_FAILED
   }
   console.error(error)

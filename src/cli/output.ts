@@ -69,7 +69,7 @@ export async function finish(result: RunResult): Promise<number> {
   await writeLine(result)
   const failed = result.expect.filter((expectation) => !expectation.met)
   for (const { property, outcome, actual } of failed) {
-    console.error(`${property}: expected "${outcome}", but it is "${actual}"`)
+    console.error(`${property}: the scenario expects "${outcome}", but the result is "${actual}"`)
   }
   return failed.length > 0 ? 1 : 0
 }

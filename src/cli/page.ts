@@ -17,7 +17,7 @@ const FIRST_PAGE = '#/chord/chord-join-50'
 
 export const pageOptions = {
   // The same port each time: the browser keeps preferences and scenarios by the address.
-  port: { default: '4750', means: 'where it listens; another free one where this is taken' },
+  port: { default: '4750', means: 'the port to listen on; if it is in use, a free port is chosen' },
 } satisfies Record<string, Option>
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -38,13 +38,13 @@ export async function page(options: Options): Promise<number> {
   const wanted = options.port ?? pageOptions.port.default
   const port = Number(wanted)
   if (!/^\d+$/.test(wanted) || port > 65_535) {
-    throw new InputError([fault('--port', 'an integer 0..65535', wanted)])
+    throw new InputError([fault('--port', 'an integer from 0 to 65535', wanted)])
   }
   const answer = answersFrom(builtPage)
   const server = createServer((request, response) => void answer(request, response))
   await listen(server, port)
   const address = `http://${HOST}:${(server.address() as AddressInfo).port}/${FIRST_PAGE}`
-  await write(`\n  Clusterscope: ${address}\n  Ctrl+C stops it.\n\n`)
+  await write(`\n  Clusterscope: ${address}\n  Press Ctrl+C to stop the server.\n\n`)
   if (!('no-open' in options)) openInBrowser(address)
   await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')])
   server.close()
@@ -78,7 +78,7 @@ export function answersFrom(
     const path = (request.url ?? '').replace(/\?.*$/, '')
     const file = files.get(path.endsWith('/') ? `${path}index.html` : path)
     try {
-      if (file === undefined) throw new Error('There is no such file')
+      if (file === undefined) throw new Error('File not found')
       const { size, mtimeMs } = await stat(file)
       const version = `"${size}-${Math.round(mtimeMs)}"`
       response.setHeader('ETag', version)
@@ -109,7 +109,9 @@ function filesIn(folder: string): string[] {
       .filter((entry) => entry.isFile())
       .map((entry) => join(entry.parentPath, entry.name))
   } catch {
-    throw new InputError([{ path: folder, text: 'is not there: npm run build makes it' }])
+    throw new InputError([
+      { path: folder, text: 'this folder does not exist; run npm run build to create it' },
+    ])
   }
 }
 

@@ -42,7 +42,7 @@ export class Progress {
 
   /** The same in percent. */
   share(share: number): void {
-    this.at(() => `${Math.floor(100 * share)} %`)
+    this.at(() => `${Math.floor(100 * share)}%`)
   }
 
   /** The work is done: its line on a terminal goes. */
@@ -54,7 +54,7 @@ export class Progress {
 
 /** How far a run is, whose end nobody knows. */
 export function stepsDone(steps: number, now_us: number): string {
-  return `${steps.toLocaleString('en')} steps, ${(now_us / 1e6).toLocaleString('en')} s of the run's time`
+  return `${steps.toLocaleString('en')} steps, ${(now_us / 1e6).toLocaleString('en')} s of simulated time`
 }
 
 const NODES_PER_REPORT = 4096
@@ -67,7 +67,7 @@ export function withSetupProgress(protocol: AnyProtocol, progress: Progress): An
       let count = 0
       for (const node of protocol.population(scenario, workload)) {
         yield node
-        if (++count % NODES_PER_REPORT === 0) progress.at(() => `${count.toLocaleString('en')} nodes built`)
+        if (++count % NODES_PER_REPORT === 0) progress.at(() => `${count.toLocaleString('en')} nodes created`)
       }
     },
   }

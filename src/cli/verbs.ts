@@ -22,7 +22,7 @@ export interface Verb {
 const ofFile = { operand: 'FILE', needsOperand: true } as const
 
 const violations: Option = {
-  means: `finds the first violation of each invariant even with more than ${MAX_NODES_CHECKED_BY_DEFAULT.toLocaleString('en')} nodes`,
+  means: `report the first violation of each invariant, even in runs with more than ${MAX_NODES_CHECKED_BY_DEFAULT.toLocaleString('en')} nodes`,
 }
 
 const violationOptions = (options: Options): ViolationOptions =>
@@ -31,57 +31,62 @@ const violationOptions = (options: Options): ViolationOptions =>
 export const verbs: Readonly<Record<string, Verb>> = {
   run: {
     ...ofFile,
-    does: ['runs a scenario to its end and prints one JSON object'],
+    does: ['runs a scenario and prints the result as one JSON object'],
     switches: { violations },
     run: async (file, options) =>
       (await import('./run.ts')).run(await readInput(file), violationOptions(options)),
   },
   trace: {
     ...ofFile,
-    does: ['prints one JSON line for each step, then what run prints'],
-    switches: { full: { means: 'large fields whole, not only the entries that differ' }, violations },
+    does: ['prints one JSON line per step, followed by the result of the run'],
+    switches: {
+      full: { means: 'print large state fields in full, not only the entries that changed' },
+      violations,
+    },
     run: async (file, options) =>
       (await import('./trace.ts')).trace(await readInput(file), 'full' in options, violationOptions(options)),
   },
   check: {
     ...ofFile,
     does: [
-      'tries every order of what may happen in a scenario, and prints the shortest run that breaks a property;',
-      'exits with 1 where there is one',
+      'runs the model checker: tries every order of events and prints the shortest trace that violates an invariant;',
+      'exits with status 1 if it finds a violation',
     ],
     options: async () => (await import('./check.ts')).checkOptions,
-    switches: { settle: { means: 'each action settles before the next thing happens' } },
+    switches: { settle: { means: 'let each action finish before the next one starts' } },
     run: async (file, options) => (await import('./check.ts')).check(await readInput(file), options),
   },
   linearizable: {
     ...ofFile,
     does: [
-      'judges a history: a JSON line an operation, with client, do (put, get, cas), key, value, expect,',
-      'ok, call and return; or two events an operation, in JSON, in EDN, or as in Maelstrom’s history.txt.',
-      '"return": null: nobody knows whether it happened; "ok": false with a return: it did not happen',
+      'checks whether a history is linearizable. Give one JSON line per operation, with the fields client, do (put, get, cas),',
+      'key, value, expect, ok, call and return; or two events per operation, as JSON, EDN or Maelstrom’s history.txt.',
+      '"return": null means that the outcome is unknown; "ok": false with a return time means that the operation had no effect',
     ],
     options: async () => (await import('./linearizable.ts')).linearizableOptions,
     run: async (file, options) => (await import('./linearizable.ts')).linearizable(file, options),
   },
   wordcount: {
     ...ofFile,
-    does: ['counts the words of a file with the map, combine and reduce of the MapReduce lab'],
+    does: ['counts the words of a file with the map, combine and reduce functions of the MapReduce lab'],
     options: async () => (await import('./wordcount.ts')).wordcountOptions,
     run: async (file, options) => (await import('./wordcount.ts')).wordcount(file, options),
   },
   experiment: {
     operand: 'NAME',
     needsOperand: false,
-    does: ['runs an experiment and prints its result; without NAME lists all with their parameters'],
+    does: [
+      'runs an experiment and prints its result; without NAME, lists all experiments and their parameters',
+    ],
     options: async (name) => (await import('./experiment.ts')).experimentOptions(name),
     run: async (name, options) => (await import('./experiment.ts')).experiment(name, options),
   },
   page: {
     operand: '',
     needsOperand: false,
-    does: ['serves the built page to this machine alone and opens it'],
+    does: ['serves the app on localhost and opens it in a browser'],
     options: async () => (await import('./page.ts')).pageOptions,
-    switches: { 'no-open': { means: 'only says the address' } },
+    switches: { 'no-open': { means: 'print the URL without opening a browser' } },
     run: async (_, options) => (await import('./page.ts')).page(options),
   },
 }

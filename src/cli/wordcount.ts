@@ -22,14 +22,17 @@ const WORDS = { 'as-they-stand': 'asTheyStand', plain: 'plain' } as const
 const PARTITIONERS: readonly string[] = ['hash', 'text', 'firstLetter'] satisfies Partitioner[]
 
 export const wordcountOptions = {
-  reducers: { default: '1', means: 'reduce tasks' },
-  top: { default: '10', means: 'how many words are printed, the most frequent first' },
-  partitioner: { default: 'hash', means: `which reduce task gets a word: by ${PARTITIONERS.join(', ')}` },
+  reducers: { default: '1', means: 'number of reduce tasks' },
+  top: { default: '10', means: 'number of words to print, most frequent first' },
+  partitioner: {
+    default: 'hash',
+    means: `how words are assigned to reduce tasks: ${PARTITIONERS.join(', ')}`,
+  },
   words: {
     default: 'as-they-stand',
-    means: 'what a word is: all between two spaces, or plain: without case and punctuation',
+    means: 'as-they-stand splits the text at whitespace; plain also ignores case and punctuation',
   },
-  'split-bytes': { default: String(BLOCK_BYTES), means: 'bytes of the file for each map task' },
+  'split-bytes': { default: String(BLOCK_BYTES), means: 'size of each map task’s input split, in bytes' },
 } satisfies Record<string, Option>
 
 interface Job {
@@ -81,7 +84,8 @@ async function countFile(name: string, job: Job): Promise<WordCount | undefined>
 function readWhole(file: number, target: Uint8Array, position: number): void {
   for (let done = 0; done < target.length; ) {
     const read = readSync(file, target, done, target.length - done, position + done)
-    if (read === 0) throw new InputError([{ path: 'FILE', text: 'became shorter while it was read' }])
+    if (read === 0)
+      throw new InputError([{ path: 'FILE', text: 'the file was truncated while it was being read' }])
     done += read
   }
 }
@@ -116,7 +120,7 @@ function jobFrom(options: Options): Job {
     const text = given(name)
     const value = Number(text)
     const isWhole = /^\d+$/.test(text) && value >= min && value <= max
-    if (!isWhole) faults.push(fault(`--${name}`, `an integer ${min}..${max}`, text))
+    if (!isWhole) faults.push(fault(`--${name}`, `an integer from ${min} to ${max}`, text))
     return value
   }
   const partitioner = given('partitioner')

@@ -39,6 +39,6 @@ export class DownNodes {
   recover(name: unknown, path: readonly (string | number)[]): Fault[] {
     const isFine = this.#down.has(name) || this.isUncertain(name)
     this.comesBack(name)
-    return isFine ? [] : [fault(pathText(path), 'a node that has crashed by then', name)]
+    return isFine ? [] : [fault(pathText(path), 'a node that has crashed earlier in the run', name)]
   }
 }

@@ -13,7 +13,7 @@ export function groupFaults<Name>(
   return groups.flatMap((group, g) => {
     const seen = new Set<Name>()
     return group.flatMap((name, i) => {
-      const words = expected(name) ?? (seen.has(name) ? 'each node once in a group' : undefined)
+      const words = expected(name) ?? (seen.has(name) ? 'each node at most once per group' : undefined)
       seen.add(name)
       return words === undefined ? [] : [fault(pathText([...path, g, i]), words, name, known)]
     })

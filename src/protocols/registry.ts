@@ -34,7 +34,7 @@ export async function loadAllProtocols(): Promise<void> {
 /** The protocol of a lab that is loaded. Throws where it is not: that is a fault of the caller. */
 export function protocolOf(lab: string): AnyProtocol {
   const protocol = loaded.get(lab)
-  if (protocol === undefined) throw new Error(`The protocol of ${lab} is not loaded`)
+  if (protocol === undefined) throw new Error(`The protocol for the ${lab} lab is not loaded`)
   return protocol
 }
 

@@ -33,7 +33,7 @@ export function watched(state: unknown): { readonly copy: unknown; readonly read
     if (!isCompound(value)) return value
     const met = new Set<string | symbol>()
     const meet = (copy: Compound, name: string | symbol) => {
-      if (--left < 0) throw new RangeError('The handler reads too much to be watched')
+      if (--left < 0) throw new RangeError('The event handler reads too many state fields to be traced')
       if (typeof name === 'string' && !met.has(name)) {
         const part = nothingRead()
         met.add(name)

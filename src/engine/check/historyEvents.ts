@@ -50,10 +50,12 @@ export function pairEvents(records: readonly Placed[], faults: LineFault[]): Pla
     const wrong = (text: string) => faults.push({ line: event.line, path: '', text })
     if (event.type === 'invoke') {
       if (called !== undefined)
-        wrong(`process ${process} has not completed its operation of line ${called.event.line}`)
+        wrong(
+          `process ${process} starts a new operation before completing the one on line ${called.event.line}`,
+        )
       open.set(process, { place: found.length, event })
       found.push(operationOf(event, undefined, moment, null))
-    } else if (called === undefined) wrong(`process ${process} completes what it has not invoked`)
+    } else if (called === undefined) wrong(`process ${process} completes an operation that it never invoked`)
     else {
       open.delete(process)
       const before = found[called.place] as PlacedOperation
@@ -102,7 +104,7 @@ function eventsIn({ line, value: record }: Placed, faults: LineFault[]): Event[]
   if (!isObject(record)) return wrong('', 'an object', record)
   const process = record.process ?? record.client
   if (process === 'nemesis') return []
-  if (!isScalar(process)) return wrong('process', 'a number or text', process)
+  if (!isScalar(process)) return wrong('process', 'a number or a string', process)
   const type = TYPES[record.type as keyof typeof TYPES]
   if (type === undefined)
     return wrong('type', 'one of invoke, ok, fail, info', record.type, Object.keys(TYPES))
@@ -110,12 +112,12 @@ function eventsIn({ line, value: record }: Placed, faults: LineFault[]): Event[]
   if (verb === undefined)
     return wrong('f', 'one of read, write, cas', record.f ?? record.do, Object.keys(VERBS))
   const { key, value, expect } = partsOf(verb, record)
-  if (key !== undefined && !isScalar(key)) return wrong('key', 'a number or text', key)
+  if (key !== undefined && !isScalar(key)) return wrong('key', 'a number or a string', key)
   const isCalled = type === 'invoke' && verb !== 'get'
   if (!isScalar(value) && !(value === null && !(isCalled && verb === 'cas'))) {
     return wrong(
       'value',
-      verb === 'cas' ? 'the old value and the new one' : 'text, a number, true or false',
+      verb === 'cas' ? 'the old value and the new one' : 'a string, a number, true or false',
       value,
     )
   }

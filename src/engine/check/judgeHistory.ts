@@ -24,7 +24,10 @@ export function judgeHistory(
 ): HistoryJudgement {
   const judged = operations.filter(({ isVoid }) => !isVoid)
   if (judged.length === 0) {
-    const why = operations.length === 0 ? 'no operations' : 'no operation that happened'
+    const why =
+      operations.length === 0
+        ? 'the history has no operations'
+        : 'every operation in the history failed without effect'
     return { verdict: null, witness: [], why }
   }
   const first = contentOf(initial)
@@ -35,7 +38,7 @@ export function judgeHistory(
   )
   const found = witness.map((index) => judged[index] as PlacedOperation)
   if (verdict !== null) return { verdict, witness: found }
-  return { verdict, witness: found, why: `more than ${bound} configurations of one key` }
+  return { verdict, witness: found, why: `one key needs more than ${bound} search states` }
 }
 
 /** For the checker every register begins with `null`. */

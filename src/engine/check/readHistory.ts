@@ -74,7 +74,7 @@ function recordsIn(text: string, faults: LineFault[]): Placed[] {
       faults.push({
         line: i + 1,
         path: '',
-        text: `this is not JSON: ${whereNotJson(line, { hasLines: false })}`,
+        text: `invalid JSON: ${whereNotJson(line, { hasLines: false })}`,
       })
       return []
     }
@@ -88,21 +88,24 @@ const scalar = v.union(
     v.boolean(),
     v.instance(LongNumber),
   ],
-  'text, a number, or true or false',
+  'a string, a number, true or false',
 )
 const maybeNil = v.nullable(scalar)
 const time = v.union([v.pipe(v.number(), v.finite()), v.instance(LongNumber)], 'a number')
 
 const common = {
   client: v.optional(scalar),
-  key: v.optional(about('Keys are judged apart.', scalar), ''),
+  key: v.optional(about('Each key is checked for linearizability separately.', scalar), ''),
   ok: v.optional(v.boolean()),
-  call: about('When it was called, in any unit.', time),
-  return: about('When it returned; null: its outcome is unknown.', v.nullable(time)),
+  call: about('The time at which the operation was invoked, in any unit.', time),
+  return: about(
+    'The time at which the operation returned, or null if its outcome is unknown.',
+    v.nullable(time),
+  ),
 }
 
 /** Files that have every field in every line have this one, too, where nothing is expected. */
-const nothing = v.optional(v.null('null: only cas expects a value'))
+const nothing = v.optional(v.null('null, because only a cas operation has an expected value'))
 
 const operationSchema = choice(
   [
@@ -146,7 +149,7 @@ function timeFaults(document: unknown): Fault[] {
   const [first, last] = hasLongNumber([call, end]) ? placesOf([call, end]) : [call, end]
   return (last as number) >= (first as number)
     ? []
-    : [fault('return', `at least ${textOf(call)}, its call`, end)]
+    : [fault('return', `a time at or after the call time ${textOf(call)}`, end)]
 }
 
 const textOf = (value: number | LongNumber) => (typeof value === 'number' ? String(value) : value.text)

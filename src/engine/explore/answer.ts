@@ -8,7 +8,7 @@ const LIMIT_REASONS: Readonly<Record<Limit, string>> = {
   depth: 'the search reached its depth limit',
   memory: 'the search reached its memory limit',
   settling: 'an operation did not finish',
-  timers: 'the answer depends on more timeouts',
+  timers: 'the result depends on more timeouts than the search allows',
 }
 
 /** The result of a search that has found no violation. It claims no more than the search has checked. */
@@ -16,10 +16,13 @@ export function formatNoViolation(explored: Explored): string {
   const { outcome, states, limit, temporarilyFalse, waitsForTimers } = explored
   if (outcome !== 'holds') {
     const reason = limit === undefined ? 'the search is not finished' : LIMIT_REASONS[limit]
-    const finding = temporarilyFalse ? 'Can be false. Unknown whether it can stay false' : 'Unknown'
+    const finding = temporarilyFalse
+      ? 'The invariant can become false, but whether it can stay false is unknown'
+      : 'The result is unknown'
     return `${finding}: ${reason} (${formatCount(states, 'state')} checked).`
   }
   const reachable = formatCount(states, 'reachable state')
-  if (temporarilyFalse) return `Only temporarily: it can be false, but cannot stay false (${reachable}).`
-  return `No violation in the ${reachable}${waitsForTimers ? ', but more timeouts would allow more runs' : ''}.`
+  if (temporarilyFalse)
+    return `The invariant can be temporarily false, but it cannot stay false (${reachable}).`
+  return `No violation in the ${reachable}.${waitsForTimers ? ' Runs with more timeouts were not checked.' : ''}`
 }

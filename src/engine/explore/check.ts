@@ -74,8 +74,8 @@ export function counterexampleOf<S, M, T, C>(
   const found = question.protocol.suite.properties.find(({ name }) => name === property)
   return {
     ...scenario,
-    title: `${scenario.title}: ${found?.label} broken`.slice(0, 120),
-    summary: `The shortest way to break “${found?.label}” in “${scenario.title}”, among the orders of ${question.settles ? 'whole operations' : 'events'}.`,
+    title: `${scenario.title}: counterexample to “${found?.label}”`.slice(0, 120),
+    summary: `This is the shortest trace of “${scenario.title}” that violates “${found?.label}”. The model checker tried every order of ${question.settles ? 'whole operations' : 'events'}.`,
     expect: [{ property: property as string, outcome: 'violated' }],
   }
 }
@@ -100,33 +100,37 @@ export function rulesOf<S, M, T, C>({
     count === 1 ? `one ${one}` : `${count} ${many}`
   const faults = [
     ...(losses > 0 ? [times(losses, 'message is lost', 'messages are lost')] : []),
-    ...(duplicates > 0 ? [times(duplicates, 'message arrives twice', 'messages arrive twice')] : []),
+    ...(duplicates > 0 ? [times(duplicates, 'message is duplicated', 'messages are duplicated')] : []),
     ...(crashes > 0 ? [times(crashes, 'node crashes', 'nodes crash')] : []),
   ]
   return [
     settles
-      ? 'Each action settles before the next thing happens; messages of one action arrive in the order in which they were sent.'
-      : 'Any message on its way may arrive next, and an action may begin whenever its node waits for no answer.',
+      ? 'Each action finishes before the next one starts, and its messages arrive in the order in which they were sent.'
+      : 'Any message in flight may arrive next. A node may start an action whenever it is not waiting for a reply.',
     ...(may.length === 0
       ? []
       : [
-          `At any time, as often as one likes: ${(isSameData(may, usual) && mayInWords) || may.map(inWords).join(', ')}.`,
+          `These actions may happen at any time and any number of times: ${(isSameData(may, usual) && mayInWords) || may.map(inWords).join(', ')}.`,
         ]),
-    'A timeout goes off only when nothing is under way that could bring its answer.',
+    'A request times out only when no message in flight could still bring its reply.',
     rounds === 0
-      ? 'Periodic timers do not go off.'
-      : `Periodic timers go off only when no message is on its way, ${rounds === 1 ? 'once' : `${rounds} times`} in all.`,
+      ? 'Periodic timers never fire.'
+      : `Periodic timers fire only when no message is in flight, and at most ${rounds === 1 ? 'once' : `${rounds} times`} in total.`,
     faults.length === 0
       ? 'No message is lost and no node crashes, unless the scenario says so.'
-      : `At most ${faults.join(', ')}. What is on its way to a node that crashes is lost.`,
-    ...(settles === true ? ['An action that does not settle is given up.'] : []),
-    'States that differ only in what makes no difference any more are one, such as late answers to operations that have returned.',
-    ...(alike.length > 1 ? [`So are those that differ only in who is who among ${alike.join(', ')}.`] : []),
-    `Of a random choice among more than ${MOST_CHOICES}, such as that of a delay, one way is tried.`,
+      : `At most ${faults.join(', ')}. Messages in flight to a crashed node are lost.`,
+    ...(settles === true ? ['An action that never finishes is abandoned.'] : []),
+    'Equivalent states are merged. For example, a late reply to a completed operation does not create a new state.',
+    ...(alike.length > 1
+      ? [
+          `Nodes ${alike.join(', ')} are interchangeable, so states that differ only in their names are merged.`,
+        ]
+      : []),
+    `A random choice with more than ${MOST_CHOICES} outcomes, such as a message delay, is sampled once instead of enumerated.`,
     ...rules,
   ]
 }
 
 /** `stabilize of any node`, `join of 31`. */
 const inWords = ({ do: verb, node }: Action) =>
-  node === undefined ? verb : `${verb} of ${node === 'all' ? 'any node' : node}`
+  node === undefined ? verb : `${verb} (${node === 'all' ? 'any node' : `node ${node}`})`

@@ -102,7 +102,7 @@ export class Explorer<S, M, T, C> {
     const asked = protocol.suite.properties.filter(({ name, kind }) =>
       property === undefined ? kind === 'always' : name === property,
     )
-    if (asked.length === 0) throw new Error(`There is no property ${property}`)
+    if (asked.length === 0) throw new Error(`Unknown invariant: ${property}`)
     this.#question = question
     this.#bounds = { ...BOUNDS, ...bounds }
     this.#memory = new MemoryBudget(this.#bounds.memory, onWork)

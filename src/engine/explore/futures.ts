@@ -98,7 +98,7 @@ export class Futures<S, M, T, C> {
       if (says !== undefined) said.push(plain(says))
       if (milestone !== undefined) milestones.push(milestone)
     }
-    const ended = (_: MessageId, lost?: string) => lost !== undefined && said.push('it is lost')
+    const ended = (_: MessageId, lost?: string) => lost !== undefined && said.push('the message is lost')
     kernel.attach({ ...silentTap<S>(), explain: announce, announce, ended })
     for (const message of order) {
       run.add({ do: 'deliver', message, at_step: kernel.steps }, this.#scenario.actions.length)

@@ -24,13 +24,13 @@ export const undecided = (why: string): Verdict => ({ holds: false, outside: why
 /** The verdict on a statement about all keys, reads or nodes when there are none. */
 export const vacuous = (why: string): Verdict => ({ ...undecided(why), isVacuous: true })
 
-export const UNDECIDED: Verdict = undecided('not decided')
+export const UNDECIDED: Verdict = undecided('undecided')
 
 /** Of a property that belongs to another protocol of the same lab: results leave it out. */
-export const NOT_APPLICABLE: Verdict = undecided('of another protocol')
+export const NOT_APPLICABLE: Verdict = undecided('does not apply to this protocol')
 
 /** While one action crashes many nodes, one step each: they fail at once, so there is no world in between. */
-export const IN_BETWEEN: Verdict = undecided('while nodes crash')
+export const IN_BETWEEN: Verdict = undecided('not checked while nodes are crashing')
 
 export type Outcome = 'holds' | 'violated' | 'undecided'
 
@@ -122,7 +122,7 @@ export function propertySuite<S, V>(
     },
     judge(world, name) {
       const property = properties.find((one) => one.name === name)
-      if (property === undefined) throw new Error(`There is no property ${name}`)
+      if (property === undefined) throw new Error(`Unknown invariant: ${name}`)
       return property.check(survey(world))
     },
   }

@@ -118,7 +118,7 @@ class Actual<S, M, T, C> {
     const found =
       between.find((one) => canonicalText(one.message) === text) ??
       between.find((one) => this.#label(one.message as M) === words)
-    if (found === undefined) throw new Error(`There is no ${words} from ${from} to ${to}`)
+    if (found === undefined) throw new Error(`No message ${words} is in flight from ${from} to ${to}`)
     return found.id
   }
 

@@ -37,6 +37,6 @@ export function statedBoundsOf<S, M, T, C>(question: Omit<Question<S, M, T, C>, 
   ]
   return {
     values: { ...bounds, ...Object.fromEntries(ownBounds.map(({ name, value }) => [name, value])) },
-    text: `Bounds: ${parts.join(', ')}.`,
+    text: `The search assumes ${parts.join(', ')}.`,
   }
 }

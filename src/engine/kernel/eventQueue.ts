@@ -75,7 +75,7 @@ export class EventQueue {
     payload: unknown,
   ): EventHandle {
     if (!Number.isSafeInteger(dueAt) || dueAt < 0)
-      throw new RangeError(`Virtual time is a whole number of microseconds, not ${dueAt}`)
+      throw new RangeError(`Simulated time must be a whole number of microseconds, not ${dueAt}`)
     if (dueAt < this.#base) this.#moveBaseTo(dueAt)
     const slot = this.#slots.store(seq, kind, to, from, payload)
     this.#add(dueAt, slot)

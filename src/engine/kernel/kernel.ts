@@ -140,7 +140,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
 
   /** Adds a node. Throws when the address is taken. */
   addNode(address: Address, state: S): number {
-    if (this.#book.find(address) !== undefined) throw new Error(`There is a node ${address} already`)
+    if (this.#book.find(address) !== undefined) throw new Error(`Node ${address} already exists`)
     const index = this.addresses.length
     this.#book.add(address, index)
     this.addresses.push(address)
@@ -169,7 +169,9 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
   /** Moves the clock to a time before which nothing is pending. */
   advanceTo(time_us: Microseconds): void {
     if (time_us > this.nextDue_us)
-      throw new RangeError(`An event is due at ${this.nextDue_us} us, before ${time_us} us`)
+      throw new RangeError(
+        `Cannot advance the clock to ${time_us} µs, because an event is due at ${this.nextDue_us} µs`,
+      )
     if (time_us > this.now_us) this.now_us = time_us
   }
 

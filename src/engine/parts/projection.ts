@@ -74,7 +74,7 @@ export class Projection implements Explainer<unknown> {
     if (!isElsewhere(step) || !step.isRoutine)
       return original.notes.map((note) => innerNote(this.#part, note))
     const [first] = plain(narrate(original, this.#names)).split(/\.(?: |$)/)
-    return [{ routine: true, says: [`Meanwhile, outside this layer: ${first}`] }]
+    return [{ routine: true, says: [`Meanwhile, in another layer: ${first}`] }]
   }
 
   #inner(address: Address): Address {

@@ -1,13 +1,4 @@
-import {
-  type Address,
-  call,
-  type Note,
-  node,
-  plain,
-  type Segment,
-  type Sentence,
-  say,
-} from '../kernel/role.ts'
+import { type Address, call, type Note, node, plain, type Sentence, say } from '../kernel/role.ts'
 import type { LossReason, StepEvent } from '../kernel/tap.ts'
 import { brokenLinks, hasOverlap, type NetworkPartition } from '../network/partition.ts'
 import type { Procedure } from '../run/protocol.ts'
@@ -23,10 +14,10 @@ export interface Names {
 }
 
 const LOST: Readonly<Record<LossReason, string>> = {
-  network: 'the network loses it',
-  partition: 'the partition cuts it off',
-  receiverDown: 'is down',
-  dropped: 'is dropped',
+  network: 'lost in the network',
+  partition: 'blocked by the network partition',
+  receiverDown: 'the receiver is down',
+  dropped: 'dropped',
 }
 
 /** What a step did, in full: what its node decided, then what it sent. */
@@ -34,19 +25,12 @@ export function narrate<S>(step: Step<S>, names: Names): Sentence {
   const says = saysOf(step, names)
   const sends = sendsOf(step)
   if (sends === undefined) return says === undefined ? whatHappened(step, names) : [...says, '.']
-  if (says === undefined) return [...subject(step.node), ...sends, '.']
+  if (says === undefined) return [...subject(step.node as Address), ' ', ...sends, '.']
   return [...says, '. It ', ...sends, '.']
 }
 
-/** What a step sent, as a sentence that can stand alone; undefined when it sent nothing. */
-export function narrateSending<S>(step: Step<S>): Sentence | undefined {
-  const sends = sendsOf(step)
-  return sends && [...subject(step.node), ...sends, '.']
-}
-
-/** What a step decides, as the clause after "When it arrives, "; undefined when it says nothing. */
+/** What a step decides, without the messages that it sends and without a final period. */
 export function narrateArrival<S>(step: Step<S>, names: Names): Sentence | undefined {
-  if (step.kind === 'lost') return say`${whyNot(step)}, and it is lost`
   return saysOf(step, names)
 }
 
@@ -73,37 +57,37 @@ function whatHappened<S>(step: Step<S>, names: Names): Sentence {
   const message = () => call(names.label(step.input))
   switch (step.kind) {
     case 'message':
-      return say`${node(at)} receives ${message()}.`
+      return say`${subject(at)} receives ${message()}.`
     case 'lost':
       return whatLossMeans(step, names)
     case 'timer':
-      return say`A timer of ${node(at)} goes off.`
+      return say`A timer fires at ${named(at)}.`
     case 'command':
-      return say`${node(at)} acts.`
+      return say`${subject(at)} starts the requested action.`
     case 'crash':
-      return say`${node(at)} crashes. It stops answering.`
+      return say`${subject(at)} crashes and stops responding.`
     case 'recover':
-      return say`${node(at)} is back, with the state that it had.`
+      return say`${subject(at)} recovers with the state that it had before the crash.`
     case 'partition':
       return narratePartition(step.input as NetworkPartition)
     case 'heal':
-      return say`The network is whole again.`
+      return say`The network partition heals, so all nodes can communicate again.`
     case 'advance':
-      return say`${String((step.input as number) / 1e6)} s pass.`
+      return say`The simulated clock advances by ${String((step.input as number) / 1e6)} s.`
     case 'drop':
-      return say`${message()} from ${node(step.from as Address)} is dropped. It never arrives.`
+      return say`The message ${message()} from ${named(step.from as Address)} is dropped, so it never arrives.`
     case 'delay':
-      return say`${message()} from ${node(step.from as Address)} is delayed.`
+      return say`The message ${message()} from ${named(step.from as Address)} is delayed.`
     case 'duplicate':
-      return say`${message()} from ${node(step.from as Address)} is doubled. It arrives twice.`
+      return say`The message ${message()} from ${named(step.from as Address)} is duplicated, so it will arrive twice.`
     case 'deliver':
-      return say`${message()} arrives at once.`
+      return say`The message ${message()} is delivered immediately.`
   }
 }
 
 function whatLossMeans<S>(step: Step<S>, names: Names): Sentence {
   const from = step.from as Address
-  const lost = say`${call(names.label(step.input))} from ${node(from)} is lost: ${whyNot(step)}.`
+  const lost = say`${call(names.label(step.input))} from ${named(from)} is lost, because ${whyNot(step)}.`
   const means = names.lossMeans?.(step.input, from)
   return means === undefined ? lost : [...lost, ' ', ...means, '.']
 }
@@ -116,13 +100,16 @@ function withoutStop(sentence: Sentence): Sentence {
 
 /** What keeps a message from its receiver at the moment when it arrives. */
 function whyNot<S>(step: Step<S>): Sentence {
-  const at = node(step.node as Address)
-  return step.lost === 'partition' ? say`the partition keeps it from ${at}` : say`${at} is down`
+  const at = named(step.node as Address)
+  return step.lost === 'partition' ? say`a network partition separates it from ${at}` : say`${at} is down`
 }
 
-function subject(address: Address | null): Segment[] {
-  return address === null ? [] : [node(address), ' ']
-}
+/** A numeric address needs its noun; a name such as S1 does not. */
+const named = (address: Address): Sentence =>
+  typeof address === 'number' ? ['node ', node(address)] : [node(address)]
+
+const subject = (address: Address): Sentence =>
+  typeof address === 'number' ? ['Node ', node(address)] : [node(address)]
 
 /** The clauses of a kind that the notes have, as one; undefined where there are none. */
 function joined(notes: readonly Note[], kind: 'says' | 'sends', between: string): Sentence | undefined {
@@ -150,7 +137,8 @@ export function findLine(listing: readonly Procedure[], id: string) {
 const MAX_NAMED_LINKS = 3
 
 function narratePartition(partition: NetworkPartition): Sentence {
-  if (!hasOverlap(partition)) return say`The network splits into ${partition.length} groups.`
+  if (!hasOverlap(partition))
+    return say`A network partition splits the nodes into ${partition.length} groups. Messages between the groups are lost.`
   const links: Sentence[] = []
   for (const [a, b] of brokenLinks(partition)) {
     if (links.length === MAX_NAMED_LINKS) {

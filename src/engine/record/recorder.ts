@@ -81,7 +81,7 @@ export class Recorder<S, M, T, C> {
       this.recording = fork.recording.prefix(fork.cursor)
       this.#run.toEnd(fork.cursor)
       if (kernel.steps !== fork.cursor)
-        throw new RangeError(`The run has no step ${fork.cursor} to fork from`)
+        throw new RangeError(`Cannot branch at step ${fork.cursor}, because the run has no such step`)
       const past = this.recording.frame(fork.cursor)
       kernel.attach(this.#tap(), (index) => past.state(kernel.addresses[index] as Address) as S)
     }

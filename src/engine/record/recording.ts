@@ -105,7 +105,7 @@ export class Recording<S> implements Recorded<S> {
   /** The world after `cursor` steps. Throws a RangeError outside 0..length. */
   frame(cursor: number, foretells = true): Frame<S> {
     if (!Number.isInteger(cursor) || cursor < 0 || cursor > this.length) {
-      throw new RangeError(`There is no step ${cursor}: the recording has ${this.length}`)
+      throw new RangeError(`Step ${cursor} does not exist; the recording has ${this.length} steps`)
     }
     return new Frame(this, cursor, foretells)
   }

@@ -8,7 +8,7 @@ export function rejectSharedState(message: unknown): void {
   const path = findDraft(message)
   if (path === undefined) return
   const part = path.length === 0 ? 'The message' : `The message's field "${path.join('.')}"`
-  throw new TypeError(`${part} is a part of the sender's state: send a copy`)
+  throw new TypeError(`${part} is part of the sender's state. Send a copy instead.`)
 }
 
 function findDraft(value: unknown): string[] | undefined {

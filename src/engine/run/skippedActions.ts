@@ -13,11 +13,13 @@ export interface SkippedAction {
 export function formatSkippedActions(skipped: readonly SkippedAction[], max: number): string[] {
   const lines = skipped.slice(0, max).map(({ action, index, step }) => {
     const reason =
-      step === undefined ? 'the run ended before it was due' : `it found nothing to act on after step ${step}`
+      step === undefined
+        ? 'the run ended before the action was due'
+        : `its node or message was not available after step ${step}`
     return `${formatAction(action, index)} was skipped: ${reason}.`
   })
   return skipped.length > max
-    ? [...lines, `Skipped actions that are not listed: ${skipped.length - max}.`]
+    ? [...lines, `${skipped.length - max} more skipped actions are not listed.`]
     : lines
 }
 
@@ -27,5 +29,5 @@ export function formatAction(action: Action, index: number): string {
     const value = action[field]
     return typeof value === 'string' || typeof value === 'number' ? [`${field} ${value}`] : []
   })
-  return `actions[${index}] (${[action.do, ...targets].join(', ')})`
+  return `Action ${index + 1} (${[action.do, ...targets].join(', ')})`
 }

@@ -52,14 +52,16 @@ export function faultSentences(faults: readonly Fault[]): string[] {
     if (mismatch === undefined) return `${name} ${text}`
     const { expected, got } = mismatch
     const sentence =
-      got === undefined ? `${name} needs ${expected}.` : `${name} needs ${expected}, not ${got}.`
+      got === undefined
+        ? `${name} is required. Enter ${expected}.`
+        : `${name} is invalid: expected ${expected}, but got ${got}.`
     return suggestions === undefined ? sentence : `${sentence} ${formatSuggestions(suggestions)}`
   })
 }
 
 /** The fault of a field that the format does not have. */
 export function unknownField(path: string): Fault {
-  return { path, text: 'is not a field that is known here' }
+  return { path, text: 'unknown field' }
 }
 
 /** A value in at most 60 characters. */

@@ -6,10 +6,10 @@ type Expected = 'value' | 'firstItem' | 'field' | 'firstField' | 'colon' | 'comm
 const EXPECTED_TEXT: Record<Exclude<Expected, 'comma'>, string> = {
   value: 'a value',
   firstItem: 'a value or "]"',
-  field: 'a field in quotes',
-  firstField: 'a field in quotes or "}"',
+  field: 'a field name in double quotes',
+  firstField: 'a field name in double quotes or "}"',
   colon: '":"',
-  end: 'the end',
+  end: 'the end of the file',
 }
 
 const LITERAL = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y
@@ -21,12 +21,14 @@ const WORD = /[\p{L}\p{N}_.+-]{1,20}|./uy
  * text must be one that `JSON.parse` refuses; engines differ in what they say about it, so this looks itself.
  */
 export function whereNotJson(text: string, { hasLines = true } = {}): string {
-  if (text.trim() === '') return 'it is empty'
+  if (text.trim() === '') return 'the input is empty'
   const { at, expected } = firstFault(text)
   const before = text.slice(0, at).split('\n')
   const column = (before[before.length - 1] as string).length + 1
   const got =
-    at >= text.length ? 'the text ends' : `got ${JSON.stringify(matchAt(WORD, text, at) ?? text[at])}`
+    at >= text.length
+      ? 'but the input ends here'
+      : `got ${JSON.stringify(matchAt(WORD, text, at) ?? text[at])}`
   return `${hasLines ? `line ${before.length}, ` : ''}column ${column}: expected ${expected}, ${got}${formatJsonErrorCause(text, at)}`
 }
 
@@ -81,7 +83,7 @@ function readString(text: string, at: number): { at: number; expected?: string }
     if (char !== '\\') end++
     else {
       const sequence = matchAt(ESCAPE, text, end)
-      if (sequence === undefined) return { at: end, expected: 'an escape such as \\n or \\\\' }
+      if (sequence === undefined) return { at: end, expected: 'an escape sequence such as \\n or \\\\' }
       end += sequence.length
     }
   }

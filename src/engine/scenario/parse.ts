@@ -68,7 +68,7 @@ export function parseScenario(text: string, formats: Readonly<Record<string, Sce
     const size = (text.length / 1e6).toFixed(1)
     return refuse({
       path: '',
-      text: `the scenario has ${size} million characters; at most ${MAX_CHARACTERS / 1e6} million are read`,
+      text: `the scenario has ${size} million characters, but the limit is ${MAX_CHARACTERS / 1e6} million`,
     })
   }
   // Some editors put a byte order mark at the start.
@@ -77,7 +77,7 @@ export function parseScenario(text: string, formats: Readonly<Record<string, Sce
   try {
     document = JSON.parse(json)
   } catch {
-    return refuse({ path: '', text: `this is not JSON: ${whereNotJson(json)}` })
+    return refuse({ path: '', text: `invalid JSON: ${whereNotJson(json)}` })
   }
   return checkScenario(document, formats)
 }
@@ -88,14 +88,19 @@ export function checkScenario(
   formats: Readonly<Record<string, ScenarioFormat>>,
 ): ParseResult {
   if (isDeeperThan(MAX_DEPTH, document)) {
-    return refuse({ path: '', text: `lists and objects are nested deeper than ${MAX_DEPTH} levels` })
+    return refuse({ path: '', text: `lists and objects are nested more than ${MAX_DEPTH} levels deep` })
   }
   if (!isObject(document)) {
-    return refuse(fault('', 'a scenario: an object with schema, lab, title, config and actions', document))
+    return refuse(
+      fault('', 'a scenario object with the fields schema, lab, title, config and actions', document),
+    )
   }
   const fields = document
   if (fields.schema === undefined && fields.lab === undefined) {
-    return refuse({ path: '', text: `this is JSON, but no scenario: that begins with "schema": "${SCHEMA}"` })
+    return refuse({
+      path: '',
+      text: `this JSON file is not a scenario; a scenario has the field "schema": "${SCHEMA}"`,
+    })
   }
   const newer = newerVersion(fields.schema)
   if (newer !== undefined) return refuse(newer)
@@ -168,7 +173,7 @@ function newerVersion(schema: unknown): Fault | undefined {
   return {
     path: 'schema',
     code: 'newerVersion',
-    text: `${shown(schema)} is from a newer version; this one reads "${SCHEMA}"`,
+    text: `the format ${shown(schema)} needs a newer version of Clusterscope; this version reads "${SCHEMA}"`,
   }
 }
 
@@ -199,7 +204,7 @@ function tooMuchTime(
     0,
   )
   return total > MAX_ADVANCE_s
-    ? [fault('actions', `advances of at most ${MAX_ADVANCE_s} s together`, total)]
+    ? [fault('actions', `"advance" actions that total at most ${MAX_ADVANCE_s} s`, total)]
     : []
 }
 
@@ -218,7 +223,11 @@ function impossibleTimes(
     if (at_ms === undefined) return
     if (at_ms < latest)
       faults.push(
-        fault(pathText(['actions', i, 'at_ms']), `at least ${latest}, the time of an action before`, at_ms),
+        fault(
+          pathText(['actions', i, 'at_ms']),
+          `at least ${latest}, which is the time of an earlier action`,
+          at_ms,
+        ),
       )
     else latest = at_ms
   })

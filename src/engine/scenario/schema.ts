@@ -9,13 +9,13 @@ export const LIMITS = { actions: 10_000, nodes: 1_000_000, text: 2_000 } as cons
 
 /** An integer in a range; every fault of it reads the same. */
 export function integer(min: number, max: number, what = 'an integer') {
-  const words = `${what} ${min}..${max}`
+  const words = `${what} from ${min} to ${max}`
   return v.pipe(v.number(words), v.integer(words), v.minValue(min, words), v.maxValue(max, words))
 }
 
 /** A finite number of at least `min`. */
 export function atLeast(min: number, max = 1e9) {
-  const words = `a number ${min}..${max}`
+  const words = `a number from ${min} to ${max}`
   return v.pipe(v.number(words), v.finite(words), v.minValue(min, words), v.maxValue(max, words))
 }
 
@@ -28,15 +28,18 @@ const positive = v.pipe(
 
 type Fields = Record<string, v.GenericSchema>
 
-const ms = about('Milliseconds.', atLeast(0))
+const ms = about('A delay in milliseconds.', atLeast(0))
 const uniform = { kind: v.literal('uniform'), min: ms, max: ms }
-const exponential = { kind: v.literal('exponential'), mean: about('Milliseconds.', positive) }
+const exponential = {
+  kind: v.literal('exponential'),
+  mean: about('The mean delay in milliseconds.', positive),
+}
 const pareto = {
   kind: v.literal('pareto'),
-  xm: about('The least delay, in milliseconds.', positive),
-  alpha: about('The exponent of the tail: the smaller, the heavier.', positive),
+  xm: about('The minimum delay in milliseconds.', positive),
+  alpha: about('The shape parameter. A smaller value gives a heavier tail.', positive),
 }
-const weight = about('How often this part is drawn, in proportion to the other parts.', positive)
+const weight = about('The weight of this distribution, relative to the others in the mixture.', positive)
 const parts = v.pipe(
   v.array(
     v.variant('kind', [
@@ -45,27 +48,30 @@ const parts = v.pipe(
       fields({ weight, ...pareto }),
     ]),
   ),
-  v.minLength(1, 'at least one part'),
-  v.maxLength(100, 'at most 100 parts'),
-  v.description('The distributions that are mixed.'),
+  v.minLength(1, 'at least one distribution'),
+  v.maxLength(100, 'at most 100 distributions'),
+  v.description('The distributions that make up the mixture.'),
 )
 
 /** A delay in milliseconds, or a distribution of delays. */
 export const latencySchema = v.pipe(
   choice(
     [
-      about('Every delay is this long, in milliseconds.', atLeast(0, 1e7)),
+      about('A constant delay in milliseconds.', atLeast(0, 1e7)),
       v.variant('kind', [
-        about('Every delay between min and max is equally likely.', fields(uniform)),
-        about('Many short delays and few long ones.', fields(exponential)),
-        about('Few delays are far longer than the others.', fields(pareto)),
-        about('Each delay is drawn from one of the parts.', fields({ kind: v.literal('mixture'), parts })),
+        about('A uniform distribution: every delay between min and max is equally likely.', fields(uniform)),
+        about('An exponential distribution: many short delays and a few long ones.', fields(exponential)),
+        about('A Pareto distribution: a few delays are far longer than the rest.', fields(pareto)),
+        about(
+          'A mixture: each delay is drawn from one of several distributions.',
+          fields({ kind: v.literal('mixture'), parts }),
+        ),
       ]),
     ],
-    'milliseconds, or a distribution (uniform, exponential, pareto, mixture)',
+    'a number of milliseconds, or a distribution (uniform, exponential, pareto, mixture)',
     (value) => (typeof value === 'number' ? 0 : isObject(value) ? 1 : undefined),
   ),
-  v.check((latency) => isInOrder(latency), 'min to be at most max'),
+  v.check((latency) => isInOrder(latency), 'a min that is not greater than max'),
 )
 
 function isInOrder(latency: Latency): boolean {
@@ -81,21 +87,27 @@ const name = v.pipe(v.string(), v.maxLength(300, 'at most 300 characters'))
 export const actionFields = {
   at_ms: v.optional(
     about(
-      'Virtual time of the action. Without it: when the action before has settled. Beside at_step: the clock moves on to it.',
+      'The simulated time of the action. By default, an action starts when the previous one has finished. With at_step, the clock advances to this time.',
       atLeast(0),
     ),
   ),
   at_step: v.optional(
-    about('The action happens right after this step, whatever is in flight.', integer(0, 10_000_000)),
+    about(
+      'The action happens right after this step, even if messages are still in flight.',
+      integer(0, 10_000_000),
+    ),
   ),
   at_event: v.optional(
     about(
-      'The event of that step, such as "notify 50>58 #2": where the numbers have changed, it counts.',
+      'The name of the event at at_step, such as "notify 50>58 #2". If step numbers have changed, the name takes precedence.',
       name,
     ),
   ),
   mark: v.optional(
-    about('A milestone on the scrubber.', v.pipe(v.string(), v.maxLength(60, 'at most 60 characters'))),
+    about(
+      'The label of a milestone that marks this action on the timeline.',
+      v.pipe(v.string(), v.maxLength(60, 'at most 60 characters')),
+    ),
   ),
   mark_id: v.optional(
     about('The id by which key steps refer to that milestone. The default is its label.', name),
@@ -112,47 +124,52 @@ export function action<D extends string, F extends Fields>(name: D, meaning: str
 /** The actions that every lab knows; `address` is how the lab names a node. */
 export function commonActions<A extends Schema, B extends Schema = A>(address: A, whom: A | B = address) {
   const message = about(
-    'The message in flight, by its id in the trace.',
+    'The id of a message in flight, as shown in the trace.',
     integer(1, Number.MAX_SAFE_INTEGER, 'a message id'),
   )
   const message_name = v.optional(
-    about('The message by its kind, its nodes and which time; where the ids have changed, it counts.', name),
+    about(
+      'The name of the message: its kind, sender, receiver and occurrence. If message ids have changed, the name takes precedence.',
+      name,
+    ),
   )
-  const node = about('The node that it happens to.', whom)
+  const node = about('The node that the action applies to.', whom)
   const group = v.pipe(v.array(address), v.maxLength(LIMITS.nodes, `at most ${LIMITS.nodes} nodes`))
   const groups = v.pipe(v.array(group), v.maxLength(1000, 'at most 1000 groups'))
   return [
-    action('crash', 'The node stops until it recovers; its timers are gone.', { node }),
-    action('fail', 'The same as crash.', { node }),
-    action('fire', 'A timer of the node goes off now.', {
+    action('crash', 'Crashes a node. Its timers are canceled, and it stays down until it recovers.', {
+      node,
+    }),
+    action('fail', 'An alias of crash.', { node }),
+    action('fire', 'Fires one of the node’s timers immediately.', {
       node,
       timer: about(
-        'The value of the timer, as the trace has it.',
+        'The timer to fire, as shown in the trace.',
         v.record(
           v.pipe(v.string(), v.maxLength(60, 'at most 60 characters')),
           v.union([v.string(), v.number()]),
         ),
       ),
     }),
-    action('recover', 'A crashed node is back, with the state that it had.', { node }),
-    action('partition', 'The network splits: messages arrive within a group only.', {
+    action('recover', 'Restarts a crashed node with the state that it had before the crash.', { node }),
+    action('partition', 'Partitions the network, so that messages are delivered only within a group.', {
       groups: about(
         'Two nodes can communicate if a group contains both. Groups may overlap. A node in no group is isolated.',
         groups,
       ),
     }),
-    action('heal', 'The network is whole again.', {}),
-    action('steady', 'From now on no message is lost or duplicated by chance.', {}),
-    action('advance', 'Lets time pass before the next action.', {
-      seconds: about('Virtual time.', atLeast(0, 1e6)),
+    action('heal', 'Ends the network partition.', {}),
+    action('steady', 'Stops random message loss and duplication for the rest of the run.', {}),
+    action('advance', 'Advances the simulated clock before the next action.', {
+      seconds: about('The amount of simulated time, in seconds.', atLeast(0, 1e6)),
     }),
-    action('deliver', 'The message arrives now.', { message, message_name }),
-    action('drop', 'The message never arrives.', { message, message_name }),
-    action('duplicate', 'The message arrives twice.', { message, message_name }),
-    action('delay', 'The message arrives later.', {
+    action('deliver', 'Delivers a message immediately.', { message, message_name }),
+    action('drop', 'Drops a message, so that it never arrives.', { message, message_name }),
+    action('duplicate', 'Duplicates a message, so that it arrives twice.', { message, message_name }),
+    action('delay', 'Delays a message.', {
       message,
       message_name,
-      ms: about('How much later, in milliseconds.', atLeast(0, 1e7)),
+      ms: about('The extra delay in milliseconds.', atLeast(0, 1e7)),
     }),
   ] as const
 }
@@ -166,11 +183,11 @@ const checks = (meaning: string) =>
       v.array(
         fields({
           path: about(
-            'A field of what a run prints, such as "nodes.50.successor"; items of a list go by id, name or number.',
+            'The path of a field in the result of the run, such as "nodes.50.successor". List items are selected by id, name or index.',
             text(200),
           ),
           equals: about(
-            'Its value there; numbers agree to as many decimals as are given.',
+            'The expected value. Numbers are compared to as many decimal places as are given.',
             v.union(
               [v.null(), v.boolean(), v.number(), text(LIMITS.text), v.array(v.unknown())],
               'a value or a list of values',
@@ -185,29 +202,31 @@ const checks = (meaning: string) =>
 
 const beat = fields({
   at: about(
-    'Where it is: the id of a milestone such as "adopt(58, 50)", the name of an event such as "notify 50>58", "start" or "end".',
+    'The position of the key step: the id of a milestone such as "adopt(58, 50)", the name of an event such as "notify 50>58", "start" or "end".',
     name,
   ),
-  claim: about('One claim in plain words; *…* marks what matters most, […] draws a node.', text(200)),
-  check: checks('What makes the claim true. Where the run differs, the claim is not made.'),
-  question: v.optional(about('What a lecturer may ask there.', text(200))),
-  notes: v.optional(about('For the speaker alone.', text(LIMITS.text))),
+  claim: about('The headline of the key step. *…* highlights a phrase, and […] draws a node.', text(200)),
+  check: checks('Conditions that verify the headline. If one fails, the headline is not shown.'),
+  question: v.optional(about('A question that the lecturer can ask the class at this key step.', text(200))),
+  notes: v.optional(about('Speaker notes, which the audience does not see.', text(LIMITS.text))),
 })
 
 const goal = fields({
-  says: about('The task, in one sentence.', text(200)),
+  says: about('The goal of the challenge, in one sentence.', text(200)),
   parts: about(
-    'What has to be so when the run has ended: each part is judged by itself.',
+    'The conditions that must hold at the end of the run. Each is checked separately.',
     v.pipe(
       v.array(
         fields({
-          says: about('The part in a few words, as a fact.', text(100)),
-          check: checks('What makes it so.'),
-          ever: v.optional(about('It is enough that it was so after any one step.', v.boolean())),
+          says: about('A short description of the condition.', text(100)),
+          check: checks('The checks that decide whether the condition is met.'),
+          ever: v.optional(
+            about('If true, the condition only needs to hold after at least one step.', v.boolean()),
+          ),
         }),
       ),
-      v.minLength(1, 'at least one part'),
-      v.maxLength(10, 'at most 10 parts'),
+      v.minLength(1, 'at least one condition'),
+      v.maxLength(10, 'at most 10 conditions'),
     ),
   ),
 })
@@ -217,11 +236,11 @@ function challengeFields<Step extends Schema>(step: Step) {
   const { options } = step as unknown as { options: { entries: { do: { literal: string } } }[] }
   const verbs = options.map(({ entries }) => entries.do.literal)
   const allowance = fields({
-    do: about('What may be done, as an action says it.', v.picklist(verbs)),
-    times: v.optional(about('How often.', integer(1, 100)), 1),
+    do: about('The kind of action that the student may use.', v.picklist(verbs)),
+    times: v.optional(about('How many times the student may use the action.', integer(1, 100)), 1),
     nodes: v.optional(
       about(
-        'To whom it may be done. Without it: to any node.',
+        'The nodes that the action may be applied to. By default, any node.',
         v.pipe(
           v.array(v.union([v.string(), v.number()], 'the name of a node')),
           v.maxLength(100, 'at most 100 nodes'),
@@ -230,22 +249,31 @@ function challengeFields<Step extends Schema>(step: Step) {
     ),
   })
   return {
-    goal: v.optional(about('Makes the scenario a challenge: what is done by hand is to reach this.', goal)),
+    goal: v.optional(
+      about(
+        'Turns the scenario into a challenge: the student must reach this goal with their own moves.',
+        goal,
+      ),
+    ),
     allowed: v.optional(
       about(
-        'What may be done by hand in a challenge, and how often. Without it: anything.',
-        v.pipe(v.array(allowance), v.minLength(1, 'at least one'), v.maxLength(20, 'at most 20')),
+        'The moves that are allowed in a challenge. By default, all moves are allowed.',
+        v.pipe(
+          v.array(allowance),
+          v.minLength(1, 'at least one allowed move'),
+          v.maxLength(20, 'at most 20 allowed moves'),
+        ),
       ),
     ),
     hints: v.optional(
       about(
-        'Help for who is stuck, one text after the other.',
+        'Hints for a student who is stuck. They are revealed one at a time.',
         v.pipe(v.array(text(300)), v.maxLength(10, 'at most 10 hints')),
       ),
     ),
     solution: v.optional(
       about(
-        'A shortest way to the goal: the actions of a branch that reaches it, each with its at_step.',
+        'A shortest solution: the actions that reach the goal, each with its at_step.',
         v.pipe(v.array(step), v.minLength(1, 'at least one action'), v.maxLength(20, 'at most 20 actions')),
       ),
     ),
@@ -263,62 +291,74 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
 ) {
   const network = fields({
     latency_ms: v.optional(
-      about('One-way delay of every message.', latencySchema),
+      about('The one-way delay of each message.', latencySchema),
       DEFAULT_NETWORK.latency_ms as number,
     ),
-    loss: v.optional(about('Probability that a message is lost.', probability), DEFAULT_NETWORK.loss),
+    loss: v.optional(about('The probability that a message is lost.', probability), DEFAULT_NETWORK.loss),
     duplication: v.optional(
-      about('Probability that a message arrives a second time.', probability),
+      about('The probability that a message is duplicated.', probability),
       DEFAULT_NETWORK.duplication,
     ),
   })
   const expectation = fields({
-    property: about('The name of a property of the lab.', text(60)),
+    property: about('The name of one of the lab’s invariants.', text(60)),
     outcome: about(
-      'The verdict at the end of the run. A property with nothing to check meets both holds and undecided.',
+      'The expected verdict at the end of the run. An invariant with nothing to check matches both holds and undecided.',
       v.picklist(['holds', 'violated', 'undecided']),
     ),
   })
   return fields({
     $schema: v.optional(about('The JSON Schema of this format, for editors.', v.string())),
-    schema: about('The version of this format.', v.literal(SCHEMA)),
-    lab: about('The system that the scenario is about.', v.literal(lab)),
-    title: about('The name in the picker.', text(120)),
-    summary: v.optional(about('One paragraph for the picker.', text(LIMITS.text)), ''),
+    schema: about('The version of the file format.', v.literal(SCHEMA)),
+    lab: about('The lab that runs this scenario.', v.literal(lab)),
+    title: about('The title shown in the scenario picker.', text(120)),
+    summary: v.optional(
+      about('A one-paragraph description, shown in the scenario picker.', text(LIMITS.text)),
+      '',
+    ),
     basedOn: v.optional(
       about(
-        'The built-in scenario that this is an edited version of.',
-        v.pipe(v.string(), v.regex(BUILT_IN, 'a name')),
+        'The name of the built-in scenario that this scenario was edited from.',
+        v.pipe(v.string(), v.regex(BUILT_IN, 'the name of a built-in scenario')),
       ),
     ),
-    seed: v.optional(about('The same seed gives the same run.', integer(0, Number.MAX_SAFE_INTEGER)), 1),
-    network: v.optional(about('How messages travel.', network), {}),
-    config: about('The system as it starts.', config),
+    seed: v.optional(
+      about('The random seed. The same seed always gives the same run.', integer(0, Number.MAX_SAFE_INTEGER)),
+      1,
+    ),
+    network: v.optional(about('The latency, loss and duplication of messages.', network), {}),
+    config: about('The initial configuration of the system.', config),
     actions: about(
-      'What happens, in order. An action without a time waits until the one before has settled.',
+      'The actions to perform, in order. An action without a time starts when the previous one has finished.',
       v.pipe(v.array(step), v.maxLength(LIMITS.actions, `at most ${LIMITS.actions} actions`)),
     ),
     without: v.optional(
       about(
-        'Lines of the pseudo-code that are left out, by their names in the trace.',
+        'The ids of pseudocode lines to disable.',
         v.pipe(v.array(text(60)), v.maxLength(100, 'at most 100 lines')),
       ),
     ),
     instead: v.optional(
-      about('Lines of the pseudo-code that have another form, by its name.', v.record(text(60), text(60))),
+      about(
+        'Pseudocode lines to replace: maps the id of a line to the name of its variant.',
+        v.record(text(60), text(60)),
+      ),
     ),
     may: v.optional(
       about(
-        'What may happen besides, at any time and as often as one likes, where every order of events is explored.',
+        'Additional actions that the model checker may perform at any time and any number of times.',
         v.pipe(v.array(step), v.maxLength(100, 'at most 100 actions')),
       ),
     ),
     until_ms: v.optional(
-      about('Virtual time at which the run ends. Without it: when nothing is left to do.', atLeast(0)),
+      about(
+        'The simulated time at which the run ends. By default, the run ends when no work is left.',
+        atLeast(0),
+      ),
     ),
     choices: v.optional(
       about(
-        'What nodes choose, in the order of their choices, each counted from 0. The seed draws those that follow.',
+        'Fixed outcomes for the nodes’ first random choices, in order, each numbered from 0. Later choices come from the seed.',
         v.pipe(
           v.array(integer(0, 1_000_000)),
           v.maxLength(LIMITS.actions, `at most ${LIMITS.actions} choices`),
@@ -327,15 +367,15 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     ),
     expect: v.optional(
       about(
-        'What must be true at the end; the command line exits with 1 when it is not.',
+        'The expected verdicts at the end of the run. The command line exits with status 1 if one differs.',
         v.pipe(v.array(expectation), v.maxLength(100, 'at most 100 expectations')),
       ),
       [],
     ),
     beats: v.optional(
       about(
-        'The moments that a lecture stops at, in their order.',
-        v.pipe(v.array(beat), v.maxLength(50, 'at most 50 beats')),
+        'The key steps: the moments at which a lecture stops, in order.',
+        v.pipe(v.array(beat), v.maxLength(50, 'at most 50 key steps')),
       ),
     ),
     ...challengeFields(step),

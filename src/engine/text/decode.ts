@@ -81,11 +81,11 @@ function encodingOf(bytes: Uint8Array): Found | string {
     return { encoding: marked.encoding, start: marked.mark.length }
   }
   const kind = KINDS.find(({ signature }) => startsWith(bytes, signature))
-  if (kind !== undefined) return `is ${kind.name}, not a text`
+  if (kind !== undefined) return `is ${kind.name}, not a text file`
   const start = marked?.mark.length ?? 0
   if (bytes.includes(0)) {
     const encoding = unmarkedUtf16(bytes)
-    return encoding === undefined ? 'is no text: it holds zeros (NUL), as no text does' : { encoding, start }
+    return encoding === undefined ? 'is not a text file: it contains NUL bytes' : { encoding, start }
   }
   return isUtf8(bytes) ? { encoding: 'utf-8', start } : unmarked(bytes, start)
 }
@@ -100,12 +100,12 @@ const ascii = (text: string) => Array.from(text, (char) => char.charCodeAt(0))
 
 /** What people take for a text, by its first bytes. */
 const KINDS: readonly { readonly name: string; readonly signature: readonly number[] }[] = [
-  { name: 'a PNG picture', signature: [0x89, ...ascii('PNG')] },
-  { name: 'a JPEG picture', signature: [0xff, 0xd8, 0xff] },
-  { name: 'a GIF picture', signature: ascii('GIF8') },
-  { name: 'a PDF', signature: ascii('%PDF-') },
-  { name: 'a document with formats (RTF)', signature: ascii('{\\rtf') },
-  { name: 'a Word document of the old kind', signature: [0xd0, 0xcf, 0x11, 0xe0] },
+  { name: 'a PNG image', signature: [0x89, ...ascii('PNG')] },
+  { name: 'a JPEG image', signature: [0xff, 0xd8, 0xff] },
+  { name: 'a GIF image', signature: ascii('GIF8') },
+  { name: 'a PDF document', signature: ascii('%PDF-') },
+  { name: 'a rich text (RTF) document', signature: ascii('{\\rtf') },
+  { name: 'a legacy Word document (.doc)', signature: [0xd0, 0xcf, 0x11, 0xe0] },
   { name: 'a ZIP archive or an Office document', signature: [...ascii('PK'), 3, 4] },
   { name: 'a compressed file (gzip)', signature: [0x1f, 0x8b] },
 ]
@@ -134,15 +134,15 @@ function unmarked(bytes: Uint8Array, start: number): Found | string {
   const { foreign, damaged } = charactersOf(bytes)
   if (damaged * 4 <= foreign) {
     const what = damaged === 1 ? 'one character is' : `${damaged.toLocaleString('en')} characters are`
-    return { encoding: 'utf-8', start, note: `is damaged: ${what} not UTF-8 and read as �` }
+    return { encoding: 'utf-8', start, note: `is damaged: ${what} not valid UTF-8 and will be shown as �` }
   }
   return standSingly(bytes)
     ? {
         encoding: 'windows-1252',
         start,
-        note: 'is not in UTF-8 and was read as Windows-1252; if letters are wrong, save it as UTF-8',
+        note: 'is not UTF-8, so it was read as Windows-1252. If some letters look wrong, save the file as UTF-8',
       }
-    : 'is not in UTF-8 but in another encoding, such as GBK, Shift JIS or Windows-1251; save it as UTF-8'
+    : 'uses an unsupported encoding, such as GBK, Shift JIS or Windows-1251. Save the file as UTF-8'
 }
 
 function isUtf8(bytes: Uint8Array): boolean {

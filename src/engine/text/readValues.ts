@@ -77,15 +77,16 @@ class Reader {
       this.#skip()
     }
     if (this.#at < this.#text.length) return { line: this.#lineHere(), value: this.#value(0) }
-    if (this.#closer !== undefined) throw this.#error(`"${this.#closer}" is missing at the end`)
+    if (this.#closer !== undefined)
+      throw this.#error(`the closing "${this.#closer}" is missing at the end of the input`)
     return undefined
   }
 
   #value(depth: number): unknown {
-    if (depth > MAX_DEPTH) throw this.#error(`lists and maps are nested deeper than ${MAX_DEPTH} levels`)
+    if (depth > MAX_DEPTH) throw this.#error(`lists and maps are nested more than ${MAX_DEPTH} levels deep`)
     this.#skip()
     const char = this.#text[this.#at]
-    if (char === undefined) throw this.#error('the text ends within a value')
+    if (char === undefined) throw this.#error('the input ends in the middle of a value')
     if (char === '"') return this.#string()
     const closer = CLOSERS[char]
     if (closer !== undefined) {
@@ -93,12 +94,13 @@ class Reader {
       return char === '{' ? this.#map(depth) : this.#list(closer, depth)
     }
     const atom = this.#match(ATOM)
-    if (atom === undefined) throw this.#error(`"${char}" closes nothing`)
+    if (atom === undefined) throw this.#error(`"${char}" has no matching opening bracket`)
     if (this.#isJson && !NAMED.has(atom) && !NUMBER.test(atom))
       throw this.#error(
-        `"${atom}" means nothing here${formatJsonErrorCause(this.#text, this.#at - atom.length)}`,
+        `"${atom}" is not a valid JSON value${formatJsonErrorCause(this.#text, this.#at - atom.length)}`,
       )
-    if (atom.startsWith('#_')) throw this.#error('"#_" is not read: delete what it leaves out')
+    if (atom.startsWith('#_'))
+      throw this.#error('the EDN discard marker "#_" is not supported; delete it and the value after it')
     if (!atom.startsWith('#') || atom.startsWith('##')) return valueOfAtom(atom)
     if (atom === '#' && this.#text[this.#at] === '{') {
       this.#at++
@@ -133,12 +135,12 @@ class Reader {
 
   #string(): string {
     const literal = this.#match(STRING)
-    if (literal === undefined) throw this.#error('a text has no closing quote')
+    if (literal === undefined) throw this.#error('a string has no closing quote')
     try {
       // EDN's texts may go on over several lines.
       return JSON.parse(literal.replace(/\p{Cc}/gu, (char) => JSON.stringify(char).slice(1, -1))) as string
     } catch {
-      throw this.#error('a text has a "\\" that means nothing')
+      throw this.#error('a string contains an invalid "\\" escape sequence')
     }
   }
 

@@ -6,7 +6,6 @@ import {
   narrate,
   narrateArrival,
   narratePlainly,
-  narrateSending,
 } from '../../../src/engine/record/narrate.ts'
 import type { Step } from '../../../src/engine/record/step.ts'
 import type { Action } from '../../../src/engine/scenario/scenario.ts'
@@ -76,12 +75,10 @@ describe('narration of a step that a role explains', () => {
     ).toBe('58 changes its predecessor. it rests. It sends notify(58) to 4 and tells 8.')
   })
 
-  test('what it sends can stand alone, and so can what it decides on arrival', () => {
-    expect(plain(narrateSending(explained([{ says }, { sends }])) ?? [])).toBe('B sends notify(58) to 4.')
+  test('a decision can be narrated without the messages that it sends', () => {
     expect(plain(narrateArrival(explained([{ says }, { sends }]), names) ?? [])).toBe(
       '58 changes its predecessor',
     )
-    expect(narrateSending(explained([{ says }]))).toBeUndefined()
     expect(narrateArrival(explained([]), names)).toBeUndefined()
   })
 })
@@ -153,13 +150,6 @@ describe('narration of steps that no role explains', () => {
       { do: 'advance', seconds: 1 },
     )
     for (const text of all) expect(text).toMatch(/[^.]\.$/)
-  })
-
-  test('the arrival of a lost message is a clause without a full stop', () => {
-    const step = recorded(relay, relayScenario([send, { do: 'crash', node: 'B', at_step: 1 }])).step(3)
-    expect(plain(narrateArrival(step as Step<RelayState>, names) ?? [])).toMatchInlineSnapshot(
-      `"B is down, and it is lost"`,
-    )
   })
 
   test('nodes stay nodes, for the views', () => {
