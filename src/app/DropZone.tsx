@@ -28,7 +28,7 @@ export function DropZone() {
         <div className={styles.target}>
           <div className={styles.frame}>
             <FileJson size={32} aria-hidden="true" />
-            <p>Drop a scenario, a history, or a text to count its words</p>
+            <p>Drop a scenario file, a history to check, or a text file for word count</p>
           </div>
         </div>
       )}

@@ -14,7 +14,7 @@ export class ErrorPage extends Component<{ readonly children: ReactNode }, State
 
   static getDerivedStateFromError(error: unknown): Partial<State> {
     // Whatever is thrown is an error, also when it is nothing.
-    return { error: error ?? new Error('Nothing is known about it.') }
+    return { error: error ?? new Error('Unknown error') }
   }
 
   override render(): ReactNode {
@@ -29,10 +29,10 @@ export class ErrorPage extends Component<{ readonly children: ReactNode }, State
     }
     return (
       <main className={styles.page}>
-        <h1>This page cannot be drawn</h1>
+        <h1>Something went wrong</h1>
         <p role="alert">
-          An error in Clusterscope stops it: {messageOf(error)}. Reloading returns to the step that the link
-          below names.
+          Clusterscope stopped because of an error: {messageOf(error)}. Reload the page to return to the step
+          that you were viewing.
         </p>
         <p className={styles.buttons}>
           <Button weight="solid" onClick={() => location.reload()}>
@@ -41,10 +41,11 @@ export class ErrorPage extends Component<{ readonly children: ReactNode }, State
           <Button onClick={copy}>{copied === 'yes' ? 'Copied' : 'Copy details'}</Button>
         </p>
         {copied === 'refused' && (
-          <p role="status">The browser does not let the page copy. Select the text below.</p>
+          <p role="status">The browser blocked access to the clipboard. Select the text below and copy it.</p>
         )}
         <p>
-          If it happens again, <a href="./">open the first scenario</a> instead. The link to this step:
+          If the error happens again, <a href="./">go to the start page</a>. This is the link to the step that
+          failed:
         </p>
         <pre>{linkOf()}</pre>
         <details>

@@ -27,8 +27,8 @@ export function ExtraPage({ lab, page }: { lab: ListedLab; page: Extract<Page, {
       () =>
         useNotices.getState().show({
           kind: 'error',
-          title: `${entry.title} cannot be loaded`,
-          lines: ['Check the connection, then reload the page.'],
+          title: `Could not load “${entry.title}”`,
+          lines: ['Check your connection, then reload the page.'],
         }),
     )
     return () => {

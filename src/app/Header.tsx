@@ -114,7 +114,7 @@ function PredictButton() {
       className={styles.predict}
       aria-label="Predict"
       aria-pressed={predicting}
-      title="Predict what comes next (Q)"
+      title="Predict the next step before you see it (Q)"
       onClick={() => useView.getState().predict(!predicting)}
     >
       <MessageCircleQuestion size={18} aria-hidden="true" />
@@ -166,7 +166,7 @@ function SettingsMenu({ views }: { views: LabViews }) {
   return (
     <Popup
       trigger={
-        <Button className={styles.settings} title="Parameters of this scenario">
+        <Button className={styles.settings} title="Change the parameters of this scenario">
           <SlidersHorizontal size={16} aria-hidden="true" />
           Settings
         </Button>
@@ -196,23 +196,23 @@ function MoreMenu({ lab }: { lab: Lab | undefined }) {
         <DropdownMenu.Content className={menu.menu} sideOffset={6} align="end" collisionPadding={8}>
           <DropdownMenu.Label className={menu.title}>{lab?.title ?? 'Clusterscope'}</DropdownMenu.Label>
           {[
-            { label: 'Find a command… (/)', run: () => showDialog('palette') },
-            { label: 'Keys and signs (?)', run: () => showDialog('help') },
+            { label: 'Search commands… (/)', run: () => showDialog('palette') },
+            { label: 'Shortcuts and legend (?)', run: () => showDialog('help') },
             { label: 'About this run', ofLab: true, run: () => showDialog('run') },
             { label: 'Present (P)', ofLab: true, run: () => present(true) },
-            { label: 'Speaker’s window (S)', run: openSpeaker },
+            { label: 'Speaker view (S)', run: openSpeaker },
             {
-              label: predicting ? 'Tell what comes next (Q)' : 'Ask what comes next (Q)',
+              label: predicting ? 'Stop predicting (Q)' : 'Predict the next step (Q)',
               ofLab: true,
               run: () => predict(!predicting),
             },
             { label: 'Compare with another run (D)', ofLab: true, run: () => lab && compareIn(lab.id) },
             { label: 'Copy link to this step', ofLab: true, run: () => void copyLink() },
             { label: 'Copy embed code', ofLab: true, run: () => void copyEmbedCode() },
-            { label: 'Light or dark', run: toggleTheme },
+            { label: 'Switch light/dark theme', run: toggleTheme },
             { label: 'Open a file…', run: pickFile },
-            { label: 'Export this scenario', ofLab: true, run: exportScenario },
-            { label: 'Take it along…', ofLab: true, run: () => showDialog('take-along') },
+            { label: 'Save scenario as a file', ofLab: true, run: exportScenario },
+            { label: 'Export…', ofLab: true, run: () => showDialog('take-along') },
           ]
             .filter(({ ofLab }) => lab !== undefined || !ofLab)
             .map(({ label, run }) => (

@@ -9,8 +9,8 @@ import { keyCommands } from './keyCommands.ts'
 import { Signs } from './Signs.tsx'
 
 const GROUPS: readonly { readonly group: CommandGroup; readonly title: string }[] = [
-  { group: 'steps', title: 'Steps' },
-  { group: 'view', title: 'Page' },
+  { group: 'steps', title: 'Stepping through a run' },
+  { group: 'view', title: 'View' },
 ]
 
 /** Keys, what the shapes mean, and where files go. */
@@ -19,7 +19,7 @@ export function HelpDialog({ signs }: { signs: readonly Sign[] }) {
   const close = useDialogs((dialogs) => dialogs.close)
   if (!isOpen) return null
   return (
-    <Dialog title="Keys and signs" className={styles.dialog} onClose={close}>
+    <Dialog title="Shortcuts and legend" className={styles.dialog} onClose={close}>
       <div className={styles.columns}>
         <div>
           {GROUPS.map(({ group, title }) => (
@@ -38,7 +38,10 @@ export function HelpDialog({ signs }: { signs: readonly Sign[] }) {
                   ))}
               </dl>
               {group === 'steps' && (
-                <p>After a click on a slider the arrows step. Go to it with Tab to move it with them.</p>
+                <p>
+                  After you click a slider, the arrow keys still step through the run. To move a slider with
+                  the arrow keys, select it with Tab.
+                </p>
               )}
             </section>
           ))}
@@ -46,31 +49,32 @@ export function HelpDialog({ signs }: { signs: readonly Sign[] }) {
         </div>
         <div>
           <section className={styles.part}>
-            <h3>Signs</h3>
+            <h3>Legend</h3>
             <Signs own={signs} />
           </section>
           <section className={styles.part}>
-            <h3>Hands on the picture</h3>
+            <h3>Dragging</h3>
             <p>
-              Flick a message away to lose it, or drag it past another to change their order. Drag a node
-              along Chord’s ring, the border of a read set over other replicas, a task onto an agent where you
-              answer an offer.
+              Drag a message off its path to drop it, or past another message to reorder the two. You can also
+              drag a node along the Chord ring, a read quorum onto other replicas, or a task onto a Mesos
+              agent when you answer an offer.
             </p>
             <p>
-              The sentence says what letting go would do; Esc gives up. Without dragging: Reorder or Move in
-              the menu of the message, node or reader, then the arrows and Enter.
+              While you drag, the text above the figure previews the result. Press Esc to cancel. To use the
+              keyboard instead, choose Reorder or Move in the menu of a message or node, then press the arrow
+              keys and Enter.
             </p>
           </section>
           <section className={styles.part}>
             <h3>Files</h3>
             <p>
-              Drop a scenario file anywhere on the page to open it. Export writes the branch on screen as a
-              file, with everything that was done by hand; opening that file gives the same run.
+              To open a scenario file, drop it anywhere on the page. “Save scenario as a file” saves the
+              current branch, including your own actions. Opening that file reproduces the same run.
             </p>
-            <p>A text that is dropped on the page opens in MapReduce, which counts its words.</p>
-            <p>Everything stays on this device. The link to a step carries the scenario itself.</p>
+            <p>Drop a text file on the page to count its words with MapReduce.</p>
+            <p>Your data never leaves this device. A link to a step contains the scenario itself.</p>
             <p>
-              <a href="licenses.txt">Licences</a> of the packages in this page.
+              <a href="licenses.txt">Licenses</a> of the open-source packages that Clusterscope uses.
             </p>
           </section>
         </div>
@@ -86,8 +90,11 @@ function LetterKeys() {
     <label className={styles.switch}>
       <input type="checkbox" checked={letterKeys} onChange={(event) => setLetterKeys(event.target.checked)} />
       <span>
-        Letters and signs are keys
-        <small>Switch off when speech input types them by mistake. Arrows, Space and Esc stay.</small>
+        Enable single-key shortcuts
+        <small>
+          Turn this off if speech input triggers shortcuts by mistake. The arrow keys, Space and Esc always
+          work.
+        </small>
       </span>
     </label>
   )

@@ -280,7 +280,7 @@ export class LinkSync {
       useNotices.getState().show({
         kind: 'info',
         title: 'This scenario is too large for a link',
-        lines: ['Reloading the page loses it. Export it to keep it or to share it.'],
+        lines: ['You will lose it if you reload the page. To keep or share it, save it as a file.'],
       })
     }
     const stands = `/${opened.scenario.lab}`

@@ -34,8 +34,8 @@ export function Palette({
         close()
         useNotices.getState().show({
           kind: 'error',
-          title: 'The list of commands cannot be loaded',
-          lines: ['Check the connection, or reload the page. The keys still work.'],
+          title: 'Could not load the list of commands',
+          lines: ['Check your connection, then reload the page. Keyboard shortcuts still work.'],
         })
       },
     )

@@ -44,7 +44,7 @@ export function PaletteList({ labs, ofLab, onDone }: PaletteListProps) {
         <CommandInput
           ref={input}
           className={styles.input}
-          placeholder="Find a command, or type the number of a step"
+          placeholder="Search commands, or type a step number"
           value={query}
           onValueChange={setQuery}
         />
@@ -83,6 +83,6 @@ function groupsOf(commands: readonly Command[], query: string): readonly GroupNa
 
 function nothingFound(query: string): string {
   return /^\s*\d+\s*$/.test(query)
-    ? `There is no step ${query.trim()}.`
-    : `No command is about “${query.trim()}”.`
+    ? `This run has no step ${query.trim()}.`
+    : `No command matches “${query.trim()}”.`
 }

@@ -8,9 +8,9 @@ const LONGEST_LINK = 600
 /** Why nobody else gets to an address; undefined where they do. */
 export function whyNobodyElse(link: string | undefined): string | undefined {
   if (link === undefined || link.length > LONGEST_LINK)
-    return 'This run is too long for a code. Put one of the scenarios that come with the page before them, or export this one and share the file.'
+    return 'The link to this run is too long for a QR code. Show a built-in scenario instead, or save this one as a file and share the file.'
   return isOfThisMachine(link)
-    ? 'This address works on this machine alone. Open the page from a server that the audience reaches, too.'
+    ? 'This link works only on this computer. To show a QR code, open Clusterscope from a server that your audience can reach.'
     : undefined
 }
 
@@ -34,7 +34,7 @@ export function QrCode({
           className={`${styles.code} ${className}`}
           viewBox={`0 0 ${path.size} ${path.size}`}
           role="img"
-          aria-label={`A code for ${link}`}
+          aria-label={`QR code for ${link}`}
         >
           <path d={path.d} />
         </svg>

@@ -26,15 +26,15 @@ function OpenQrDialog() {
     return () => window.removeEventListener('keydown', end)
   }, [close])
   return (
-    <Dialog title="This frame on their phones" onClose={close}>
+    <Dialog title="QR code for this step" onClose={close}>
       <div className={styles.content}>
         <QrCode link={link} className={styles.code}>
-          <p>They see this step, and can go on by themselves.</p>
+          <p>Scan the code to open this step on your phone and continue on your own.</p>
         </QrCode>
         {whyNobodyElse(link) !== undefined && (
           <>
-            <p>Or give them the run itself, as one HTML file.</p>
-            <Button onClick={() => show('take-along')}>Take it along…</Button>
+            <p>You can also export the run as a single HTML file and share that.</p>
+            <Button onClick={() => show('take-along')}>Export…</Button>
           </>
         )}
       </div>

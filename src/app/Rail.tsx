@@ -18,9 +18,9 @@ export function Rail({ panes, presenting }: { panes: readonly Pane[]; presenting
   const sharing = presenting ? [] : panes.filter(({ tabbed }) => tabbed)
   const inFront = useInFront(sharing)
   return (
-    <aside className={styles.rail} aria-label="Code, state and checks">
+    <aside className={styles.rail} aria-label="Code, state and invariants">
       {panes.length > 1 && (
-        <div className={styles.tabs} role="group" aria-label="Panes">
+        <div className={styles.tabs} role="group" aria-label="Panels">
           {panes.map(({ id, label }) => (
             <button key={id} type="button" aria-pressed={tab === id} onClick={() => setTab(id)} data-tab={id}>
               {label}
@@ -90,7 +90,7 @@ function useInFront(sharing: readonly Pane[]): PaneId | undefined {
 function SharedPlace({ panes, inFront }: { panes: readonly Pane[]; inFront: PaneId | undefined }) {
   const showPane = useView((view) => view.showPane)
   return (
-    <div className={styles.shared} role="group" aria-label="Shown here">
+    <div className={styles.shared} role="group" aria-label="Sidebar tabs">
       {panes.map(({ id, label }) => (
         <button key={id} type="button" aria-pressed={id === inFront} onClick={() => showPane(id)}>
           {label}

@@ -23,8 +23,8 @@ function OpenRunDialog() {
     <Dialog title="About this run" onClose={close}>
       {opened.scenario.summary !== '' && <p className={styles.words}>{opened.scenario.summary}</p>}
       <p className={styles.words}>
-        The same scenario and seed give this run on every machine. The fingerprint covers every step; the
-        command line prints the same one.
+        The same scenario and seed produce exactly this run on every computer. The fingerprint is a hash of
+        all steps. The command-line tool prints the same hash.
       </p>
       <dl className={styles.facts}>
         <dt>Scenario</dt>
@@ -33,11 +33,11 @@ function OpenRunDialog() {
         <dd>{opened.scenario.seed}</dd>
         <dt>Steps</dt>
         <dd>{opened.length.toLocaleString('en')}</dd>
-        <dt>Virtual time</dt>
-        <dd>{result === undefined ? 'the run has not ended' : `${result.time_us / 1000} ms`}</dd>
+        <dt>Simulated time</dt>
+        <dd>{result === undefined ? 'Available when the run has ended' : `${result.time_us / 1000} ms`}</dd>
         <dt>Fingerprint</dt>
         <dd>
-          <code>{result?.hash ?? 'the run has not ended'}</code>
+          <code>{result?.hash ?? 'Available when the run has ended'}</code>
         </dd>
       </dl>
     </Dialog>

@@ -47,7 +47,7 @@ export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: Page | und
           <DropdownMenu.RadioGroup className={styles.tiles} value={source ?? ''}>
             {/* Before the scenarios, whose long list would hide them. */}
             {lab.pages.length > 0 && (
-              <DropdownMenu.Label className={menu.title}>Compare and measure</DropdownMenu.Label>
+              <DropdownMenu.Label className={menu.title}>Comparisons and experiments</DropdownMenu.Label>
             )}
             {lab.pages.map(({ id, title: words, hint }) => (
               <DropdownMenu.RadioItem
@@ -82,8 +82,8 @@ export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: Page | und
           </DropdownMenu.RadioGroup>
           <DropdownMenu.Separator className={menu.separator} />
           <DropdownMenu.Item className={menu.item} onSelect={() => void newScenario(lab)}>
-            New scenario
-            <span className={menu.hint}>made by what you do</span>
+            Build your own scenario
+            <span className={menu.hint}>Start from a blank scenario</span>
           </DropdownMenu.Item>
           {entry === undefined && title !== undefined && (
             <DropdownMenu.Item className={menu.item} onSelect={() => showDialog('rename')}>
@@ -92,12 +92,12 @@ export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: Page | und
           )}
           <DropdownMenu.Item className={menu.item} onSelect={pickFile}>
             Open a file…
-            <span className={menu.hint}>or drop it on the page</span>
+            <span className={menu.hint}>Or drop it on the page</span>
           </DropdownMenu.Item>
           {entry === undefined && (
             <DropdownMenu.Item className={menu.item} onSelect={exportScenario}>
-              Export this scenario
-              <span className={menu.hint}>with everything done in this branch</span>
+              Save scenario as a file
+              <span className={menu.hint}>Includes your actions in this branch</span>
             </DropdownMenu.Item>
           )}
         </DropdownMenu.Content>

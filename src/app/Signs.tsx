@@ -12,7 +12,7 @@ const SIGNS: readonly Sign[] = [
       </>
     ),
     name: 'Circle',
-    means: 'a node; with a double ring, the one in the inspector',
+    means: 'a node; a double circle marks the selected node',
   },
   {
     drawing: (
@@ -22,8 +22,8 @@ const SIGNS: readonly Sign[] = [
         <path d="M43 11 53 21 M53 11 43 21" className={styles.cross} />
       </>
     ),
-    name: 'Dashes, a cross',
-    means: 'a node that is joining, and one that has failed',
+    name: 'Dashed or crossed circle',
+    means: 'a node that is joining (dashed) or has crashed (crossed)',
   },
   {
     drawing: (
@@ -34,8 +34,8 @@ const SIGNS: readonly Sign[] = [
         <path d="M62 16 55 11.5V20.5Z" className={styles.message} />
       </>
     ),
-    name: 'Capsule',
-    means: 'a message on its way; dots lead to where it arrives',
+    name: 'Rounded label',
+    means: 'a message in flight; the dotted line leads to its receiver',
   },
   {
     drawing: (
@@ -47,8 +47,8 @@ const SIGNS: readonly Sign[] = [
         </text>
       </>
     ),
-    name: 'Highlighter',
-    means: 'what this step changes, from the old value to the new',
+    name: 'Yellow highlight',
+    means: 'a value that changes in this step (old → new)',
   },
   {
     drawing: (
@@ -57,8 +57,8 @@ const SIGNS: readonly Sign[] = [
         <path d="M39 5H51L57 11V27H39Z" className={styles.block} />
       </>
     ),
-    name: 'Diamond, cut corner',
-    means: 'a key or a value, and a block of data',
+    name: 'Diamond or page icon',
+    means: 'a key or value (diamond), or a block of data (page)',
   },
 ]
 

@@ -47,7 +47,8 @@ export function Stuck({
         <p>
           {breach && <span className={breach.isBroken ? styles.broken : undefined}>{breach.says} </span>}
           {first && plain(first.says).replace(/[.]?$/, '.')}
-          {others.length > 0 && ` And ${others.length} more.`}
+          {others.length > 0 &&
+            ` There ${others.length === 1 ? 'is 1 more problem' : `are ${others.length} more problems`}.`}
           {presenting && remedy && ` ${remedy.label}.`}
         </p>
       )}

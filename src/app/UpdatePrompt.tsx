@@ -22,8 +22,8 @@ async function register(): Promise<void> {
     onNeedRefresh: () =>
       useNotices.getState().show({
         kind: 'info',
-        title: 'A new version is ready',
-        lines: ['Reloading keeps the scenario and the step.'],
+        title: 'A new version is available',
+        lines: ['Reload to update. You will return to the same scenario and step.'],
         action: {
           label: 'Reload',
           run: () => void reloadIntoNewVersion(update),

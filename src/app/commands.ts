@@ -27,8 +27,8 @@ const otherCommands: readonly Command[] = [
   },
   {
     id: 'first-minute',
-    title: 'Show the first minute again',
-    keywords: 'tour introduction newcomer',
+    title: 'Restart the tour',
+    keywords: 'introduction tutorial first minute',
     group: 'view',
     keys: [],
     run: startFirstMinute,
@@ -52,7 +52,7 @@ const otherCommands: readonly Command[] = [
   },
   {
     id: 'copy-link',
-    title: 'Copy the link to this step',
+    title: 'Copy link to this step',
     group: 'share',
     keys: [],
     run: () => void copyLink(),
@@ -60,7 +60,7 @@ const otherCommands: readonly Command[] = [
   },
   {
     id: 'copy-embed-code',
-    title: 'Copy embed code: this step in a page or talk of your own',
+    title: 'Copy embed code for a web page or slides',
     group: 'share',
     keys: [],
     keywords: 'iframe slides reveal.js',
@@ -69,7 +69,8 @@ const otherCommands: readonly Command[] = [
   },
   {
     id: 'export',
-    title: 'Export this scenario as a file',
+    title: 'Save scenario as a file',
+    keywords: 'export download json',
     group: 'share',
     keys: [],
     run: exportScenario,
@@ -77,7 +78,7 @@ const otherCommands: readonly Command[] = [
   },
   {
     id: 'take-along',
-    title: 'Take it along: picture, slides, hand-out, trace',
+    title: 'Export as an image, slides, a handout or a trace',
     keywords: 'svg png powerpoint pptx pdf gif jsonl download',
     group: 'share',
     keys: [],
@@ -94,7 +95,7 @@ const otherCommands: readonly Command[] = [
   },
   {
     id: 'theme',
-    title: 'Switch between light and dark',
+    title: 'Switch light/dark theme',
     group: 'view',
     keys: [],
     run: toggleTheme,
@@ -102,7 +103,7 @@ const otherCommands: readonly Command[] = [
   },
   {
     id: 'system-theme',
-    title: 'Light or dark as the system has it',
+    title: 'Use the system’s light/dark theme',
     group: 'view',
     keys: [],
     run: () => usePreferences.getState().setTheme('system'),
@@ -167,7 +168,7 @@ function openCommands(lab: ListedLab): Command[] {
   )
   const make: Command = {
     id: `new-${lab.id}`,
-    title: `New ${lab.title} scenario`,
+    title: `${lab.title}: build your own scenario`,
     group: 'scenarios',
     keys: [],
     run: () => void newScenario(lab),

@@ -45,7 +45,7 @@ async function openFile(file: File, others: readonly File[], isWanted: () => boo
   // What was wrong with the file before is no concern of this one.
   leavePlace()
   const refuse = (lines: readonly string[]) =>
-    show({ kind: 'error', ofPlace: true, title: `${file.name} cannot be opened`, lines })
+    show({ kind: 'error', ofPlace: true, title: `Could not open ${file.name}`, lines })
   let text: string
   let parsed: ParseResult | PagePlace
   try {
@@ -55,7 +55,7 @@ async function openFile(file: File, others: readonly File[], isWanted: () => boo
   } catch (error) {
     return refuse([
       (error as Error).message,
-      'Choose a scenario file, such as join.json, a text or a history.',
+      'Choose a scenario file (such as join.json), a text file, or a history of reads and writes.',
     ])
   }
   try {
@@ -64,7 +64,7 @@ async function openFile(file: File, others: readonly File[], isWanted: () => boo
     return refuse([
       error instanceof RangeError
         ? error.message
-        : 'The part of the page that runs it cannot be loaded. Check the connection, then try again.',
+        : 'Could not load the lab for this file. Check your connection, then try again.',
     ])
   }
   if (!isWanted()) return
@@ -82,8 +82,8 @@ async function openFile(file: File, others: readonly File[], isWanted: () => boo
   const skipped = others.map(({ name }) => name).join(', ')
   show({
     kind: 'info',
-    title: `${file.name} is open`,
-    lines: [`One file is opened at a time. Not opened: ${skipped}.`],
+    title: `Opened ${file.name}`,
+    lines: [`You can open only one file at a time. These files were ignored: ${skipped}.`],
   })
 }
 

@@ -128,7 +128,7 @@ export const keyCommands: readonly Command[] = [
   ...LETTERS.map(
     (letter, place): Command => ({
       id: `answer-${letter}`,
-      title: `Answer ${letter}, while a question is open`,
+      title: `Choose answer ${letter} in Predict`,
       group: 'steps',
       keys: [letter.toLowerCase()],
       run: () => useAsking.getState().choose?.(place),
@@ -145,7 +145,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'pace',
-    title: 'Go by beats or by events',
+    title: 'Switch mode: Key steps or All messages',
     group: 'steps',
     keys: ['b'],
     run: () => player().setPace(player().pace === 'beats' ? 'events' : 'beats'),
@@ -153,7 +153,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'forward-otherwise',
-    title: 'Step forward by beats where → goes by events, and the other way round',
+    title: 'Step forward once in the other mode',
     group: 'steps',
     keys: ['Shift+ArrowRight'],
     repeats: true,
@@ -162,7 +162,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'back-otherwise',
-    title: 'Step back the same way',
+    title: 'Step back once in the other mode',
     group: 'steps',
     keys: ['Shift+ArrowLeft'],
     repeats: true,
@@ -182,7 +182,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'next-event',
-    title: 'Go to the next event, with news or without',
+    title: 'Next event, including background events',
     group: 'steps',
     keys: ['>'],
     repeats: true,
@@ -191,7 +191,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'previous-event',
-    title: 'Go to the event before, with news or without',
+    title: 'Previous event, including background events',
     group: 'steps',
     keys: ['<'],
     repeats: true,
@@ -247,7 +247,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'undo',
-    title: 'Undo what was done last by hand',
+    title: 'Undo',
     group: 'actions',
     keys: ['Mod+z'],
     repeats: true,
@@ -256,7 +256,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'redo',
-    title: 'Do again what was undone',
+    title: 'Redo',
     group: 'actions',
     keys: ['Mod+Shift+z', 'Mod+y'],
     repeats: true,
@@ -265,10 +265,10 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'futures',
-    title: 'What could happen? Every order of the messages in flight',
+    title: 'What if? Try every delivery order of the messages in flight',
     group: 'actions',
     keys: ['w'],
-    keywords: 'futures what if orders arrive permute race',
+    keywords: 'futures could happen arrive permute race',
     run: () => (useAsked.getState().isOpen ? useAsked.getState().close() : useAsked.getState().open()),
     enabled: () => {
       const run = opened()
@@ -277,7 +277,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'close-futures',
-    title: 'Close what could happen',
+    title: 'Close “What if?”',
     group: 'actions',
     keys: ['Escape'],
     run: () => useAsked.getState().close(),
@@ -294,10 +294,10 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'why',
-    title: 'Why? Causes, what follows, terms',
+    title: 'Why? Show causes, effects and glossary',
     group: 'view',
     keys: ['y'],
-    keywords: 'glossary explain',
+    keywords: 'terms explain',
     run: toggleWhy,
     enabled: () => isOpen() && !isEmbedded,
   },
@@ -329,7 +329,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'code',
-    title: 'Show the code beside a projected figure, or the figure alone',
+    title: 'Show or hide the code in presenter mode',
     group: 'view',
     keys: ['c'],
     run: () => useView.getState().showPane(useView.getState().pane === 'Code' ? undefined : 'Code'),
@@ -337,7 +337,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'speaker',
-    title: 'Open the speaker’s window: notes, next beat, clock',
+    title: 'Open the speaker view (notes, next step, timer)',
     group: 'view',
     keys: ['s'],
     keywords: 'presenter view second screen',
@@ -346,7 +346,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'whole-page',
-    title: 'Show the whole page in the first minute',
+    title: 'End the tour',
     group: 'view',
     keys: ['Escape'],
     run: endFirstMinute,
@@ -354,7 +354,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'follow-nothing',
-    title: 'Follow no word any more',
+    title: 'Stop following the word',
     group: 'view',
     keys: ['Escape'],
     run: () => useView.getState().follow(undefined),
@@ -362,7 +362,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'leave-layer',
-    title: 'Back from a layer to the whole stack',
+    title: 'Return from a layer to the whole stack',
     group: 'view',
     keys: ['Escape'],
     run: () => goInside(undefined),
@@ -370,7 +370,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'leave-presenter',
-    title: 'Leave presenter mode',
+    title: 'Exit presenter mode',
     group: 'view',
     keys: ['Escape'],
     run: () => useView.getState().present(false),
@@ -378,16 +378,16 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'predict',
-    title: 'Ask what comes next before showing it, or not',
+    title: 'Turn Predict on or off',
     group: 'view',
     keys: ['q'],
-    keywords: 'predict quiz',
+    keywords: 'quiz question',
     run: () => useView.getState().predict(!useView.getState().predicting),
     enabled: isOpen,
   },
   {
     id: 'qr',
-    title: 'Show this frame as a code for phones',
+    title: 'Show a QR code for this step',
     group: 'view',
     keys: ['r'],
     run: () => useDialogs.getState().show('qr'),
@@ -395,7 +395,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'release-node',
-    title: 'Let go of the selected node and follow the event',
+    title: 'Deselect the node',
     group: 'view',
     keys: ['Escape'],
     run: () => useView.getState().select(undefined),
@@ -403,7 +403,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'zoom-in',
-    title: 'Zoom in on a large figure',
+    title: 'Zoom in (large figures only)',
     group: 'view',
     keys: ['+', '='],
     repeats: true,
@@ -421,7 +421,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'zoom-home',
-    title: 'Show the whole figure',
+    title: 'Reset zoom',
     group: 'view',
     keys: ['0'],
     run: () => useCamera.getState().controls?.home(),
@@ -429,7 +429,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'follow',
-    title: 'Keep the node of the event in sight, or not',
+    title: 'Turn “Follow the active node” on or off',
     group: 'view',
     keys: ['v'],
     run: () => useCamera.getState().follow(!useCamera.getState().following),
@@ -437,7 +437,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'palette',
-    title: 'Find a command',
+    title: 'Search commands',
     group: 'view',
     keys: ['Mod+k', '/'],
     run: () => useDialogs.getState().show('palette'),
@@ -445,7 +445,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'help',
-    title: 'Keys and signs',
+    title: 'Shortcuts and legend',
     group: 'view',
     keys: ['?'],
     run: () => useDialogs.getState().show('help'),

@@ -33,8 +33,8 @@ const views = new LatePart<LabViews>(async (lab) => {
 })
 const ANY_TWO = {
   id: VERSUS,
-  title: 'Two runs side by side',
-  hint: 'any two branches, settings or scenarios',
+  title: 'Compare two runs',
+  hint: 'Any two scenarios, branches or settings, side by side',
 }
 const listed = new LatePart<ListedLab>(async (lab) => {
   const contents = await lab.loadContents()
@@ -65,8 +65,8 @@ function usePart<Part>(parts: LatePart<Part>, lab: Lab | undefined): Part | unde
         () =>
           useNotices.getState().show({
             kind: 'error',
-            title: `${lab.title} cannot be loaded`,
-            lines: ['Check the connection, then reload the page.'],
+            title: `Could not load the lab “${lab.title}”`,
+            lines: ['Check your connection, then reload the page.'],
           }),
       )
     }

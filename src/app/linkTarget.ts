@@ -26,8 +26,8 @@ export interface Wrong {
 }
 
 const NOT_LOADED: Wrong = {
-  title: 'The lab of this link cannot be loaded',
-  lines: ['Check the connection.'],
+  title: 'Could not load the lab for this link',
+  lines: ['Check your connection.'],
   canRetry: true,
 }
 
@@ -41,7 +41,8 @@ export async function loadTarget(path: string, labs: readonly Lab[]): Promise<Ta
     const lenses = (await named(lab).loadLenses?.()) ?? []
     const lens = lenses.find(({ id }) => id === layer)
     const known = lenses.map(({ id }) => id).join(', ') || 'none'
-    if (lens === undefined) return { title: `There is no layer ${layer}`, lines: [`This run has ${known}.`] }
+    if (lens === undefined)
+      return { title: `There is no layer named “${layer}”`, lines: [`Layers in this run: ${known}.`] }
     await loadLabViews(named(lens.lab))
     return { ...target, lens }
   } catch {
@@ -63,18 +64,18 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<Target | Wro
   const { link } = parsed
   if (lab === undefined) {
     const titles = labs.map(({ id, title }) => `${title} (${id})`)
-    return { title: `There is no lab ${link.lab}`, lines: [`The labs are ${titles.join(', ')}.`] }
+    return { title: `There is no lab named “${link.lab}”`, lines: [`Available labs: ${titles.join(', ')}.`] }
   }
   if (link.scenario.kind === 'own') {
     const own = await attachFiles(await withBeats(link.scenario.scenario))
-    if (!own.ok) return { title: 'The scenario of this link cannot be opened', lines: own.lines }
+    if (!own.ok) return { title: 'Could not open the scenario in this link', lines: own.lines }
     return { link, scenario: own.scenario, source: { builtIn: undefined } }
   }
   const name = link.scenario.kind === 'first' ? lab.first : link.scenario.name
   const file = lab.scenarios.find((one) => one.name === name)
   if (file === undefined) return unknownScenario(lab, name)
   const loaded = await loadBuiltIn(file.name)
-  if (!loaded.ok) return { title: `${file.title} cannot be loaded`, lines: loaded.lines, canRetry: true }
+  if (!loaded.ok) return { title: `Could not load “${file.title}”`, lines: loaded.lines, canRetry: true }
   return { link, scenario: loaded.scenario, source: { builtIn: file.name } }
 }
 
@@ -92,11 +93,11 @@ function unknownScenario(lab: ListedLab, name: string): Wrong {
   )
   const titles = lab.scenarios.flatMap((one) => (names.includes(one.name) ? [`“${one.title}”`] : []))
   return {
-    title: `There is no scenario ${name}`,
+    title: `There is no scenario named “${name}”`,
     lines: [
       titles.length > 0
         ? formatSuggestions(titles)
-        : `The menu beside the labs has all scenarios of ${lab.title}.`,
+        : `The scenario menu at the top lists all scenarios of the lab “${lab.title}”.`,
     ],
   }
 }

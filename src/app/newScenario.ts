@@ -14,7 +14,7 @@ export function newScenario({ blank }: LabContents): Promise<void> {
     else
       useNotices
         .getState()
-        .show({ kind: 'error', title: 'A new scenario cannot be made', lines: loaded.lines })
+        .show({ kind: 'error', title: 'Could not create a new scenario', lines: loaded.lines })
   })
 }
 

@@ -53,10 +53,10 @@ export async function openScenario(
       useNotices.getState().show({
         kind: 'info',
         ofPlace: true,
-        title: 'This run has changed since the file was made',
+        title: 'This run has changed since the file was saved',
         lines: placed.strays.map(
           ({ at_step }) =>
-            `Step ${at_step}: what was done here by hand followed something that does not happen any more.`,
+            `Step ${at_step}: a manual action was saved after an event that no longer occurs in this run.`,
         ),
       })
     }
@@ -64,7 +64,7 @@ export async function openScenario(
   } catch (error) {
     useNotices.getState().show({
       kind: 'error',
-      title: `${scenario.title === '' ? 'This scenario' : scenario.title} cannot be run`,
+      title: `Could not run ${scenario.title === '' ? 'this scenario' : `“${scenario.title}”`}`,
       lines: [error instanceof Error ? error.message : String(error)],
     })
     return undefined

@@ -8,7 +8,7 @@ export async function openStoredScenario(written: Scenario, isWanted: () => bool
   const { scenario = written, lines = [] } = (await migrate(written).catch(() => undefined)) ?? {}
   if (!isWanted() || (await openScenario(scenario, { builtIn: undefined })) === undefined) return false
   if (lines.length > 0 && isWanted()) {
-    const title = 'This file was migrated from an earlier release'
+    const title = 'This file was converted from an earlier version of Clusterscope'
     useNotices.getState().show({ kind: 'info', ofPlace: true, title, lines })
   }
   return true

@@ -120,11 +120,11 @@ function sayThatRunHasChanged(step: number | undefined): void {
   useNotices.getState().show({
     kind: 'info',
     ofPlace: true,
-    title: 'This run has changed since the link was made',
+    title: 'This run has changed since the link was created',
     lines: [
       step === undefined
-        ? 'Something that was done by hand may come at another moment.'
-        : `The event of the link does not happen any more. You are at step ${cursor}.`,
+        ? 'Some manual actions may now happen at a different step.'
+        : `The event that the link points to no longer occurs. Showing step ${cursor} instead.`,
     ],
   })
 }
@@ -135,8 +135,8 @@ function sayThatStepIsMissing(step: number): void {
     kind: 'error',
     ofPlace: true,
     ofStep: true,
-    title: `Step ${step} of this link does not exist`,
-    lines: [`The scenario has ${length} ${length === 1 ? 'step' : 'steps'}. You are at the last one.`],
+    title: `This run has no step ${step}`,
+    lines: [`The run has only ${length} ${length === 1 ? 'step' : 'steps'}. Showing the last step instead.`],
     action: { label: 'Go to start', run: () => usePlayer.getState().seek(0) },
   })
 }

@@ -18,13 +18,17 @@ export function useBreach(
   const breach = breaches.find(({ step }) => step === cursor) ?? (isAtEnd ? breaches[0] : undefined)
   if (breach === undefined)
     return isAtEnd && tree.branch(branch).scenario.without?.length
-      ? { says: 'The changed code broke nothing in this run; it may in another.', isBroken: false }
+      ? {
+          says: 'The modified code violated no invariant in this run, but it might in another run.',
+          isBroken: false,
+        }
       : undefined
   const { property, step } = breach
-  const more = step !== cursor && breaches.length > 1 ? ` In all, ${breaches.length} checks broke.` : ''
+  const more =
+    step !== cursor && breaches.length > 1 ? ` In total, ${breaches.length} invariants were violated.` : ''
   const why = breachWords(property.name, recording.frame(step))
   return {
     isBroken: true,
-    says: `${property.label} broke ${step === cursor ? 'here' : `at step ${step}`}${why ? `: ${why}` : ''}.${more}`,
+    says: `“${property.label}” ${step === cursor ? 'is violated at this step' : `was violated at step ${step}`}${why ? `: ${why}` : ''}.${more}`,
   }
 }

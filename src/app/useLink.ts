@@ -90,7 +90,7 @@ async function copyPlace(what: string, textOf: (link: string, opened: Opened) =>
     show({
       kind: 'error',
       title: 'This scenario is too large for a link',
-      lines: ['Export it and share the file.'],
+      lines: ['Save the scenario as a file and share the file instead.'],
     })
     return
   }
@@ -110,17 +110,17 @@ async function copy(what: string, text: string, opens: string): Promise<void> {
     await navigator.clipboard.writeText(text)
     show({
       kind: 'info',
-      title: `The ${what} is copied`,
+      title: `Copied the ${what}`,
       lines: [
         `It opens ${opens}.`,
-        ...(isOfThisMachine(location.href) ? ['Its address works on this machine alone.'] : []),
+        ...(isOfThisMachine(location.href) ? ['The link works only on this computer.'] : []),
       ],
     })
   } catch {
     show({
       kind: 'error',
-      title: 'The browser does not let the page copy',
-      lines: [`Select the ${what} and copy it:`, text],
+      title: 'The browser blocked access to the clipboard',
+      lines: [`Select the ${what} below and copy it:`, text],
     })
   }
 }

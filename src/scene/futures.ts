@@ -57,9 +57,11 @@ export function outcomesOf(
 export function nameOf({ milestones, broken }: Outcome, all: readonly Outcome[]): string {
   if (milestones.length > 0) return milestones.join(', ')
   if (broken.length > 0)
-    return `${broken.map((label) => `“${label}”`).join(', ')} ${broken.length === 1 ? 'is' : 'are'} broken`
-  if (all.length === 1) return 'all the same'
-  return all.some((other) => other.broken.length > 0) ? 'nothing is broken' : 'none of this'
+    return `${broken.map((label) => `“${label}”`).join(', ')} ${broken.length === 1 ? 'is' : 'are'} violated`
+  if (all.length === 1) return 'the same result'
+  return all.some((other) => other.broken.length > 0)
+    ? 'no invariant is violated'
+    : 'none of the other outcomes'
 }
 
 /** Letters of a name that a sentence of two lines has room for, beside another one. */
@@ -77,25 +79,32 @@ export function sentenceOf(
   const begin =
     others === 0
       ? `${capital(inWords(moved))} messages are in flight. `
-      : `${capital(inWords(moved))} of ${moved + others} messages in flight change places. `
+      : `${capital(inWords(moved))} of the ${moved + others} messages in flight are reordered. `
   const [first, second, ...more] = outcomes.map((outcome): Segment => {
     const name = nameOf(outcome, outcomes)
     return outcome.broken.length > 0 ? wrong(name) : name
   })
   if (first === undefined) return [begin]
   if (second === undefined) {
-    const all = total === 2 ? 'Both orders come' : `All ${total} orders come`
-    return [begin, `${all} to the same`, ...(typeof first === 'string' ? [] : [': ', first]), '.']
+    const all = total === 2 ? 'Both delivery orders give' : `All ${total} delivery orders give`
+    return [begin, `${all} the same result`, ...(typeof first === 'string' ? [] : [': ', first]), '.']
   }
   const isLong = outcomes.some((outcome) => nameOf(outcome, outcomes).length > LONGEST_NAME)
   if (more.length > 0 || isLong) {
-    return [begin, `Their ${total} orders come to ${inWords(outcomes.length)} different ends.`]
+    return [begin, `The ${total} delivery orders give ${inWords(outcomes.length)} different results.`]
   }
   if (outcomes.every(({ milestones }) => milestones.length === 0)) {
-    return [begin, `In ${outcomes[1]?.futures.length} of their ${total} orders `, second, '.']
+    return [begin, `In ${outcomes[1]?.futures.length} of the ${total} delivery orders, `, second, '.']
   }
   const [some, rest] = outcomes.map(({ futures }) => futures.length)
-  return [begin, `Of their ${total} orders, ${some} come to “`, first, `”, ${rest} to “`, second, '”.']
+  return [
+    begin,
+    `The result is “`,
+    first,
+    `” in ${some} of the ${total} delivery orders, and “`,
+    second,
+    `” in ${rest}.`,
+  ]
 }
 
 const WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']

@@ -19,19 +19,19 @@ export function checkIsBounded(scenario: Scenario, branches: readonly BranchOrig
 
 /** The origins of branches as they stand in a link, or what is wrong with their shape. */
 export function readOrigins(found: unknown): readonly BranchOrigin[] | string {
-  if (!Array.isArray(found)) return 'Its branches are not a list.'
-  if (found.length > MAX_BRANCHES) return `It has ${found.length} branches; at most ${MAX_BRANCHES} are read.`
+  if (!Array.isArray(found)) return 'The branches in the link are not a list.'
+  if (found.length > MAX_BRANCHES)
+    return `The link has ${found.length} branches, but the limit is ${MAX_BRANCHES}.`
   const origins: BranchOrigin[] = []
   for (const [i, entry] of found.entries()) {
     const { parent, action, later = [], way, ...rest } = Object(entry) as Record<string, unknown>
-    if (!isInteger(parent, i)) return `Branch ${i + 1} grows out of a branch that does not come before it.`
-    if (!hasStep(action)) return `Branch ${i + 1} does not say after which step it begins.`
+    if (!isInteger(parent, i)) return `The parent of branch ${i + 1} must be an earlier branch.`
+    if (!hasStep(action)) return `Branch ${i + 1} has no starting step.`
     if (!Array.isArray(later) || later.length > MAX_BRANCHES || !later.every(hasStep)) {
-      return `Branch ${i + 1} does not say how it goes on.`
+      return `Branch ${i + 1} has an invalid list of actions.`
     }
-    if (way !== undefined && !isWay(way))
-      return `Branch ${i + 1} does not say what its way has of the script.`
-    if (Object.keys(rest).length > 0) return `Branch ${i + 1} has fields that are not known here.`
+    if (way !== undefined && !isWay(way)) return `Branch ${i + 1} has an invalid counterexample.`
+    if (Object.keys(rest).length > 0) return `Branch ${i + 1} has unknown fields.`
     origins.push({ parent, action, ...(later.length > 0 && { later }), ...(way && { way }) })
   }
   return origins

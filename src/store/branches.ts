@@ -93,7 +93,8 @@ export class BranchTree {
   /** A tree in which a branch goes on with what is done at its end. Throws a RangeError for the trunk. */
   extend(id: BranchId, actions: readonly Action[]): BranchTree {
     const before = this.branch(id)
-    if (before.origin === undefined) throw new RangeError('The trunk is the scenario: it is edited')
+    if (before.origin === undefined)
+      throw new RangeError('Cannot extend the root branch: edit the scenario instead')
     const longer: Branch = {
       id,
       origin: { ...before.origin, later: [...(before.origin.later ?? []), ...actions] },

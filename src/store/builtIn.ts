@@ -29,21 +29,21 @@ async function load(address: URL): Promise<Loaded> {
   try {
     const response = await fetch(address)
     if (!response.ok) {
-      return refuse(`The server answers ${response.status} for ${address.pathname}.`, 'Reload the page.')
+      return refuse(
+        `The server returned status ${response.status} for ${address.pathname}.`,
+        'Reload the page.',
+      )
     }
     text = await readBounded(response, MAX_CHARACTERS)
   } catch {
-    return refuse('The server does not answer.', 'Check the connection, then try again.')
+    return refuse('The server is not responding.', 'Check your connection, then try again.')
   }
-  if (text === undefined) return refuse(`${address.pathname} is too large to be read.`)
+  if (text === undefined) return refuse(`${address.pathname} is too large to load.`)
   try {
     const parsed = await readScenario(text)
     return parsed.ok ? await attachFiles(parsed.scenario) : refuse(...faultLines(parsed.faults))
   } catch {
-    return refuse(
-      'The part of the page that runs it cannot be loaded.',
-      'Check the connection, then try again.',
-    )
+    return refuse('Could not load the lab for this scenario.', 'Check your connection, then try again.')
   }
 }
 

@@ -7,7 +7,9 @@ export function cutOff(all: readonly Address[], side = ''): boolean {
   const chosen = side === '' ? [] : side.split(',')
   const rest = all.filter((name) => !chosen.includes(String(name)))
   if (chosen.length > 0 && rest.length > 0) return perform({ do: 'partition', groups: [rest, chosen] })
-  const lines = [chosen.length === 0 ? 'Choose at least one node.' : 'Leave at least one node.']
-  useNotices.getState().show({ kind: 'error', title: 'A cut has two sides', lines })
+  const lines = [
+    chosen.length === 0 ? 'Choose at least one node.' : 'Leave at least one node on the other side.',
+  ]
+  useNotices.getState().show({ kind: 'error', title: 'A network partition needs nodes on both sides', lines })
   return false
 }

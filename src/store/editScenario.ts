@@ -34,7 +34,7 @@ function editBorrowed(
   if (!outcome.ok) return outcome.faults
   take(outcome.next)
   if (outcome.leftOut !== undefined)
-    sayWhatIsLeftOut(outcome.leftOut, 'The title of the run leads to others.')
+    sayWhatIsLeftOut(outcome.leftOut, 'Click the run’s title to choose another run.')
   return []
 }
 
@@ -50,7 +50,7 @@ export function editScenario(what: string, change: (scenario: Scenario) => Scena
     const lines = allowed === undefined ? [] : [`You may ${allowedWords(allowed)}.`]
     useNotices
       .getState()
-      .show({ kind: 'error', ofPlace: true, title: `A challenge keeps ${what} as it is`, lines })
+      .show({ kind: 'error', ofPlace: true, title: `You cannot change ${what} in a challenge`, lines })
     return
   }
   if (borrower === undefined) usePlayer.getState().seek(opened?.cursor ?? 0)
@@ -61,7 +61,7 @@ export function editScenario(what: string, change: (scenario: Scenario) => Scena
   useNotices.getState().show({
     kind: 'error',
     ofPlace: true,
-    title: `This value of ${what} does not fit the scenario`,
+    title: `This value for ${what} is not valid in this scenario`,
     lines: faultSentences(faults),
   })
 }

@@ -23,13 +23,17 @@ export function inWords(protocol: AnyProtocol, edited: Scenario, original: Scena
   const changes = [...changesBetween(protocol, edited, original), ...putBack(protocol, edited, original)]
   const from = `“${original.title}”`
   if (changes.length === 0) {
-    return { ...edited, title: `By hand in ${from}`, summary: `${from}, with what was done to it by hand.` }
+    return {
+      ...edited,
+      title: `${from} with your actions`,
+      summary: `This is ${from} with your own actions added.`,
+    }
   }
   const whole = `${LIST.format(changes.map(({ now }) => now))} in ${from}`
   return {
     ...edited,
     title: whole.length <= MAX_TITLE ? whole : `${changes.length} changes in ${from}`,
-    summary: `${from}, but ${withAndWithout(changes, edited)}.`,
+    summary: `This is ${from}, but ${withAndWithout(changes, edited)}.`,
   }
 }
 
@@ -49,7 +53,7 @@ function putBack(protocol: AnyProtocol, edited: Scenario, original: Scenario): C
     .filter((line) => !(line in bent))
     .map((line) => ({
       name: line,
-      now: `“${findLine(protocol.listing(edited), line)?.line.text ?? line}” put back`,
+      now: `“${findLine(protocol.listing(edited), line)?.line.text ?? line}” restored`,
       before: undefined,
     }))
 }

@@ -95,7 +95,7 @@ export function besidePageBeat(side: -1 | 1): StopBeat | undefined {
   return page?.beats[page.now + side]
 }
 
-export const LECTURE_ENDS = 'The lecture ends here.'
+export const LECTURE_ENDS = 'End of the lecture'
 
 /** Goes on with the next beat of a page, or the next stop, or says that there is none; back to the beat before, or the end of the stop before. */
 export function goOn(side: -1 | 1): void {

@@ -87,7 +87,7 @@ export function parseLink(path: string): LinkResult {
     const found = path.length.toLocaleString('en')
     return refuse(
       'tooLarge',
-      `It has ${found} characters; at most ${MAX_LINK.toLocaleString('en')} are read.`,
+      `The link has ${found} characters, but the limit is ${MAX_LINK.toLocaleString('en')}.`,
     )
   }
   try {
@@ -112,9 +112,11 @@ class Refusal extends Error {
 /** Throws a Refusal. */
 function read(path: string): LinkResult {
   const [before, lab, name, step, last, ...rest] = path.split('/')
-  if (before !== '' || rest.length > 0) throw new Refusal(problem('invalid', 'It names no place here.'))
+  if (before !== '' || rest.length > 0)
+    throw new Refusal(problem('invalid', 'The link does not point to a page of Clusterscope.'))
   if (lab === undefined || lab === '') return place(undefined, { kind: 'first' })
-  if (!/^[a-z][a-z0-9-]{0,39}$/.test(lab)) throw new Refusal(problem('invalid', 'It names no lab.'))
+  if (!/^[a-z][a-z0-9-]{0,39}$/.test(lab))
+    throw new Refusal(problem('invalid', 'The lab name in the link is invalid.'))
   if (name === undefined || name === '') return place(lab, { kind: 'first' })
   const { scenario, isOld } = readScenario(lab, name)
   const cursor = readCursor(step)
@@ -137,13 +139,15 @@ function readScenario(lab: string, name: string): { scenario: LinkedScenario; is
   const packed = /^(?:~|%7E)(.*)$/i.exec(name)?.[1]
   if (packed === undefined) {
     if (!/^[a-z0-9][a-z0-9-]{0,99}$/i.test(name)) {
-      throw new Refusal(problem('invalid', 'It names no scenario.'))
+      throw new Refusal(problem('invalid', 'The scenario name in the link is invalid.'))
     }
     return { scenario: { kind: 'builtIn', name }, isOld: true }
   }
   const { scenario, v } = readPacked(packed, 'scenario', ['scenario'])
   if (isObject(scenario) && typeof scenario.lab === 'string' && scenario.lab !== lab) {
-    throw new Refusal(problem('invalid', `It names the lab ${lab}, and its scenario is for another one.`))
+    throw new Refusal(
+      problem('invalid', `The link is for the lab “${lab}”, but its scenario belongs to another lab.`),
+    )
   }
   const checked = checkScenario(scenario, formats)
   if (!checked.ok) {
@@ -155,7 +159,7 @@ function readScenario(lab: string, name: string): { scenario: LinkedScenario; is
 
 function readCursor(step: string | undefined): number {
   if (step === undefined || step === '') return 0
-  if (!/^\d{1,9}$/.test(step)) throw new Refusal(problem('invalid', 'Its step is not a number.'))
+  if (!/^\d{1,9}$/.test(step)) throw new Refusal(problem('invalid', 'The step in the link is not a number.'))
   return Number(step)
 }
 
@@ -164,7 +168,7 @@ function readBranches(packed: string): Pick<Link, 'branches' | 'branch' | 'event
   const origins = readOrigins(branches)
   if (typeof origins === 'string') throw new Refusal(problem('invalid', origins))
   if (!Number.isInteger(current) || (current as number) < 0 || (current as number) > origins.length) {
-    throw new Refusal(problem('invalid', 'It opens a branch that it does not have.'))
+    throw new Refusal(problem('invalid', 'The link points to a branch that it does not contain.'))
   }
   return {
     branches: origins,
@@ -184,9 +188,9 @@ function readPacked(
   const unpacked = unpack(packed, MAX_CHARACTERS)
   if (!unpacked.ok) {
     const said = {
-      truncated: `The end of its ${part} is missing.`,
-      invalid: `Its ${part} is damaged.`,
-      tooLarge: `Its ${part} has more than ${MAX_CHARACTERS / 1e6} million characters.`,
+      truncated: `The data for the link’s ${part} is incomplete.`,
+      invalid: `The data for the link’s ${part} is corrupted.`,
+      tooLarge: `The data for the link’s ${part} is longer than ${MAX_CHARACTERS / 1e6} million characters.`,
     } as const
     throw new Refusal(problem(unpacked.reason, said[unpacked.reason]))
   }
@@ -206,17 +210,17 @@ function readPacked(
 const MAX_FAULTS = 5
 
 const TITLES = {
-  truncated: 'This link is cut off',
-  newer: 'This link was made by a newer version of Clusterscope',
-  invalid: 'This link cannot be read',
-  tooLarge: 'This link is too large',
+  truncated: 'This link is incomplete',
+  newer: 'This link was created by a newer version of Clusterscope',
+  invalid: 'This link is invalid',
+  tooLarge: 'This link is too long',
 } as const satisfies Record<LinkProblem['kind'], string>
 
 const REMEDIES = {
-  truncated: 'Copy the whole link again, or ask for the scenario as a file.',
+  truncated: 'Copy the whole link again, or ask the sender for the scenario file.',
   newer: 'Reload the page to get the newest version, then open the link again.',
-  invalid: 'Copy the link again, or ask for the scenario as a file.',
-  tooLarge: 'Ask for the scenario as a file and open that.',
+  invalid: 'Copy the link again, or ask the sender for the scenario file.',
+  tooLarge: 'Ask the sender for the scenario file, and open the file instead.',
 } as const satisfies Record<LinkProblem['kind'], string>
 
 export function problem(kind: LinkProblem['kind'], ...found: readonly string[]): LinkProblem {

@@ -39,7 +39,7 @@ export async function placeOf(
   builtIn: string | undefined,
 ): Promise<LinkedPlace | LinkProblem> {
   if (!checkIsBounded(written, link.branches)) {
-    return problem('tooLarge', 'It has more branches than are read for a scenario of this length.')
+    return problem('tooLarge', 'The link has too many branches for a scenario of this length.')
   }
   const { branches, cursor, event } = await withNames(link, builtIn, written)
   try {
@@ -50,7 +50,7 @@ export async function placeOf(
     const moved = event === undefined ? shift(link.branches, grown.tree, link.branch, cursor) : 0
     return { ...grown, scenario, hasStrays, branch: link.branch, cursor: cursor + moved, event }
   } catch {
-    return problem('invalid', 'Its branches cannot be run.')
+    return problem('invalid', 'The branches in the link could not be simulated.')
   }
 }
 

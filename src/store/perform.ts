@@ -15,8 +15,12 @@ export function perform(action: Action | readonly Action[], steps = 1): boolean 
   const faults = useSession.getState().act(action, steps)
   if (faults.length === 0) return true
   const lines = faultSentences(faults)
-  useNotices
-    .getState()
-    .show({ kind: 'error', ofPlace: true, ofStep: true, title: 'This cannot be done here', lines })
+  useNotices.getState().show({
+    kind: 'error',
+    ofPlace: true,
+    ofStep: true,
+    title: 'This action is not possible at this step',
+    lines,
+  })
   return false
 }

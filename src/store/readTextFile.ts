@@ -8,23 +8,21 @@ import { useNotices } from './notices.ts'
  */
 export async function readTextFile(file: File, maxBytes: number): Promise<string> {
   if (file.size > maxBytes) {
-    throw new Error(
-      `${file.name} has ${megabytes(file.size)} MB; at most ${megabytes(maxBytes)} MB are read here.`,
-    )
+    throw new Error(`${file.name} is ${megabytes(file.size)} MB, but the limit is ${megabytes(maxBytes)} MB.`)
   }
   let bytes: ArrayBuffer
   try {
     bytes = await file.arrayBuffer()
   } catch {
     // A folder, or a file that was moved or locked since.
-    throw new Error('The browser cannot read it: it is a folder, or was moved.')
+    throw new Error('The browser could not read the file. It may be a folder, or it may have been moved.')
   }
   const decoded = decode(new Uint8Array(bytes))
   if (!decoded.ok) throw new Error(`${file.name} ${decoded.why}.`)
   if (decoded.text.trim() === '') throw new Error(`${file.name} is empty.`)
   const { note } = decoded
   if (note !== undefined) {
-    useNotices.getState().show({ kind: 'info', title: `${file.name} was read`, lines: [`It ${note}.`] })
+    useNotices.getState().show({ kind: 'info', title: `Opened ${file.name}`, lines: [`The file ${note}.`] })
   }
   return decoded.text
 }

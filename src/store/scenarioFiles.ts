@@ -32,11 +32,11 @@ export async function loadText(name: string): Promise<string> {
   try {
     response = await fetch(new URL(name, document.baseURI))
   } catch {
-    throw new Error(`${name} cannot be loaded. Check the connection, then try again.`)
+    throw new Error(`Could not load ${name}. Check your connection, then try again.`)
   }
-  if (!response.ok) throw new Error(`The server answers ${response.status} for ${name}.`)
+  if (!response.ok) throw new Error(`The server returned status ${response.status} for ${name}.`)
   const text = await readBounded(response, MAX_CHARACTERS)
-  if (text === undefined) throw new Error(`${name} is too large to be read.`)
+  if (text === undefined) throw new Error(`${name} is too large to load.`)
   texts.set(name, text)
   return text
 }

@@ -29,7 +29,9 @@ export function refuseTooLarge({ format }: AnyProtocol, scenario: Scenario): voi
   const count = format.nodeCount?.(scenario) ?? 0
   if (count <= MAX_NODES) return
   const [found, most] = [count, MAX_NODES].map((number) => number.toLocaleString('en'))
-  throw new RangeError(`It has ${found} nodes; the page shows up to ${most}. The command line runs it.`)
+  throw new RangeError(
+    `The scenario has ${found} nodes, but the page can show at most ${most}. Run it with the command-line tool instead.`,
+  )
 }
 
 /** A recording of more steps is not kept for who may undo an edit. */
@@ -87,24 +89,27 @@ const frameOf = (recording: Recording<unknown>, cursor: number) =>
 function sayItFailed(error: unknown): void {
   useNotices.getState().show({
     kind: 'error',
-    title: 'The run cannot go on',
+    title: 'The simulation stopped because of an error',
     lines: [error instanceof Error ? error.message : String(error)],
   })
 }
 
 const LEFT_OUT: Readonly<Record<LeftOut, string>> = {
-  byHand: 'What was done to messages by hand is left out',
-  allOfScript: 'What this scenario does to messages is left out',
-  someOfScript: 'Some of what this scenario does to messages is left out',
+  byHand: 'Your actions on messages were removed',
+  allOfScript: 'The scenario’s scripted actions on messages were removed',
+  someOfScript: 'Some of the scenario’s scripted actions on messages were removed',
 }
 
 /** Says that actions on messages were left out, and whose they were. */
-export function sayWhatIsLeftOut(leftOut: LeftOut, wayBack = 'Undo returns to the run before.'): void {
+export function sayWhatIsLeftOut(
+  leftOut: LeftOut,
+  wayBack = 'Choose Undo to return to the previous run.',
+): void {
   useNotices.getState().show({
     kind: 'info',
     ofPlace: true,
     title: LEFT_OUT[leftOut],
-    lines: [`With these values there are no such messages. ${wayBack}`],
+    lines: [`With the new settings, the affected messages are never sent. ${wayBack}`],
   })
 }
 

@@ -7,7 +7,7 @@ export function Diff({ before, after }: { before: ReactNode; after: ReactNode })
     <span className={styles.diff}>
       <s data-value-is="old">{before}</s>
       <span aria-hidden="true">→</span>
-      <span className="visually-hidden">becomes</span>
+      <span className="visually-hidden">changes to</span>
       <b data-value-is="new">{after}</b>
     </span>
   )

@@ -141,7 +141,7 @@ export function Figure({
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the drawing is one tab stop; up and down choose a node in it
         tabIndex={0}
         role="group"
-        aria-label={`${label}. Up and down choose a node, Enter opens its menu.`}
+        aria-label={`${label}. Use the up and down arrow keys to select a node, and Enter to open its menu.`}
         onKeyDown={(event) => chooseByKey(event, ids, selected, select, openNode)}
         onClick={(event: MouseEvent) => {
           const node = nodeAt(event)

@@ -21,7 +21,7 @@ export function InFlight() {
   const flying = shownMessages(opened.frame)
     .filter(({ look }) => look.tone !== 'lost')
     .sort((a, b) => byImportance(a.look, b.look))
-  if (flying.length === 0) return <span className={styles.none}>nothing</span>
+  if (flying.length === 0) return <span className={styles.none}>no messages</span>
   return (
     <span className={`${styles.list} ${all ? styles.all : ''}`}>
       {flying.slice(0, all ? flying.length : SHOWN).map(({ record, look }) => (
@@ -32,7 +32,7 @@ export function InFlight() {
           data-flying={record.id}
           data-tone={look.tone}
           aria-haspopup="menu"
-          aria-label={`${opened.protocol.label(record.message)} from ${record.from} to ${record.to}: what to do with it`}
+          aria-label={`${opened.protocol.label(record.message)} from ${record.from} to ${record.to}: open the message menu`}
           onClick={(event) => {
             const box = event.currentTarget.getBoundingClientRect()
             setMenu({ message: record.id, at: { x: box.left, y: box.bottom } })
@@ -47,7 +47,7 @@ export function InFlight() {
       ))}
       {flying.length > SHOWN && (
         <button type="button" className={styles.more} aria-expanded={all} onClick={() => setAll(!all)}>
-          {all ? 'fewer' : `+${flying.length - SHOWN}`}
+          {all ? 'Show fewer' : `+${flying.length - SHOWN}`}
         </button>
       )}
       {canAsk(opened) && (
@@ -55,8 +55,8 @@ export function InFlight() {
           type="button"
           className={styles.futures}
           data-asks-futures
-          aria-label="What could happen?"
-          title="What could happen? Every order in which they may arrive (W)"
+          aria-label="What if?"
+          title="What if these messages arrive in a different order? (W)"
           onClick={useAsked.getState().open}
         >
           <Split size={16} aria-hidden="true" />

@@ -63,7 +63,7 @@ export function Inspector({
       </header>
       <dl className={styles.fields}>
         {children}
-        <Field title="all in flight" name="flying">
+        <Field title="In flight" name="flying">
           <InFlight />
         </Field>
       </dl>
@@ -121,7 +121,7 @@ export function Field({
         // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard has the values in the pane of "Why?"
         <dt
           className={styles.asks}
-          title="Why is it so?"
+          title="Click to see why this field has this value"
           onClick={({ currentTarget }) =>
             askAboutField(currentTarget.closest<HTMLElement>('[data-inspected]')?.dataset.inspected, name)
           }
@@ -138,5 +138,5 @@ export function Field({
 
 /** When what is on the highlighter changes. */
 export function When({ focus }: { focus: Pick<Focus, 'onArrival'> }) {
-  return <small className={styles.when}>{focus.onArrival ? 'on arrival' : 'just now'}</small>
+  return <small className={styles.when}>{focus.onArrival ? 'on arrival' : 'just changed'}</small>
 }

@@ -33,7 +33,7 @@ function Switches({ layers }: { layers: readonly Layer[] }) {
   const switches = useView((view) => view.layers)
   const setLayer = useView((view) => view.setLayer)
   return (
-    <fieldset className={styles.switches} aria-label="Shown on the figure">
+    <fieldset className={styles.switches} aria-label="Show in the figure">
       {layers.map(({ name, label, on }) => (
         <label key={name}>
           <input

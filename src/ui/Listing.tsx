@@ -64,7 +64,7 @@ export function Listing({
     box.current.scrollTop = fits ? start : offsetTop - above * offsetHeight
   }, [done, height])
   return (
-    <section ref={box} className={styles.listing} aria-label="Pseudo-code" data-listing>
+    <section ref={box} className={styles.listing} aria-label="Pseudocode" data-listing>
       {shown.length === 0 && (
         <p className={styles.idle}>
           {done === undefined ? 'No code has run yet.' : 'No code runs in this step.'}
@@ -76,7 +76,7 @@ export function Listing({
             <span>{procedure.signature}</span>
             {step && (
               <em>
-                {when === 'running' ? 'running at' : 'next, at'}{' '}
+                {when === 'running' ? 'running on' : 'runs next on'}{' '}
                 {step.node !== null && <NodeId address={step.node} tone={toneOf(step.node)} />}
               </em>
             )}
@@ -125,7 +125,7 @@ const Line = memo(function Line({
         type="button"
         className={styles.line}
         aria-current={running ? 'step' : undefined}
-        title={isOut ? 'This line is left out' : 'Go to the next step that runs this line'}
+        title={isOut ? 'This line is disabled' : 'Go to the next step that runs this line'}
         onClick={() => goToNextRunOf(line.id)}
         data-line={line.id}
       >
@@ -134,7 +134,7 @@ const Line = memo(function Line({
           <Found note={notes.findLast((note) => note.value !== undefined)} beside={text} />
         )}
         {here && here.length > 0 && (
-          <span className={styles.here} title="Who runs this line next, or waits in it">
+          <span className={styles.here} title="Threads that run this line next or are blocked on it">
             {here.map((name) => (
               <b key={name}>{name}</b>
             ))}

@@ -27,14 +27,14 @@ export function MessageMenu({
   const record = opened?.recording.message(message)
   if (opened === undefined || record === undefined) return null
   const flying = opened.frame.inFlight.includes(record)
-  const title = `${opened.protocol.label(record.message)}, ${record.from} to ${record.to}`
+  const title = `${opened.protocol.label(record.message)} from ${record.from} to ${record.to}`
   return (
     <PointMenu
       at={at}
-      title={flying ? title : `${title}: lost`}
+      title={flying ? title : `${title} (lost)`}
       onClose={onClose}
       items={[
-        ...words.map((word) => ({ label: `Follow ${word}`, run: () => follow(word) })),
+        ...words.map((word) => ({ label: `Follow the word “${word}”`, run: () => follow(word) })),
         { label: 'Deliver now', disabled: !flying, run: () => perform({ do: 'deliver', message }) },
         {
           label: `Delay by ${DELAY_ms} ms`,
@@ -43,19 +43,19 @@ export function MessageMenu({
         },
         {
           label: 'Duplicate',
-          hint: 'It arrives twice',
+          hint: 'The message arrives twice',
           disabled: !flying,
           run: () => perform({ do: 'duplicate', message }),
         },
         {
           label: 'Drop',
-          hint: 'It never arrives',
+          hint: 'The message never arrives',
           disabled: !flying,
           run: () => perform({ do: 'drop', message }),
         },
         {
           label: 'Reorder',
-          hint: 'Or drag it: past another, or away to lose it',
+          hint: 'Or drag it past another message',
           disabled: !flying,
           run: () => takeHold({ message }),
         },

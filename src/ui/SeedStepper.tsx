@@ -8,8 +8,8 @@ export function SeedStepper() {
   if (seed === undefined) return null
   return (
     <Stepper
-      label="seed"
-      title="Start of the random numbers: the same seed gives the same run"
+      label="Seed"
+      title="Random seed: the same seed always produces the same run"
       value={seed}
       min={0}
       max={1_000_000}

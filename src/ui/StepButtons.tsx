@@ -5,14 +5,14 @@ import { Button } from './Button.tsx'
 import styles from './StepButtons.module.css'
 
 const BEFORE = [
-  { move: 'toStart', label: 'To start', key: 'Home', Icon: SkipBack },
+  { move: 'toStart', label: 'Go to start', key: 'Home', Icon: SkipBack },
   { move: 'previousMilestone', label: 'Previous', key: '[', Icon: StepBack },
   { move: 'back', label: 'Step back', key: '←', Icon: ChevronLeft },
 ] as const
 const AFTER = [
   { move: 'forward', label: 'Step forward', key: '→', Icon: ChevronRight },
   { move: 'nextMilestone', label: 'Next', key: ']', Icon: StepForward },
-  { move: 'toEnd', label: 'To end', key: 'End', Icon: SkipForward },
+  { move: 'toEnd', label: 'Go to end', key: 'End', Icon: SkipForward },
 ] as const
 
 /** The moves along the timeline of a page that is no run, as buttons. */

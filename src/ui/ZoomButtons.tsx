@@ -31,8 +31,8 @@ export function ZoomButtons() {
       <div>
         <button
           type="button"
-          aria-label="Show all"
-          title="Show all (0)"
+          aria-label="Reset zoom"
+          title="Reset zoom (0)"
           disabled={camera.k <= 1}
           onClick={() => controls.home()}
         >
@@ -40,8 +40,8 @@ export function ZoomButtons() {
         </button>
         <button
           type="button"
-          aria-label="Follow the event"
-          title="Keep the node of the event in sight (V)"
+          aria-label="Follow the active node"
+          title="Follow the active node (V)"
           aria-pressed={following}
           onClick={() => follow(!following)}
         >

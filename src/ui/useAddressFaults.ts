@@ -5,7 +5,7 @@ import { useNotices } from '../store/notices.ts'
 export function useAddressFaults(
   rest: string,
   read: (rest: string) => { readonly faults: readonly string[] },
-  advice = 'The rest of it is shown.',
+  advice = 'The valid parts of the link were applied.',
 ): void {
   useEffect(() => {
     const { faults } = read(rest)
@@ -13,7 +13,7 @@ export function useAddressFaults(
     useNotices.getState().show({
       kind: 'error',
       ofPlace: true,
-      title: 'This link cannot be shown wholly',
+      title: 'Part of this link is invalid',
       lines: [...faults, advice],
     })
   }, [rest, read, advice])

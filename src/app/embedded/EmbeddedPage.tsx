@@ -21,7 +21,7 @@ export function EmbeddedPage() {
       <RunPage views={layer?.views ?? views} home={<Home link={currentLink()} />}>
         {page && (
           <main className={styles.other}>
-            <p>This place is no run, and needs the whole page.</p>
+            <p>Only runs can be embedded. Open this page in Clusterscope instead.</p>
             <Home link={location.href.replace(/\?[^#]*/, '')} />
           </main>
         )}
@@ -33,7 +33,13 @@ export function EmbeddedPage() {
 /** The name of the product, which opens the whole page at the same place. */
 function Home({ link = './' }: { link?: string | undefined }) {
   return (
-    <a className={styles.home} href={link} target="_blank" rel="noopener" title="Open the whole page here">
+    <a
+      className={styles.home}
+      href={link}
+      target="_blank"
+      rel="noopener"
+      title="Open this step in Clusterscope"
+    >
       <Brand />
       <span>Clusterscope</span>
     </a>

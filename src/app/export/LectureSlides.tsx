@@ -19,10 +19,11 @@ export function LectureSlides({ id }: { id: string }) {
       return [await slidesOf(title, pages)]
     })
   return (
-    <Dialog title={`Slides of ${title}`} onClose={close}>
+    <Dialog title={`Export ${title} as slides`} onClose={close}>
       <dl className={styles.kinds}>
         <dt>
-          The beats of all its runs, one a slide <small>the page goes through the runs for it</small>
+          One slide for each key step{' '}
+          <small>Clusterscope opens each run of the lecture to draw the slides.</small>
         </dt>
         <dd>
           <Button disabled={state.share !== undefined} onClick={() => void start()}>

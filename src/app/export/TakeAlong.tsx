@@ -22,7 +22,7 @@ interface Kind extends FileKind {
 }
 
 const PAGE: Kind = {
-  label: 'One HTML file',
+  label: 'HTML file',
   ending: 'html',
   type: 'text/html',
   make: async ({ tree, branch, cursor }) => [
@@ -32,7 +32,7 @@ const PAGE: Kind = {
 
 async function loadPlayer(): Promise<string> {
   const answer = await fetch('player.html').catch(() => undefined)
-  if (!answer?.ok) throw new Error('a part of it cannot be loaded. Check the connection, then try again.')
+  if (!answer?.ok) throw new Error('the player could not be loaded. Check your connection, then try again.')
   return answer.text()
 }
 
@@ -83,7 +83,7 @@ const animation = (from: number, to: number): Kind => ({
 })
 
 const TRACE: Kind = {
-  label: 'JSON lines',
+  label: 'JSON Lines',
   ending: 'jsonl',
   type: 'application/jsonl',
   make: ({ protocol, tree, branch, length }, work) =>
@@ -124,28 +124,28 @@ export function TakeAlong() {
       </Button>
     ))
   return (
-    <Dialog title="Take it along" onClose={close}>
+    <Dialog title="Export" onClose={close}>
       <dl className={styles.kinds}>
         <dt>
-          The run, to step through <small>opens anywhere, without a network</small>
+          Interactive run <small>A single file that works offline</small>
         </dt>
         <dd>{buttons([PAGE])}</dd>
-        <dt>This frame, as it is on screen</dt>
+        <dt>Image of the current step</dt>
         <dd>{buttons(FRAME)}</dd>
         <dt>
-          The beats, one a page <small>claim, picture, question; the slides have the notes</small>
+          Key steps, one per page <small>Headline, figure and question. Slides include speaker notes.</small>
         </dt>
         <dd>{buttons(BEATS)}</dd>
         <dt>
-          An animation <small>at most {MOST_FRAMES} steps, one a second</small>
+          Animation <small>Up to {MOST_FRAMES} steps, one per second</small>
         </dt>
         <dd>
-          {stepField('from step', from, setFrom)}
+          {stepField('From step', from, setFrom)}
           {stepField('to', to, setTo)}
           {buttons([animation(from, to)])}
         </dd>
         <dt>
-          The trace <small>the lines of clusterscope trace</small>
+          Trace of all steps <small>Same output as the clusterscope trace command</small>
         </dt>
         <dd>{buttons([TRACE])}</dd>
       </dl>

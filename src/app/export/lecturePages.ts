@@ -32,7 +32,8 @@ async function openRun(path: string, work: Work): Promise<Opened> {
     await work.at(0)
     const { opened } = useSession.getState()
     if (isAwaited()) continue
-    if (opened === undefined || opened.source.builtIn !== name) throw new Error(`${name} cannot be opened.`)
+    if (opened === undefined || opened.source.builtIn !== name)
+      throw new Error(`the scenario ${name} could not be opened.`)
     if (!opened.recordingOn && document.querySelector(`main[data-lab="${lab}"]`)) return opened
   }
 }

@@ -37,9 +37,9 @@ export function useMaking() {
       signal.throwIfAborted()
       const name = fileName(title, ending)
       download(name, type, ...parts)
-      setSays(`${name} is made.`)
+      setSays(`Exported ${name}.`)
     } catch (error) {
-      if (!signal.aborted) setSays(`The file could not be made: ${(error as Error).message}`)
+      if (!signal.aborted) setSays(`Export failed: ${(error as Error).message}`)
     } finally {
       setShare(undefined)
     }
@@ -55,7 +55,7 @@ export function Progress({ share, says, cancel }: Omit<ReturnType<typeof useMaki
         says
       ) : (
         <>
-          <progress value={share} aria-label="How far it is" />
+          <progress value={share} aria-label="Export progress" />
           <Button onClick={cancel}>Cancel</Button>
         </>
       )}

@@ -4,7 +4,7 @@ import type { PaintWords } from './handout.ts'
 export const paintWords: PaintWords = async (words, size, width) => {
   const canvas = document.createElement('canvas')
   const context = canvas.getContext('2d')
-  if (context === null) throw new Error('This browser paints no words.')
+  if (context === null) throw new Error('this browser cannot draw text on a canvas.')
   const font = `${3 * size}px "Source Serif 4", Georgia, serif`
   context.font = font
   const lines = ['']

@@ -21,7 +21,7 @@ const MARGIN = 12
 export async function pictureOfStage(title: string, withSentence: boolean): Promise<Picture> {
   const stage = document.querySelector('[data-stage]')
   const part = withSentence ? stage : stage?.querySelector('[data-figure]')
-  if (part == null) throw new Error('There is no figure on the page.')
+  if (part == null) throw new Error('this page has no figure.')
   // What changes its colour or its place has arrived.
   for (const animation of document.getAnimations()) animation.finish()
   const box = part.getBoundingClientRect()
@@ -66,6 +66,6 @@ export async function paint({ svg, width, height }: Picture, scale: number): Pro
 export async function pngOf(picture: Picture, scale = 2): Promise<Uint8Array<ArrayBuffer>> {
   const canvas = await paint(picture, scale)
   const blob = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'))
-  if (blob === null) throw new Error('The picture is too large for this browser.')
+  if (blob === null) throw new Error('the image is too large for this browser.')
   return new Uint8Array(await blob.arrayBuffer())
 }

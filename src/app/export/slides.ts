@@ -15,7 +15,7 @@ export async function slidesOf(title: string, pages: readonly BeatPage[]): Promi
   file.layout = 'LAYOUT_WIDE'
   const width = SLIDE.width - 2 * EDGE
   file.defineSlideMaster({
-    title: 'Beat',
+    title: 'Key step',
     objects: [
       {
         placeholder: {
@@ -40,7 +40,7 @@ export async function slidesOf(title: string, pages: readonly BeatPage[]): Promi
   const top = 0.3 + CLAIM_HEIGHT + 0.1
   const bottom = SLIDE.height - 0.2 - QUESTION_HEIGHT
   for (const { claim, question, notes, picture } of pages) {
-    const slide = file.addSlide({ masterName: 'Beat' })
+    const slide = file.addSlide({ masterName: 'Key step' })
     slide.addText(withoutControls(claim), { placeholder: 'claim' })
     const size = fitInto(picture, { width, height: bottom - top })
     slide.addImage({

@@ -28,7 +28,7 @@ async function* picturesAt(
       seek(step)
       await isPainted()
       const { opened } = useSession.getState()
-      if (opened?.scenario !== scenario) throw new Error('Another scenario was opened meanwhile.')
+      if (opened?.scenario !== scenario) throw new Error('another scenario was opened during the export.')
       yield { opened: shownRun() ?? opened, picture: await pictureOfStage(scenario.title, withSentence) }
       await work.at((i + 1) / steps.length)
     }

@@ -30,12 +30,12 @@ export function FirstMinute() {
       </div>
       {!has('timeline') && (
         <Button weight="solid" className="first-step" onClick={() => usePlayer.getState().forward()}>
-          {isTouch ? 'Tap to take a step' : 'Press → to take a step'}
+          {isTouch ? 'Tap for the next step' : 'Press → for the next step'}
         </Button>
       )}
       {!has('header') && (
         <Button weight="quiet" className="first-skip" onClick={endFirstMinute}>
-          Skip
+          Skip the tour
         </Button>
       )}
     </div>

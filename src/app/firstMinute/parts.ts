@@ -19,16 +19,16 @@ export interface Part {
 const paneAnchors = (id: PaneId) => ({ anchor: `[data-pane="${id}"]`, tabAnchor: `[data-tab="${id}"]` })
 
 export const PARTS: readonly Part[] = [
-  { name: 'code', at: 1, words: 'The line that runs now', ...paneAnchors('Code') },
-  { name: 'timeline', at: 3, words: 'Every step, there and back', anchor: '[data-part="timeline"]' },
-  { name: 'state', at: 7, words: 'What this node knows now', ...paneAnchors('State') },
-  { name: 'checks', at: 11, words: 'What holds, and what not', ...paneAnchors('Checks') },
+  { name: 'code', at: 1, words: 'The code that is running', ...paneAnchors('Code') },
+  { name: 'timeline', at: 3, words: 'Drag to move through the run', anchor: '[data-part="timeline"]' },
+  { name: 'state', at: 7, words: 'The state of this node', ...paneAnchors('State') },
+  { name: 'checks', at: 11, words: 'Invariants, checked at every step', ...paneAnchors('Checks') },
   {
     name: 'actions',
     at: 16,
-    words: 'Now crash a node yourself',
+    words: 'Now try crashing a node',
     anchor: '[data-control], [data-inspected] header button:last-child',
     tabAnchor: '[data-tab="State"]',
   },
-  { name: 'header', at: 16, words: 'More runs are up here', anchor: '[data-scenario-picker]' },
+  { name: 'header', at: 16, words: 'Choose another scenario here', anchor: '[data-scenario-picker]' },
 ]

@@ -10,9 +10,9 @@ import { Machines } from './Machines.tsx'
 import { type LabInStack, STACK, WHOLE_STACK } from './stack.ts'
 
 const KEYS = [
-  ['→', 'one step forward'],
-  ['←', 'one step back'],
-  ['space', 'play or pause'],
+  ['→', 'Step forward'],
+  ['←', 'Step back'],
+  ['Space', 'Play or pause'],
 ] as const
 
 /** The message that Start sends: to the Chord lab beside it, on a screen that is wide enough. */
@@ -29,10 +29,10 @@ function Arrow() {
   )
 }
 
-/** The pages of labs that are no runs, by their words in the address. */
+/** Links to the pages of each lab that do not show a single run. */
 function OtherPages({ labs }: { labs: readonly ListedLab[] }) {
   return (
-    <nav className={styles.pages} aria-label="Compare and measure">
+    <nav className={styles.pages} aria-label="Comparisons and experiments">
       {labs
         .map((lab) => ({ ...lab, pages: lab.pages.filter(({ load }) => load !== undefined) }))
         .filter(({ pages }) => pages.length > 0)
@@ -41,10 +41,8 @@ function OtherPages({ labs }: { labs: readonly ListedLab[] }) {
             {lab.title}:{' '}
             {lab.pages.map(({ id, title }, i) => (
               <Fragment key={id}>
-                {i > 0 && ', '}
-                <a href={`#/${lab.id}/${id}`} title={title}>
-                  {id}
-                </a>
+                {i > 0 && ' · '}
+                <a href={`#/${lab.id}/${id}`}>{title}</a>
               </Fragment>
             ))}
           </p>
@@ -73,10 +71,10 @@ export function Home({ labs }: { labs: readonly ListedLab[] }) {
     <main className={styles.page} tabIndex={-1} data-ready="true" data-home>
       <FigureDefs />
       <section className={styles.opening}>
-        <h1>Watch a cluster decide, one event at a time.</h1>
+        <h1>Step through distributed systems, one message at a time.</h1>
         <p>
-          The labs run real protocols in your browser. Every message, timer and local decision is a step you
-          can play, stop and take back.
+          Each lab simulates a real protocol in your browser. You can pause at any message, step backward, and
+          crash nodes.
         </p>
         <dl className={styles.keys}>
           {KEYS.map(([key, words]) => (
@@ -92,12 +90,12 @@ export function Home({ labs }: { labs: readonly ListedLab[] }) {
           <Arrow />
           <Play size={16} fill="currentColor" aria-hidden="true" />
           <span>
-            Start: <code>join(50)</code>
+            Start with <code>join(50)</code>
           </span>
         </a>
         <OtherPages labs={labs} />
       </section>
-      <ol className={styles.stack} aria-label="The stack of cluster software">
+      <ol className={styles.stack} aria-label="Layers of cluster software">
         {STACK.map((layer) => (
           <li key={layer.title}>
             <section className={styles.layer}>

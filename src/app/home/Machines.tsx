@@ -16,11 +16,11 @@ export function Machines({ pictures }: { pictures: readonly Picture[] }) {
     <div
       className={styles.row}
       role="img"
-      aria-label={`${machines.length} machines of the runs above, ${down} of them down`}
+      aria-label={`${machines.length} machines from the labs above, of which ${down} crashed`}
     >
       {shown.map(({ key, name, up }) => (
         <svg key={key} viewBox="0 0 32 42" className={up ? styles.up : styles.down} aria-hidden="true">
-          <title>{up ? name : `${name}, down`}</title>
+          <title>{up ? name : `${name} (crashed)`}</title>
           <rect x="1" y="1" width="30" height="40" rx="4" />
           {up ? <path d="M7 10H25M7 17H25" /> : <path d="M10 15L22 27M22 15L10 27" />}
           {up && <circle cx="10" cy="32" r="2.6" />}

@@ -58,7 +58,7 @@ async function pageOf({ place }: Stop): Promise<StopPicture | undefined> {
 
 async function drawStop({ lab, Drawing }: Thumbnail, name: string, text: string): Promise<StopPicture> {
   const read = await readScenario(text)
-  if (!read.ok) throw new Error(`The lecture has no run for ${name}`)
+  if (!read.ok) throw new Error(`The lecture refers to an invalid scenario: ${name}`)
   const { config, beats = [] } = read.scenario
   const recorder = new Recorder(protocolOf(lab), read.scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
@@ -81,7 +81,8 @@ export async function drawPictures(): Promise<Record<string, Picture>> {
 async function draw({ lab, scenario: name, step, Drawing, machines }: Thumbnail): Promise<Picture> {
   const size = [...STACK.flatMap(({ labs }) => labs), WHOLE_STACK].find((place) => place.lab === lab)?.picture
   const read = await readScenario((await texts[`/public/scenarios/${name}.json`]?.()) ?? '')
-  if (size === undefined || !read.ok) throw new Error(`The home page has no place or no run for ${lab}`)
+  if (size === undefined || !read.ok)
+    throw new Error(`The home page has no card or no valid scenario for the lab ${lab}`)
   const recorder = new Recorder(protocolOf(lab), read.scenario)
   recorder.advance(step + STEPS_BEYOND)
   const frame = recorder.recording.frame(Math.min(step, recorder.recording.length))
@@ -96,6 +97,7 @@ async function draw({ lab, scenario: name, step, Drawing, machines }: Thumbnail)
 }
 
 function withoutStyles(svg: string, name: string): string {
-  if (svg.includes(' style=')) throw new Error(`The policy of the page forbids a style in ${name}'s picture`)
+  if (svg.includes(' style='))
+    throw new Error(`The content security policy forbids the inline style in the thumbnail of ${name}`)
   return svg
 }

@@ -20,7 +20,7 @@ export interface StackLayer {
 /** The lab of all layers stands with the machines that they share. */
 export const WHOLE_STACK: LabInStack = {
   lab: 'stack',
-  words: 'All layers in one run.',
+  words: 'Follow one job through every layer.',
   picture: { width: 104, height: 50 },
 }
 
@@ -28,66 +28,66 @@ export const WHOLE_STACK: LabInStack = {
 export const STACK: readonly StackLayer[] = [
   {
     title: 'Processing',
-    does: 'turns jobs and requests into tasks',
-    also: 'also here: Spark, MPI',
+    does: 'Splits jobs and requests into tasks',
+    also: 'Other examples: Spark, MPI',
     labs: [
       {
         lab: 'mapreduce',
-        words: 'Count words over HDFS. Lose a worker, finish anyway.',
+        words: 'Count words in parallel with map, shuffle and reduce. Store files in HDFS.',
         picture: { width: 420, height: 150 },
       },
       {
         lab: 'tiers',
-        words: 'Send a request through the tiers. Wait for the slowest.',
+        words: 'See how caches and slow services affect the latency of a request.',
         picture: { width: 330, height: 150 },
       },
     ],
-    link: 'its tasks need CPU and memory',
+    link: 'Tasks need CPU and memory',
   },
   {
     title: 'Resource management',
-    does: 'gives tasks a place to run',
-    also: 'also here: YARN',
+    does: 'Decides where each task runs',
+    also: 'Another example: YARN',
     labs: [
       {
         lab: 'mesos',
-        words: 'Offer free CPU and memory to frameworks. Keep dominant shares fair.',
+        words: 'Share a cluster by offering its resources to frameworks.',
         picture: { width: 420, height: 150 },
       },
       {
         lab: 'threads',
-        words: 'Choose who runs next. Lose an update, find a deadlock.',
+        words: 'Interleave threads to find race conditions and deadlocks.',
         picture: { width: 156, height: 150 },
       },
     ],
-    link: 'its tasks read and write data',
+    link: 'Tasks read and write data',
   },
   {
     title: 'Storage',
-    does: 'finds and keeps data',
-    also: 'also here: HDFS',
+    does: 'Stores, replicates and finds data',
+    also: 'Another example: HDFS',
     labs: [
       {
         lab: 'chord',
-        words: 'Find a key while nodes join and fail.',
+        words: 'Find the node that stores a key.',
         picture: { width: 156, height: 150 },
       },
       {
         lab: 'overlays',
-        words: 'Find it by zones, digits or XOR.',
+        words: 'CAN, Pastry, Tapestry and Kademlia.',
         picture: { width: 156, height: 150 },
       },
       {
         lab: 'quorum',
-        words: 'Put at W, get at R. Is the get stale?',
+        words: 'Write to W replicas, read from R.',
         picture: { width: 180, height: 150 },
       },
       {
         lab: 'raft',
-        words: 'Elect a leader. Agree on one log.',
+        words: 'Elect a leader and replicate a log.',
         picture: { width: 180, height: 150 },
       },
     ],
-    link: 'kept on',
+    link: 'Data is stored on machines',
   },
 ]

@@ -24,11 +24,11 @@ export function LayerBar({ lens, whole }: { lens: Lens; whole: string }) {
       <button
         type="button"
         className={styles.back}
-        title="Back, at this moment (Esc)"
+        title="Return to the view of all layers at this step (Esc)"
         onClick={() => goInside(undefined)}
       >
         <ArrowLeft size="1.15em" aria-hidden="true" />
-        Back to the {whole.toLowerCase()}
+        Back to {whole.toLowerCase()}
       </button>
       {lens.all().map((one) => (
         <button key={one.id} type="button" aria-current={one === lens} onClick={() => goInside(one)}>

@@ -16,7 +16,7 @@ export function Through({ lens, children }: { lens: Lens | undefined; children: 
         menuOf: (node: Address) =>
           lens.actionsAt(node, whole).map(({ label, action, steps }) => ({
             label,
-            hint: 'In every layer',
+            hint: 'Affects all layers',
             run: () => perform(action, steps),
           })),
       },

@@ -36,7 +36,7 @@ export function layerViews(lens: Lens, own: LabViews, whole: LabViews) {
       ...own.panes.filter(({ id }) => lens.panes.includes(id)),
       {
         id: 'Checks',
-        label: 'Checks',
+        label: 'Invariants',
         kind: 'state',
         projected: true,
         Content: () => (

@@ -14,7 +14,7 @@ export function LectureBar() {
   const [before, next] = [wordsBeside(-1), wordsBeside(1)]
   if (before === undefined && next === undefined) return null
   return (
-    <nav className={styles.bar} aria-label="The way through the lecture">
+    <nav className={styles.bar} aria-label="Lecture navigation">
       <Button onClick={() => goOn(-1)} disabled={before === undefined} aria-label="Back">
         <ArrowLeft size={18} aria-hidden="true" />
       </Button>
@@ -27,11 +27,11 @@ export function LectureBar() {
       <span>
         {next && (
           <>
-            next: <b>{next}</b>
+            Next: <b>{next}</b>
           </>
         )}
       </span>
-      <Button onClick={() => goOn(1)} disabled={next === undefined} aria-label="On">
+      <Button onClick={() => goOn(1)} disabled={next === undefined} aria-label="Next">
         <ArrowRight size={18} aria-hidden="true" />
       </Button>
     </nav>

@@ -1,5 +1,6 @@
 import pictures from 'virtual:lecture-pictures'
 import { Play, Search } from 'lucide-react'
+import { formatCount } from '../../engine/explore/answer.ts'
 import { useLecture } from '../../store/lecture.ts'
 import { FigureDefs } from '../../ui/FigureDefs.tsx'
 import { useStepKeys } from '../../ui/useStepKeys.ts'
@@ -30,18 +31,18 @@ export function LecturePage({ id }: { id: string }) {
         <p>
           <button type="button" className={styles.start} onClick={() => go(reached)}>
             <Play size={16} fill="currentColor" aria-hidden="true" />
-            {now === 0 ? 'Start' : 'Go on'}
+            {now === 0 ? 'Start' : 'Continue'}
           </button>
           {reached !== stops[0] && (
             <button type="button" className={styles.again} onClick={() => go(stops[0])}>
-              from the beginning
+              Start from the beginning
             </button>
           )}
           {reached?.slides && <span className={styles.slides}>{reached.slides}</span>}
         </p>
         <button type="button" className={styles.find} onClick={() => useDialogs.getState().show('palette')}>
           <Search size={16} aria-hidden="true" />
-          slide 30, finger, offer
+          Search by topic or slide number
           <kbd>/</kbd>
         </button>
         <button
@@ -49,10 +50,10 @@ export function LecturePage({ id }: { id: string }) {
           className={styles.again}
           onClick={() => useDialogs.getState().show(`slides:${id}`)}
         >
-          Slides as PowerPoint…
+          Export as PowerPoint…
         </button>
       </section>
-      <ol className={styles.road} aria-label={`The way through ${lecture.title}`}>
+      <ol className={styles.road} aria-label={`Contents of ${lecture.title}`}>
         {stops.map((stop, i) => (
           <li
             key={`${stop.rows.join()} ${stop.question}`}
@@ -84,7 +85,7 @@ function StopCard({ stop, isNow, onOpen }: { stop: Stop; isNow: boolean; onOpen:
             dangerouslySetInnerHTML={{ __html: picture.svg }}
           />
         ) : (
-          <span>a page to try things on</span>
+          <span>Interactive page</span>
         )}
       </span>
       <span className={styles.dots} aria-hidden="true">
@@ -93,7 +94,7 @@ function StopCard({ stop, isNow, onOpen }: { stop: Stop; isNow: boolean; onOpen:
         ))}
       </span>
       <span className={styles.question}>
-        {question} {picture && <small>{picture.beats} beats</small>}
+        {question} {picture && <small>{formatCount(picture.beats, 'key step')}</small>}
       </span>
     </>
   )

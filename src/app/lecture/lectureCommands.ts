@@ -7,10 +7,10 @@ import { lectures, type Stop } from './lectures.ts'
 export const lectureCommands: readonly Command[] = lectures.flatMap((lecture) => [
   {
     id: `slides-${lecture.id}`,
-    title: `Slides of ${lecture.title}`,
+    title: `${lecture.title} as PowerPoint slides`,
     group: 'lectures' as const,
     keys: [],
-    keywords: 'powerpoint pptx take along export download',
+    keywords: 'pptx export download',
     run: () => useDialogs.getState().show(`slides:${lecture.id}`),
     enabled: () => true,
   },

@@ -26,7 +26,7 @@ const root = createRoot(document.getElementById('root') as HTMLElement)
 async function start(): Promise<void> {
   const run = keptRun()
   if (run === undefined)
-    throw new Error('This player holds no run. “Take it along…” in Clusterscope puts one in.')
+    throw new Error('This file contains no run. To create one, choose “Export…” in Clusterscope.')
   const { lab } = run.scenario
   await loadProtocol(lab)
   const checked = checkScenario(run.scenario, formats)

@@ -27,25 +27,25 @@ export function Clock({ shown }: { shown: Shown | undefined }) {
         <time role="timer">{stopwatch(elapsed_ms)}</time>
         <span>
           <b>{timeOfDay(now)}</b>
-          ends {timeOfDay(end_ms)}
+          Planned end: {timeOfDay(end_ms)}
         </span>
       </p>
-      <progress max={planned_ms} value={Math.min(elapsed_ms, planned_ms)} aria-label="Time that is over" />
+      <progress max={planned_ms} value={Math.min(elapsed_ms, planned_ms)} aria-label="Elapsed time" />
       {ahead_ms !== undefined && (
-        <div className={styles.due} title="Where the lecture is">
+        <div className={styles.due} title="Progress through the lecture">
           <i style={{ left: `${Math.min(100, (100 * (elapsed_ms + ahead_ms)) / planned_ms)}%` }} />
         </div>
       )}
       <p className={styles.pacing}>
         {ahead_ms !== undefined && (
           <>
-            <b>{aheadWords(ahead_ms)}.</b> At this pace it ends at {timeOfDay(end_ms - ahead_ms)}.
+            <b>{aheadWords(ahead_ms)}.</b> At this pace, you will finish at {timeOfDay(end_ms - ahead_ms)}.
           </>
         )}
       </p>
       <p className={styles.plan}>
         <label>
-          planned
+          Planned length
           <input
             type="number"
             min={1}
@@ -60,7 +60,7 @@ export function Clock({ shown }: { shown: Shown | undefined }) {
           min
         </label>
         <Button onClick={() => setStart({ at_ms: Date.now(), done: progress?.done })}>
-          Start the clock again
+          Restart the timer
         </Button>
       </p>
     </section>

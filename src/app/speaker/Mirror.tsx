@@ -24,12 +24,12 @@ export function Mirror({
   return (
     <div className={styles.mirror} ref={box}>
       <iframe
-        title={isAhead ? 'What comes next' : 'What the audience sees'}
+        title={isAhead ? 'Preview of the next step' : 'Audience view'}
         src={address}
         inert
         style={{ transform: `scale(${width / PROJECTION})` }}
       />
-      {link === undefined && <p>This run is too large to be mirrored.</p>}
+      {link === undefined && <p>This run is too large to preview here.</p>}
     </div>
   )
 }

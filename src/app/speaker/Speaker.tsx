@@ -19,11 +19,11 @@ export function Speaker() {
   const { name, shown, run } = usePresenting()
   useKeys(run)
   useEffect(() => {
-    document.title = 'Speaker’s window · Clusterscope'
+    document.title = 'Speaker view · Clusterscope'
   }, [])
   return (
     <main className={styles.speaker} data-ready={shown !== undefined}>
-      <h1 className="visually-hidden">Speaker’s window</h1>
+      <h1 className="visually-hidden">Speaker view</h1>
       <div className={styles.stage}>
         <Head shown={shown} />
         <div className={styles.screen}>
@@ -56,10 +56,10 @@ export function Speaker() {
 }
 
 const KEYS = [
-  { keys: ['ArrowLeft', 'ArrowRight'], words: 'back, on' },
-  { keys: ['r'], words: 'code, big' },
-  { keys: ['Shift+ArrowRight'], words: 'the other pace once' },
-  { keys: ['b'], words: 'beats or events' },
+  { keys: ['ArrowLeft', 'ArrowRight'], words: 'Back, forward' },
+  { keys: ['r'], words: 'QR code' },
+  { keys: ['Shift+ArrowRight'], words: 'One step in the other mode' },
+  { keys: ['b'], words: 'Switch mode' },
 ] as const
 
 /** The keys of steps work here as in the window that presents. */
@@ -89,9 +89,9 @@ function Head({ shown }: { shown: Shown | undefined }) {
       {shown && beats.length > 0 && (
         <>
           <span>
-            beat {reachedBeats(shown)} of {beats.length}
+            Key step {reachedBeats(shown)} of {beats.length}
           </span>
-          <span className={styles.pace}>→ goes by {pace}</span>
+          <span className={styles.pace}>Mode: {pace === 'beats' ? 'Key steps' : 'All messages'}</span>
         </>
       )}
     </p>
@@ -103,12 +103,12 @@ function Closed({ shown }: { shown: Shown | undefined }) {
   const hash = shown?.link === undefined ? '' : new URL(shown.link).hash
   return (
     <div className={styles.closed} role="status">
-      <p>{shown ? 'The window that presents is closed.' : 'No window presents.'}</p>
+      <p>{shown ? 'The presentation window was closed.' : 'No presentation window is open.'}</p>
       <Button
         weight="solid"
         onClick={() => window.open(`./${hash}`, '_blank', 'popup,width=1440,height=900')}
       >
-        {shown ? 'Open it again' : 'Open one'}
+        {shown ? 'Reopen the presentation' : 'Open a presentation window'}
       </Button>
     </div>
   )
@@ -126,7 +126,7 @@ function Notes({ shown }: { shown: Shown }) {
   const beat = shown.beats[reachedBeats(shown) - 1]?.beat
   return (
     <section className={styles.notes} aria-label="Notes" tabIndex={-1}>
-      {beat?.question && <p className={styles.ask}>Ask first: {beat.question}</p>}
+      {beat?.question && <p className={styles.ask}>Ask the class: {beat.question}</p>}
       {shown.claim && <QuietNarration sentence={shown.claim} toneOf={plainTone} />}
       {beat?.notes && <p className={styles.say}>{beat.notes}</p>}
     </section>
@@ -136,7 +136,7 @@ function Notes({ shown }: { shown: Shown }) {
 /** The beats of the run in a row, and the stop of the lecture after them. */
 function Line({ shown }: { shown: Shown }) {
   return (
-    <ol className={styles.line} aria-label="Beats">
+    <ol className={styles.line} aria-label="Key steps">
       {lineOf(shown).map(({ name, tense, isStop }) => (
         <li
           key={name}
@@ -155,9 +155,13 @@ function Next({ shown, name }: { shown: Shown; name: string | undefined }) {
   const next = nextOf(shown)
   return (
     <section className={styles.next} aria-label="Next">
-      <h2>{next?.kind === 'stop' ? 'Next in the lecture' : 'Next beat'}</h2>
+      <h2>{next?.kind === 'stop' ? 'Next in the lecture' : 'Next key step'}</h2>
       <div className={styles.coming}>
-        {next ? <Claim words={next.words} /> : <p>{shown.lecture ? LECTURE_ENDS : 'Nothing follows.'}</p>}
+        {next ? (
+          <Claim words={next.words} />
+        ) : (
+          <p>{shown.lecture ? LECTURE_ENDS : 'There are no more key steps.'}</p>
+        )}
         {name !== undefined && shown.ahead !== undefined && (
           <div className={styles.ahead}>
             <Mirror key={name} name={name} link={shown.ahead} isAhead />
@@ -170,12 +174,14 @@ function Next({ shown, name }: { shown: Shown; name: string | undefined }) {
 
 function Code({ shown, run }: { shown: Shown; run: Presenting['run'] }) {
   return (
-    <section className={styles.code} aria-label="Code for phones">
+    <section className={styles.code} aria-label="QR code">
       <QrCode link={shown.link} className={styles.modules}>
         <div>
-          <h2>This frame on their phones</h2>
-          <p>They can step on by themselves.</p>
-          <Button onClick={() => run('qr')}>{shown.isCodeBig ? 'Hide it there' : 'Show it big'}</Button>
+          <h2>QR code for this step</h2>
+          <p>Students can scan it and continue on their own.</p>
+          <Button onClick={() => run('qr')}>
+            {shown.isCodeBig ? 'Hide from audience' : 'Show to audience'}
+          </Button>
         </div>
       </QrCode>
     </section>

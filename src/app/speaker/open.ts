@@ -12,7 +12,7 @@ export function openSpeaker(): void {
   if (speaker !== null) return
   useNotices.getState().show({
     kind: 'error',
-    title: 'The browser does not let the page open a window',
+    title: 'The browser blocked the speaker view',
     lines: ['Allow pop-up windows for this page, then try again.'],
   })
 }

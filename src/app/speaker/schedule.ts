@@ -42,9 +42,9 @@ export function aheadBy(
 /** Less than a minute is nobody's fault. */
 export function aheadWords(ahead_ms: number): string {
   const minutes = Math.trunc(ahead_ms / MINUTE_ms)
-  if (minutes === 0) return 'On time'
+  if (minutes === 0) return 'On schedule'
   const count = Math.abs(minutes)
-  return `${count} ${count === 1 ? 'minute' : 'minutes'} ${minutes > 0 ? 'ahead' : 'behind'}`
+  return `${count} ${count === 1 ? 'minute' : 'minutes'} ${minutes > 0 ? 'ahead of' : 'behind'} schedule`
 }
 
 /** A time as on a stopwatch: minutes, however many, and seconds. */

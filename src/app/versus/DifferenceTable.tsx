@@ -1,3 +1,4 @@
+import { formatNodeName } from '../../scene/nodeName.ts'
 import type { Differences, Standing } from '../../scene/versus/differences.ts'
 import { PropertyIcon } from '../../ui/PropertyIcon.tsx'
 import styles from './DifferenceTable.module.css'
@@ -20,7 +21,7 @@ export function DifferenceTable({
         <table>
           <thead>
             <tr>
-              {['A', 'What differs', 'B'].map((word) => (
+              {['A', 'Invariant or field', 'B'].map((word) => (
                 <th key={word} scope="col">
                   <span className="visually-hidden">{word}</span>
                 </th>
@@ -41,7 +42,7 @@ export function DifferenceTable({
                   <code>{a}</code>
                 </td>
                 <th scope="row">
-                  <b>{node}</b> {what}
+                  <b>{formatNodeName(node)}</b> {what}
                 </th>
                 <td>
                   <code>{b}</code>
@@ -51,7 +52,7 @@ export function DifferenceTable({
           </tbody>
         </table>
       )}
-      {isPartial && <p>More may differ than is listed. Open a run alone for all of its state.</p>}
+      {isPartial && <p>This list may be incomplete. To see a run’s full state, open that run on its own.</p>}
     </section>
   )
 }

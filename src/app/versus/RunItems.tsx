@@ -23,11 +23,11 @@ export function RunItems({
   )
   const groups = [
     {
-      heading: 'Tried before',
+      heading: 'Your earlier edits',
       runs: edited.map((run) => ({ title: run.scenario.title, path: () => pathToStart(run) })),
     },
     ...(side.lab.id === other.lab.id ? [side] : [side, other]).map(({ lab }) => ({
-      heading: `Scenarios of ${lab.title}`,
+      heading: `${lab.title} scenarios`,
       runs: lab.scenarios.map(({ name, title }) => ({ title, path: () => `/${lab.id}/${name}` })),
     })),
   ].filter(({ runs }) => runs.length > 0)

@@ -45,17 +45,17 @@ export function SideHead({ name, side, other, opened, waits, onChoose }: Props) 
           </DropdownMenu.Content>
         </DropdownMenu.Portal>
       </DropdownMenu.Root>
-      <span className={styles.waits}>{waits && (isOver ? 'ended' : 'waits')}</span>
+      <span className={styles.waits}>{waits && (isOver ? 'finished' : 'waiting')}</span>
       {opened.scenario.goal === undefined && (
         <Popup
           trigger={
-            <Button aria-label={`Settings of ${name}`} data-aside>
+            <Button aria-label={`Settings of run ${name}`} data-aside>
               <SlidersHorizontal size={16} aria-hidden="true" />
               <span className={styles.word}>Settings</span>
             </Button>
           }
           className={`${parameters.parameters} ${styles.settings}`}
-          aria-label={`Settings of ${name}`}
+          aria-label={`Settings of run ${name}`}
           side="bottom"
           align="end"
         >
@@ -65,8 +65,8 @@ export function SideHead({ name, side, other, opened, waits, onChoose }: Props) 
       <a
         className={styles.alone}
         href={`#${formatLink(opened)}`}
-        aria-label={`Open ${name} alone`}
-        title={`Open ${name} alone, at this step`}
+        aria-label={`Open run ${name} on its own`}
+        title={`Open run ${name} on its own at this step`}
         data-aside
       >
         <Maximize2 size={16} aria-hidden="true" />

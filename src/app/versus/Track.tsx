@@ -60,7 +60,7 @@ export function Track({
       </svg>
       <input
         type="range"
-        aria-label="Step of both runs"
+        aria-label="Step in both runs"
         max={length}
         value={position}
         onChange={({ target }) => onGo(Number(target.value))}

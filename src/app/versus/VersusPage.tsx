@@ -50,7 +50,7 @@ export function VersusPage({ lab, rest, keep, runs }: PageProps) {
   }
   return (
     <div className={styles.page} data-projected>
-      <h1 className="visually-hidden">Two runs side by side</h1>
+      <h1 className="visually-hidden">Compare two runs</h1>
       {sides && (
         <Comparison
           sides={sides}
@@ -59,10 +59,10 @@ export function VersusPage({ lab, rest, keep, runs }: PageProps) {
           onChoose={choose}
         />
       )}
-      {!sides && !progress && <p className={styles.progress}>Loading both runs</p>}
+      {!sides && !progress && <p className={styles.progress}>Loading both runs…</p>}
       {progress && (
         <p className={styles.progress}>
-          Recording: {grouped(progress.steps)} steps
+          Simulating: {grouped(progress.steps)} steps
           <Button onClick={() => both([a, b], (load) => load.progress?.stop())}>Stop and compare</Button>
         </p>
       )}
@@ -86,7 +86,7 @@ function sayTooLarge(): void {
   useNotices.getState().show({
     kind: 'error',
     ofPlace: true,
-    title: 'This run is too large to be compared',
-    lines: ['Both runs must fit into one link. Choose a smaller one.'],
+    title: 'This run is too large to compare',
+    lines: ['Both runs must fit into one link. Choose a smaller run.'],
   })
 }

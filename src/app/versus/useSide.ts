@@ -37,7 +37,7 @@ export function useSide(path: string): SideLoad {
     record(path, wanted.signal, tell).then(tell, (error: unknown) =>
       tell({
         wrong: {
-          title: 'This run cannot be shown',
+          title: 'Could not show this run',
           lines: [error instanceof Error ? error.message : String(error)],
         },
       }),

@@ -31,15 +31,17 @@ export function summaryOf(
 ): string {
   const [a, b] = sides.map(({ scenario }) => valuesOf(scenario) + JSON.stringify(scenario.actions))
   if (a === b && apart.length === 0)
-    return 'A and B are the same run. Change the settings of one, or choose another by its title.'
-  const counts = [counted(checks.length, 'check'), counted(nodes.length, 'node')].flat().join(' and ')
+    return 'Runs A and B are identical. Change the settings of one run, or click its title to choose another run.'
+  const counts = [counted(checks.length, 'invariant'), counted(nodes.length, 'node')].flat().join(' and ')
   const none =
     isPartial || sides[0].lab.id !== sides[1].lab.id
-      ? 'No check that both have differs now.'
-      : 'No node or check differs now.'
+      ? 'At this step, their common invariants have the same status.'
+      : 'At this step, no node or invariant differs.'
   const now =
-    counts === '' ? none : `${counts} ${nodes.length + checks.length === 1 ? 'differs' : 'differ'} now.`
-  const cut = sides.every(({ recording }) => recording.complete) ? '' : ' Only the beginning is recorded.'
+    counts === ''
+      ? none
+      : `At this step, ${counts} ${nodes.length + checks.length === 1 ? 'differs' : 'differ'}.`
+  const cut = sides.every(({ recording }) => recording.complete) ? '' : ' Only the first part was simulated.'
   return `${partingWords(apart[0]?.from, position, foretells)} ${now}${conclusionOf(checks)}${cut}`
 }
 
@@ -48,16 +50,16 @@ function conclusionOf(checks: Differences['checks']): string {
   const decided = checks.find(({ standings }) => standings.every(({ state }) => state !== 'pending'))
   if (decided === undefined) return ''
   const [keeps, breaks] = decided.standings[0].state === 'holds' ? ['A', 'B'] : ['B', 'A']
-  return ` ${keeps} keeps the promise “${decided.label}”, which ${breaks} breaks.`
+  return ` “${decided.label}” holds in run ${keeps} but is violated in run ${breaks}.`
 }
 
 function partingWords(parting: number | undefined, position: number, foretells: boolean): string {
-  if (parting === position) return 'Here the runs part.'
-  if (parting !== undefined && parting < position) return `The runs parted at step ${grouped(parting)}.`
-  if (!foretells) return 'The same events so far.'
+  if (parting === position) return 'The runs diverge here.'
+  if (parting !== undefined && parting < position) return `The runs diverged at step ${grouped(parting)}.`
+  if (!foretells) return 'Both runs have had the same events so far.'
   return parting === undefined
     ? 'Both runs have the same events.'
-    : `The runs part at step ${grouped(parting)}.`
+    : `The runs diverge at step ${grouped(parting)}.`
 }
 
 const counted = (count: number, word: string) =>

@@ -1,6 +1,7 @@
 import { call, plain, say } from '../../engine/kernel/role.ts'
 import { findLine } from '../../engine/record/narrate.ts'
 import { runningLine, type Step } from '../../engine/record/step.ts'
+import { formatFieldName } from '../fieldNames.ts'
 import { shownChanges } from '../focus.ts'
 import { parseCondition } from './condition.ts'
 import { type Asker, nodeChoice, occasionOf, procedureOf, sentBy, type Trace } from './question.ts'
@@ -26,8 +27,8 @@ export const askReceiver: Asker = (step, trace) => {
     .sort((a, b) => byName.compare(a.label, b.label))
   return {
     kind: 'receiver',
-    asks: say`${occasionOf(step, trace)} To whom does it send a message?`,
-    choices: [...others, { label: 'To nobody', isRight: receivers.size === 0 }],
+    asks: say`${occasionOf(step, trace)} Which node does it send a message to?`,
+    choices: [...others, { label: 'It sends no message', isRight: receivers.size === 0 }],
   }
 }
 
@@ -40,7 +41,7 @@ export const askCondition: Asker = (step, trace) => {
     step.notes.some((note) => note.line === id && note.outcome === outcome)
   return {
     kind: 'condition',
-    asks: say`${occasionOf(step, trace)} ${condition.keyword === 'wait' ? 'Is this over' : 'Is this so'}: ${call(condition.text)}?`,
+    asks: say`${occasionOf(step, trace)} ${condition.keyword === 'wait' ? 'Can it stop waiting' : 'Is this condition true'}: ${call(condition.text)}?`,
     choices: [
       { label: 'Yes', isRight: comesTo(true) },
       { label: 'No', isRight: comesTo(false) },
@@ -76,18 +77,19 @@ export const askValue: Asker = (step, trace) => {
   const seen = [...new Set(stepsNear(step, trace).flatMap(valuesOf))].sort(byName.compare)
   return {
     kind: 'value',
-    asks: say`${occasionOf(step, trace)} What does ${call(line.text)} come to?`,
+    asks: say`${occasionOf(step, trace)} What is the result of ${call(line.text)}?`,
     choices: seen.map((label) => ({ label, isRight: found.includes(label) })),
   }
 }
 
 export const askChange: Asker = (step, trace) => {
-  const fieldsOf = (one: Step<unknown>) => shownChanges(one, trace.recording).map(({ field }) => field)
+  const fieldsOf = (one: Step<unknown>) =>
+    shownChanges(one, trace.recording).map(({ field }) => formatFieldName(field, trace.names.fieldLabels))
   const changed = fieldsOf(step)
   const own = stepsNear(step, trace).filter(({ node }) => node === step.node)
   return {
     kind: 'change',
-    asks: say`${occasionOf(step, trace)} What changes in its state?`,
+    asks: say`${occasionOf(step, trace)} Which part of its state changes?`,
     choices: [
       ...[...new Set(own.flatMap(fieldsOf))]
         .sort()

@@ -3,6 +3,7 @@ import { findLine, type Names } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Step } from '../../engine/record/step.ts'
 import type { Procedure } from '../../engine/run/protocol.ts'
+import type { FieldLabels } from '../fieldNames.ts'
 
 /** One answer that can be given. */
 export interface Choice {
@@ -41,7 +42,7 @@ export interface Question extends Draft {
 /** What questions are made from. */
 export interface Trace {
   readonly recording: Recording<unknown>
-  readonly names: Names
+  readonly names: Names & { readonly fieldLabels?: FieldLabels }
   readonly listing: readonly Procedure[]
   readonly config: unknown
 }
@@ -69,7 +70,7 @@ export function occasionOf(step: NodeStep, trace: Trace): Sentence {
   const procedure = procedureOf(step, trace)
   return procedure
     ? say`${node(step.node)} runs ${call(procedure.signature)}.`
-    : say`It is the turn of ${node(step.node)}.`
+    : say`${node(step.node)} takes the next step.`
 }
 
 export function sentBy(step: Step<unknown>, { recording }: Trace) {

@@ -1,6 +1,7 @@
 import { isBroken, NOT_APPLICABLE } from '../../engine/explore/property.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
+import type { FieldLabels } from '../fieldNames.ts'
 import { type Both, both, type ComparedRun } from './pairing.ts'
 import { type DifferingValue, differingValues } from './values.ts'
 
@@ -30,7 +31,7 @@ export function differencesOf(runs: Both<ComparedRun>, frames: Both<Frame<unknow
   let isPartial = frames.some((frame) => frame.addresses.length > MOST_NODES)
   for (const node of addresses) {
     let rank = 0
-    for (const value of ofNode(node, frames, isOneLab)) {
+    for (const value of ofNode(node, frames, isOneLab, runs[0].protocol.fieldLabels)) {
       isPartial ||= rank === MOST_OF_NODE
       if (rank === MOST_OF_NODE) break
       found.push({ ...value, node, rank: rank++ })
@@ -46,10 +47,15 @@ export function differencesOf(runs: Both<ComparedRun>, frames: Both<Frame<unknow
 }
 
 /** States of two labs have nothing in common but whether a node of the same name is up. */
-function* ofNode(node: Address, frames: Both<Frame<unknown>>, isOneLab: boolean): Generator<DifferingValue> {
+function* ofNode(
+  node: Address,
+  frames: Both<Frame<unknown>>,
+  isOneLab: boolean,
+  labels?: FieldLabels,
+): Generator<DifferingValue> {
   const statuses = both(frames, (frame) => frame.status(node) ?? 'absent')
   const isInBoth = !statuses.includes('absent')
-  if (isOneLab || isInBoth) yield* differingValues(...statuses, 'status')
+  if (isOneLab || isInBoth) yield* differingValues(...statuses, ['status'])
   if (!isOneLab || !isInBoth) return
   const states = both(frames, (frame) =>
     Object.fromEntries(
@@ -58,7 +64,7 @@ function* ofNode(node: Address, frames: Both<Frame<unknown>>, isOneLab: boolean)
       ),
     ),
   )
-  yield* differingValues(...states, '')
+  yield* differingValues(...states, [], labels)
 }
 
 function differingChecks(runs: Both<ComparedRun>, frames: Both<Frame<unknown>>): Differences['checks'] {
@@ -81,5 +87,5 @@ function standingOf(
   if (property === undefined || verdict === undefined || verdict === NOT_APPLICABLE) return undefined
   if (verdict.holds) return { state: 'holds', words: 'holds' }
   if (isBroken(property, verdict, scenario.config)) return { state: 'violated', words: 'violated' }
-  return { state: 'pending', words: verdict.outside ?? 'not now' }
+  return { state: 'pending', words: verdict.outside ?? 'temporarily false' }
 }

@@ -1,5 +1,6 @@
 import { isSameData } from '../../engine/record/difference.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
+import { type FieldLabels, formatFieldName, formatFieldPath } from '../fieldNames.ts'
 import { type Both, both } from './pairing.ts'
 
 export interface DifferingValue {
@@ -13,21 +14,27 @@ const MOST_ENTRIES = 8
 const DEEPEST = 3
 
 /** The innermost parts in which two values differ, each by the way to it. A list of plain values is one part. */
-export function* differingValues(a: unknown, b: unknown, what: string): Generator<DifferingValue> {
+export function* differingValues(
+  a: unknown,
+  b: unknown,
+  path: readonly (string | number)[],
+  labels?: FieldLabels,
+): Generator<DifferingValue> {
   if (isSameData(a ?? null, b ?? null)) return
   if (isObject(a) && isObject(b)) {
     for (const name of new Set([...Object.keys(a), ...Object.keys(b)])) {
-      if (!INCIDENTAL.test(name))
-        yield* differingValues(a[name], b[name], what === '' ? name : `${what}.${name}`)
+      if (!INCIDENTAL.test(name)) yield* differingValues(a[name], b[name], [...path, name], labels)
     }
   } else if (Array.isArray(a) && Array.isArray(b) && !(isShort(a) && isShort(b))) {
-    for (let i = 0; i < Math.max(a.length, b.length); i++) yield* differingValues(a[i], b[i], `${what}[${i}]`)
-  } else yield { what, values: both([a, b], (value) => valueWords(value)) }
+    for (let i = 0; i < Math.max(a.length, b.length); i++)
+      yield* differingValues(a[i], b[i], [...path, i], labels)
+  } else
+    yield { what: formatFieldPath(path, labels), values: both([a, b], (value) => valueWords(value, labels)) }
 }
 
 const isShort = (list: readonly unknown[]) => list.length <= MOST_ENTRIES && !list.some(isObject)
 
-export function valueWords(value: unknown, depth = 0): string {
+export function valueWords(value: unknown, labels?: FieldLabels, depth = 0): string {
   if (value === undefined || value === null) return 'nil'
   if (typeof value !== 'object') return String(value as string | number | boolean).slice(0, 200)
   if (depth >= DEEPEST) return '…'
@@ -35,7 +42,10 @@ export function valueWords(value: unknown, depth = 0): string {
   const entries = Object.entries(value).filter(([name]) => !INCIDENTAL.test(name))
   const parts = entries
     .slice(0, MOST_ENTRIES)
-    .map(([name, part]) => `${isList ? '' : `${name} `}${valueWords(part, depth + 1)}`)
+    .map(
+      ([name, part]) =>
+        `${isList ? '' : `${formatFieldName(name, labels)} `}${valueWords(part, labels, depth + 1)}`,
+    )
   const text = [...parts, ...(entries.length > MOST_ENTRIES ? ['…'] : [])].join(', ')
   return depth === 0 ? text || 'none' : `(${text})`
 }

@@ -5,7 +5,9 @@ import { findLine, type Names, narrate } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutine, type Step } from '../../engine/record/step.ts'
 import type { Procedure } from '../../engine/run/protocol.ts'
-import { pathWords, valueWords } from './values.ts'
+import { type FieldLabels, formatFieldPath } from '../fieldNames.ts'
+import { formatNodeName } from '../nodeName.ts'
+import { valueWords } from './values.ts'
 
 type AnyStep = Step<unknown>
 
@@ -30,6 +32,7 @@ export interface Asking {
   readonly causes: Causes
   readonly recording: Recording<unknown>
   readonly names: Names
+  readonly fieldLabels?: FieldLabels | undefined
   readonly listing: readonly Procedure[]
   /** The last step that may be told, while the user predicts. */
   readonly horizon?: number | undefined
@@ -58,7 +61,8 @@ export function* causesOf(run: Asking, asked: AnyStep, hanging: Partial<Link> = 
       ...(effect ? {} : hanging),
     }
     const obstacle = causes.obstacle(step)
-    if (obstacle) yield { ...linkOf(run, obstacle), of: step.index, kind: 'state', how: 'stood in its way' }
+    if (obstacle)
+      yield { ...linkOf(run, obstacle), of: step.index, kind: 'state', how: `Blocked step ${step.index}` }
     yield* missedBy(run, step)
     const writers = causes.writers(step).filter((writer) => !told.has(writer.step))
     const own = writers.filter((writer) => writer.step.node === step.node)
@@ -68,8 +72,8 @@ export function* causesOf(run: Asking, asked: AnyStep, hanging: Partial<Link> = 
       const hangs = {
         of: step.index,
         kind: 'state',
-        how: `wrote ${written(run, writer, step)}`,
-        otherwise: instead(run, step, writer.otherwise, `Without it, in step ${step.index}: `),
+        how: `Changed ${written(run, writer, step)}`,
+        otherwise: instead(run, step, writer.otherwise, `Without this change, in step ${step.index}: `),
       } as const
       // Where no message leads further back, as in a thread, the one step that it builds on does.
       if (step === chain.at(-1) && own.length === 1 && writer === own[0])
@@ -102,7 +106,7 @@ export function* effectsOf(run: Asking, asked: AnyStep): Story {
       ...linkOf(run, step),
       of,
       kind: cause ? 'chain' : 'state',
-      how: writer ? `uses ${written(run, writer, step)} of step ${of}` : `follows from step ${of}`,
+      how: writer ? `Reads ${written(run, writer, step)}, written in step ${of}` : `Caused by step ${of}`,
       otherwise: instead(run, step, (writer ?? missed)?.otherwise, `Without step ${of}: `),
     }
   }
@@ -110,15 +114,15 @@ export function* effectsOf(run: Asking, asked: AnyStep): Story {
 
 function* missedBy(run: Asking, step: AnyStep): Story {
   for (const { record, otherwise: notes } of run.causes.missed(step)) {
-    const otherwise = instead(run, step, notes, 'Had it come first: ')
+    const otherwise = instead(run, step, notes, 'If this message had arrived first: ')
     // What a message in flight would do is what the user may be about to predict.
     if (otherwise === undefined || record.endStep > (run.horizon ?? Infinity)) continue
-    const fate = wrong(record.endStep < step.index ? 'is lost' : 'is still on its way')
+    const fate = wrong(record.endStep < step.index ? 'was lost' : 'is still in flight')
     yield {
       step: record.sentStep,
       of: step.index,
       kind: 'missed',
-      how: 'sent what had not arrived',
+      how: 'Sent a message that did not arrive in time',
       sentence: say`${call(run.names.label(record.message))} from ${node(record.from)} to ${node(record.to)} ${fate}.`,
       otherwise,
     }
@@ -144,18 +148,23 @@ function linkOf({ names, listing }: Asking, step: AnyStep): Link {
 }
 
 function howLed({ names }: Asking, cause: AnyStep, effect: AnyStep): string {
-  if (effect.causedBy !== cause.index) return 'set it off'
-  return effect.kind === 'timer' ? 'set the timer' : `sent ${names.label(effect.input)}`
+  if (effect.causedBy !== cause.index) return `Triggered step ${effect.index}`
+  return effect.kind === 'timer'
+    ? `Set the timer that fired in step ${effect.index}`
+    : `Sent ${names.label(effect.input)}`
 }
 
-function written({ recording }: Asking, { paths, state }: Writer, reader: AnyStep): string {
+function written({ recording, fieldLabels }: Asking, { paths, state }: Writer, reader: AnyStep): string {
   const shown = paths.filter(([field = '']) => !recording.bookkeeping.includes(field))
   const [path] = shown
-  if (path === undefined) return `what ${reader.node} waits for`
+  if (path === undefined) return `the list of events that ${formatNodeName(reader.node)} is waiting for`
   if (shown.length > 1 || path.length > 1)
-    return [...new Set(shown.map((one) => pathWords(one.slice(0, 1))))].slice(0, 2).join(', ')
+    return [...new Set(shown.map((one) => formatFieldPath(one.slice(0, 1), fieldLabels)))]
+      .slice(0, 2)
+      .join(', ')
   const value = valueWords(valueAt(state, path))
-  return value === undefined ? pathWords(path) : `${pathWords(path)} = ${value}`
+  const field = formatFieldPath(path, fieldLabels)
+  return value === undefined ? field : `${field} (now ${value})`
 }
 
 /** Other notes of a step as a sentence, where that is another one. */

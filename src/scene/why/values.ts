@@ -6,11 +6,6 @@ import type { Frame } from '../../engine/record/frame.ts'
 const LONGEST = 28
 const DEEPEST = 2
 
-export const pathWords = (path: Path): string =>
-  path
-    .map((name) => name.replaceAll(/(?<=[a-z])[A-Z](?=[a-z])/g, (letter) => ` ${letter.toLowerCase()}`))
-    .join(' › ')
-
 /** A value in a few letters; undefined where it takes more. */
 export function valueWords(value: unknown): string | undefined {
   if (value === null || value === undefined) return 'nil'

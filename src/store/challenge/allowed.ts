@@ -18,8 +18,13 @@ export function refusals({ scenario, tree, branch, cursor }: Snapshot, actions: 
   const left = actionsLeft(allowed, [...done, ...actions])
   if (left !== undefined) return []
   const isUsedUp = actionsLeft(allowed, actions) !== undefined
-  const words = `This challenge lets you ${allowedWords(allowed)}.`
-  return [{ path: '', text: isUsedUp ? `${words} You have done that: go back, or try again.` : words }]
+  const words = `In this challenge, you may only ${allowedWords(allowed)}.`
+  return [
+    {
+      path: '',
+      text: isUsedUp ? `${words} You have already used that move. Step back, or click “Try again”.` : words,
+    },
+  ]
 }
 
 /** How many deeds are left after these; undefined where these are more than is allowed. */
@@ -49,12 +54,12 @@ const WORDS: Readonly<Record<string, readonly [one: string, thing: string, thing
   drop: ['drop …', 'message', 'messages'],
   delay: ['delay …', 'message', 'messages'],
   duplicate: ['duplicate …', 'message', 'messages'],
-  deliver: ['deliver … at once', 'message', 'messages'],
+  deliver: ['deliver … immediately', 'message', 'messages'],
   crash: ['crash …', 'node', 'nodes'],
   recover: ['recover …', 'node', 'nodes'],
-  slow: ['slow … down', 'worker', 'workers'],
-  clockSkew: ['set … wrong', 'clock', 'clocks'],
-  run: ['choose who runs …', 'time', 'times'],
+  slow: ['slow down …', 'worker', 'workers'],
+  clockSkew: ['skew …', 'clock', 'clocks'],
+  run: ['choose the next thread …', 'time', 'times'],
   submit: ['submit …', 'batch of tasks', 'batches of tasks'],
 }
 
@@ -70,6 +75,6 @@ function wordsOf({ do: verb, times, nodes }: Allowance): string {
   if (nodes === undefined) return words.replace('…', `${count} ${times === 1 ? thing : things}`)
   return words.replace(
     '…',
-    nodes.length === 1 ? `${nodes[0]}` : `${count} of ${EITHER.format(nodes.map(String))}`,
+    nodes.length === 1 ? `${nodes[0]}` : `${count} of the nodes ${EITHER.format(nodes.map(String))}`,
   )
 }

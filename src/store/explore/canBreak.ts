@@ -56,7 +56,7 @@ export const useCanBreak = create<CanBreak>()((set, get) => {
     worker.addEventListener('message', ({ data }: MessageEvent<Report>) => set({ report: data }))
     worker.addEventListener('error', (event) => {
       event.preventDefault()
-      const why = event.message || 'The part that looks for it cannot be loaded. Check the connection'
+      const why = event.message || 'Could not load the model checker. Check your connection.'
       set({ report: { kind: 'failed', why } })
     })
     tell({

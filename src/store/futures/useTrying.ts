@@ -26,7 +26,7 @@ export function useTrying({ scenario, step }: Moment): Trying & { readonly cance
     )
     worker.addEventListener('error', (event) => {
       event.preventDefault()
-      const why = event.message || 'The part that tries the orders cannot be loaded. Check the connection'
+      const why = event.message || 'the simulator did not load. Check your connection'
       setTrying((before) => withReport(before, { kind: 'failed', why }))
     })
     worker.postMessage({ scenario, step } satisfies Moment)

@@ -25,8 +25,8 @@ export async function runInWorker(scenario: Scenario, controller: AbortControlle
   const timer = setTimeout(() => {
     useNotices.getState().show({
       kind: 'info',
-      title: 'Running the functions of this job…',
-      lines: ['The run appears when the functions have finished or have reached a limit.'],
+      title: 'Running the job’s functions…',
+      lines: ['The run will appear when the functions finish or reach a resource limit.'],
       action: { label: 'Cancel', run: () => controller.abort() },
     })
     noticeId = useNotices.getState().notices.at(-1)?.id
@@ -39,7 +39,7 @@ export async function runInWorker(scenario: Scenario, controller: AbortControlle
         event.preventDefault()
         // A script that could not be loaded gives a plain Event.
         if (event instanceof ErrorEvent)
-          reject(new Error(`The functions of this job could not be run: ${event.message}`))
+          reject(new Error(`Could not run the job’s functions: ${event.message}`))
         else resolve(undefined)
       })
       worker.postMessage(scenario)

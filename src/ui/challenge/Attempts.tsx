@@ -24,7 +24,7 @@ export function Attempts({ opened, attempts }: { opened: Opened; attempts: reado
                 onClick={() => switchTo(branch)}
               >
                 <span className={styles.number}>{i + 1}</span>
-                <span className={styles.words}>{isShown ? 'a solution' : words}</span>
+                <span className={styles.words}>{isShown ? 'Sample solution' : words}</span>
                 <meter className="visually-hidden" min={0} max={parts.length} value={met} />
                 <svg className={styles.bar} aria-hidden="true">
                   <rect width="100%" height="6" y="5" className={styles.track} />

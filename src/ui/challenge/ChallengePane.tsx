@@ -33,7 +33,7 @@ export function ChallengePane() {
     <section className={styles.pane} aria-label="Challenge" data-projected={presenting || undefined}>
       <div className={styles.part}>
         <h2 className={styles.goal}>{goal.says}</h2>
-        <ul className={styles.conditions} aria-label="What has to be so at the end">
+        <ul className={styles.conditions} aria-label="Conditions to meet by the end of the run">
           {now.parts.map(({ says, met }) => {
             const state = met ? 'holds' : now.isOver ? 'violated' : 'pending'
             return (
@@ -46,7 +46,9 @@ export function ChallengePane() {
           })}
         </ul>
         <p className={styles.outcome} role="status">
-          {now.met ? solvedWords(now, opened.scenario) : now.isOver && 'The goal is not reached this way.'}
+          {now.met
+            ? solvedWords(now, opened.scenario)
+            : now.isOver && 'This attempt does not reach the goal.'}
         </p>
         {!now.met && !now.isOver && <Allowed allowed={opened.scenario.allowed} presenting={presenting} />}
       </div>
@@ -72,17 +74,17 @@ function Allowed({ allowed = [], presenting }: { allowed?: Scenario['allowed']; 
   )
 }
 
-const WORDS = { holds: 'met', violated: 'not met', pending: 'not yet' } as const
+const WORDS = { holds: 'met', violated: 'not met', pending: 'not met yet' } as const
 
 /** How the goal was reached, and whether fewer deeds are enough. */
 function solvedWords({ deeds, isShown }: Attempt, { solution }: Scenario): string {
-  const count = (deed: number) => (deed === 1 ? 'one deed' : `${deed} deeds`)
-  if (isShown) return `This is a solution, with ${count(deeds.length)}.`
-  const solved = `Solved with ${count(deeds.length)}`
+  const count = (deed: number) => (deed === 1 ? 'one move' : `${deed} moves`)
+  if (isShown) return `This sample solution takes ${count(deeds.length)}.`
+  const solved = `Solved in ${count(deeds.length)}`
   if (solution === undefined) return `${solved}.`
   return solution.length < deeds.length
-    ? `${solved}. It can be done with ${count(solution.length)}.`
-    : `${solved}: no way is shorter.`
+    ? `${solved}. Can you solve it in ${count(solution.length)}?`
+    : `${solved}, the minimum.`
 }
 
 /** Hints, one after the other, and the way back to the start. */

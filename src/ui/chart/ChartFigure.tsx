@@ -29,7 +29,7 @@ export function ChartFigure({
         <h2>{picture.title}</h2>
         <label>
           <input type="checkbox" checked={asTable} onChange={(event) => setAsTable(event.target.checked)} />
-          as a table
+          Table view
         </label>
         <Button
           weight="quiet"

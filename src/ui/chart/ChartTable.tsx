@@ -14,7 +14,7 @@ export function ChartTable({ picture }: { picture: Picture }) {
   const left = readings.length - MOST_ROWS
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
-    <section className={styles.rows} tabIndex={0} aria-label={`${picture.title}, as a table`}>
+    <section className={styles.rows} tabIndex={0} aria-label={`${picture.title} (table view)`}>
       <TwinTable caption={picture.y.label} titles={[picture.x.label, ...curves.map(({ name }) => name)]}>
         {readings.slice(0, MOST_ROWS).map(({ x, values }) => (
           <tr key={x}>

@@ -93,11 +93,11 @@ export function describe({ title, x, y, curves }: Picture): string {
   const lines = curves.map((curve) => {
     const points = drawable(curve.points, x, y)
     const [first, last] = [points[0], points.at(-1)]
-    if (first === undefined || last === undefined) return `${curve.name}: nothing yet.`
-    if (isUpright(curve)) return `${curve.name}: at ${valueText(x, first[0])}.`
-    return `${curve.name}: ${valueText(y, first[1])} at ${valueText(x, first[0])}, ${valueText(y, last[1])} at ${valueText(x, last[0])}.`
+    if (first === undefined || last === undefined) return `${curve.name}: no data yet.`
+    if (isUpright(curve)) return `${curve.name}: vertical line at ${valueText(x, first[0])}.`
+    return `${curve.name}: from ${valueText(y, first[1])} at ${valueText(x, first[0])} to ${valueText(y, last[1])} at ${valueText(x, last[0])}.`
   })
-  return `${title}: ${y.label} over ${x.label}. ${lines.join(' ')}`
+  return `${title}: ${y.label} versus ${x.label}. ${lines.join(' ')}`
 }
 
 /** Where the dashed curves come from: `Dashed: Stoica et al. 2003, table II.` With several sources, by name. */
@@ -106,6 +106,6 @@ export function sourceLines({ curves }: Picture): readonly string[] {
   for (const { name, source } of curves) {
     if (source !== undefined) bySource.set(source, [...(bySource.get(source) ?? []), name])
   }
-  if (bySource.size === 1) return [...bySource.keys()].map((source) => `Dashed: ${source}.`)
+  if (bySource.size === 1) return [...bySource.keys()].map((source) => `Source of dashed lines: ${source}.`)
   return [...bySource].map(([source, names]) => `${names.join(' and ')}: ${source}.`)
 }

@@ -13,7 +13,7 @@ export function AskButton({ property: { name, label } }: { property: Property })
   useEffect(() => {
     if (lastAsked === name && document.activeElement === document.body) button.current?.focus()
   }, [name])
-  const words = isAsked ? 'Back to all checks' : `Can this break? ${label}`
+  const words = isAsked ? 'Back to all invariants' : `Can this break? ${label}`
   return (
     <button
       ref={button}
@@ -21,7 +21,11 @@ export function AskButton({ property: { name, label } }: { property: Property })
       className={styles.row}
       aria-label={words}
       aria-expanded={isAsked}
-      title={isAsked ? words : 'Can this break? Tries every order of what may happen from this step on'}
+      title={
+        isAsked
+          ? words
+          : 'Can this break? Search all possible orders of events from this step for a violation'
+      }
       onClick={() => {
         lastAsked = name
         const { ask, close } = useCanBreak.getState()

@@ -22,10 +22,30 @@ interface Fault {
 
 /** What can go wrong besides the order of events. Where whole operations are compared, no message is alone. */
 const FAULTS: readonly Fault[] = [
-  { key: 'losses', label: 'lost', title: 'Messages that may be lost', isOfMessages: true },
-  { key: 'duplicates', label: 'twice', title: 'Messages that may arrive twice', isOfMessages: true },
-  { key: 'crashes', label: 'crashes', title: 'Nodes that may crash', isOfMessages: false },
-  { key: 'rounds', label: 'timers', title: 'How often periodic timers go off', isOfMessages: true },
+  {
+    key: 'losses',
+    label: 'Lost messages',
+    title: 'Maximum number of messages that the model checker may drop',
+    isOfMessages: true,
+  },
+  {
+    key: 'duplicates',
+    label: 'Duplicates',
+    title: 'Maximum number of messages that the model checker may deliver twice',
+    isOfMessages: true,
+  },
+  {
+    key: 'crashes',
+    label: 'Crashes',
+    title: 'Maximum number of nodes that the model checker may crash',
+    isOfMessages: false,
+  },
+  {
+    key: 'rounds',
+    label: 'Timeouts',
+    title: 'Maximum number of times that periodic timers may fire',
+    isOfMessages: true,
+  },
 ]
 
 /** The answer to "Can this break?": a way there, or within which rules there is none. */
@@ -55,12 +75,20 @@ export function CanBreak() {
           )}
         </p>
         {isWorking && <Button onClick={stop}>Stop</Button>}
-        {!isWorking && canGoOn && <Button onClick={lookFurther}>Look further</Button>}
+        {!isWorking && canGoOn && <Button onClick={lookFurther}>Continue search</Button>}
         {found?.way && <StepButton way={found.way} />}
       </div>
       {isWorking && <p className={styles.small}>{progressOf(found)}</p>}
-      {found?.way && <Steps way={found.way} />}
+      {found?.way ? (
+        <Steps way={found.way} />
+      ) : (
+        <p className={styles.small}>
+          Starting at step {asked.step}, the model checker tries every possible order of events. A state is
+          one snapshot of all nodes and messages.
+        </p>
+      )}
       <div className={styles.faults}>
+        <span>Allow up to:</span>
         {FAULTS.filter(isOffered).map(({ key, label, title }) => (
           <Stepper
             key={key}
@@ -73,9 +101,7 @@ export function CanBreak() {
           />
         ))}
         {isElsewhere && (
-          <Button weight="quiet" onClick={() => ask(property.name)}>
-            Ask from step {opened.cursor}
-          </Button>
+          <Button onClick={() => ask(property.name)}>Check again from step {opened.cursor}</Button>
         )}
       </div>
       {!isWorking && found && <Rules found={found} step={asked.step} property={property} />}
@@ -107,10 +133,10 @@ function StepButton({ way }: { way: WayShown }) {
     <Button
       weight="solid"
       onClick={() => (next ? usePlayer.getState().seek(next.step) : useCanBreak.getState().play())}
-      title="This way as a branch: → steps through it, too"
+      title="Open the counterexample as a new branch. You can also step through it with the → key."
     >
       <Play size={14} fill="currentColor" aria-hidden="true" />{' '}
-      {cursor === undefined ? 'Step through it' : next ? 'Step on' : 'Once more'}
+      {cursor === undefined ? 'Show counterexample' : next ? 'Next step' : 'Replay'}
     </Button>
   )
 }
@@ -127,7 +153,7 @@ function Steps({ way }: { way: WayShown }) {
   }, [cursor])
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a long way scrolls
-    <ol ref={list} className={styles.steps} tabIndex={0} aria-label="The way there">
+    <ol ref={list} className={styles.steps} tabIndex={0} aria-label="Steps of the counterexample">
       {way.steps.map(({ step, says }) => (
         <li key={step} aria-current={step === cursor ? 'step' : undefined}>
           <span>{step}</span>
@@ -142,12 +168,12 @@ function Steps({ way }: { way: WayShown }) {
 function Rules({ found, step, property }: { found: Found; step: number; property: Property }) {
   return (
     <details className={styles.rules} open={found.outcome !== 'violated'}>
-      <summary>What was tried from step {step} on</summary>
+      <summary>Assumptions of this search (from step {step})</summary>
       <ul>
         {property.kind === 'eventually' && (
           <li>
-            This property may be temporarily false. It is violated only if a run reaches a state from which it
-            can never become true again.
+            This invariant is allowed to be temporarily false. It is violated only if a run reaches a state
+            from which it can never hold again.
           </li>
         )}
         {found.rules.map((rule) => (

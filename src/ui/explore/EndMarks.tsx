@@ -4,13 +4,16 @@ import type { End } from './useEnds.ts'
 
 /** What the marks of a changed code mean; where there are none, that it makes no difference. */
 export function EndsHead({ isSame }: { isSame: boolean }) {
-  if (isSame) return <p className={styles.head}>At the end of the run, the changed code breaks nothing.</p>
+  if (isSame)
+    return (
+      <p className={styles.head}>Your code change does not affect any invariant at the end of this run.</p>
+    )
   return (
     <p className={styles.head}>
       At the end of the run
       <span className={styles.marks}>
-        <span>written</span>
-        <span>changed</span>
+        <span>Original</span>
+        <span>Modified</span>
       </span>
     </p>
   )
@@ -22,8 +25,8 @@ export function EndMarks({ end }: { end: End }) {
     <span className={styles.marks}>
       {(
         [
-          ['written', 'as written'],
-          ['changed', 'changed'],
+          ['written', 'Original code'],
+          ['changed', 'Modified code'],
         ] as const
       ).map(([code, words]) => {
         const { holds, where = [] } = end[code]

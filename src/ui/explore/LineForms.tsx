@@ -21,8 +21,8 @@ export function LineForms({ bend, form, text }: { bend: Bend; form: Form; text: 
       <DropdownMenu.Root modal={false}>
         <DropdownMenu.Trigger
           className={styles.line}
-          aria-label={`Leave out or change: ${text}`}
-          title="Leave this line out, or change it"
+          aria-label={`Disable or change this line: ${text}`}
+          title="Disable or change this line"
         >
           ⋮
         </DropdownMenu.Trigger>
@@ -31,19 +31,19 @@ export function LineForms({ bend, form, text }: { bend: Bend; form: Form; text: 
             <DropdownMenu.Label className={menu.title}>What if this line were different?</DropdownMenu.Label>
             {form !== 'own' && (
               <DropdownMenu.Item className={menu.item} onSelect={() => set('own')}>
-                Put back
+                Restore the original line
                 <code className={menu.hint}>{text}</code>
               </DropdownMenu.Item>
             )}
             {bend.canGo && form !== 'out' && (
               <DropdownMenu.Item className={menu.item} onSelect={() => set('out')}>
-                Leave it out
+                Disable this line
               </DropdownMenu.Item>
             )}
             {forms.map(([name, words]) =>
               typeof form === 'object' && form.as === name ? null : (
                 <DropdownMenu.Item key={name} className={menu.item} onSelect={() => set({ as: name })}>
-                  Make it
+                  Replace with
                   <code className={menu.hint}>{words}</code>
                 </DropdownMenu.Item>
               ),
@@ -53,9 +53,9 @@ export function LineForms({ bend, form, text }: { bend: Bend; form: Form; text: 
       </DropdownMenu.Root>
       {form !== 'own' && (
         <span className={styles.changed}>
-          {form === 'out' ? 'left out' : 'changed'}
-          <button type="button" onClick={() => set('own')} aria-label={`Put back: ${text}`}>
-            put back
+          {form === 'out' ? 'Disabled' : 'Modified'}
+          <button type="button" onClick={() => set('own')} aria-label={`Restore: ${text}`}>
+            Restore
           </button>
         </span>
       )}

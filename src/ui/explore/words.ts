@@ -7,12 +7,16 @@ export function answerTo(found: Found, { kind }: Property): string {
   const { outcome, depth, way } = found
   if (outcome !== 'violated') return formatNoViolation(found)
   if (way === undefined)
-    return kind === 'always' ? 'It is violated at this step.' : 'Yes, it stays false from this step on.'
+    return kind === 'always'
+      ? 'Yes, it is already violated at this step.'
+      : 'Yes, it is false at this step and can never hold again.'
   const length = way.move ? formatCount(depth, way.move) : formatCount(way.steps.length, 'step')
-  return kind === 'always' ? `Yes, in ${length}.` : `Yes, it can stay false after ${length}.`
+  return kind === 'always'
+    ? `Yes, it can be violated in ${length}.`
+    : `Yes, it can become permanently false in ${length}.`
 }
 
 export const progressOf = (found: Found | undefined): string =>
   found === undefined
-    ? 'Looking…'
-    : `${formatCount(found.states, 'state')}, ${formatCount(found.depth, 'event')} deep`
+    ? 'Searching for a counterexample…'
+    : `Searching… ${formatCount(found.states, 'state')} checked, up to ${formatCount(found.depth, 'event')} ahead`

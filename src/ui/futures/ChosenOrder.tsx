@@ -14,7 +14,10 @@ export function ChosenOrder({
   return (
     <footer className={styles.chosen} style={{ '--lines': travellers.size } as CSSProperties}>
       {future === undefined ? (
-        <p className={styles.hint}>Point at an order to see it on the figure. Click it to go that way.</p>
+        <p className={styles.hint}>
+          Each box is one delivery order, read from left to right. Point at a box to preview it, or click to
+          run it.
+        </p>
       ) : (
         <ol>
           {future.order.map((id, i) => {

@@ -80,15 +80,15 @@ function FuturesOf({ opened }: { opened: Opened }) {
       ref={box}
       className={styles.futures}
       tabIndex={-1}
-      aria-label="What could happen?"
+      aria-label="What if?"
       data-futures={state}
       data-presenting={presenting || undefined}
     >
       <header>
-        <h2 className={presenting ? 'visually-hidden' : undefined}>What could happen?</h2>
+        <h2 className={presenting ? 'visually-hidden' : undefined}>What if the order changes?</h2>
         {chosen && (
           <Button weight="solid" onClick={() => enter(chosen)}>
-            Enter as a branch
+            Run this order
           </Button>
         )}
         <Button
@@ -121,10 +121,11 @@ function FuturesOf({ opened }: { opened: Opened }) {
       {/* In a room the orders stand whole; who leads it has read this. */}
       {tried && !presenting && (
         <p className={styles.note}>
-          {someFindOther && 'Hollow: it finds something else than in this run. '}
-          Only these {tried.travellers.length} messages change places
-          {tried.others > 0 && `; ${tried.others} others in flight do not`}. What is sent later travels as in
-          this run.
+          {someFindOther &&
+            'A hollow mark means that the receiver reacts differently than in the current run. '}
+          Only these {tried.travellers.length} messages are reordered
+          {tried.others > 0 && `, out of ${tried.travellers.length + tried.others} in flight`}. Later messages
+          have their usual delays.
         </p>
       )}
       <OutcomeTable outcomes={outcomes} wordsOf={wordsOf} />

@@ -27,7 +27,7 @@ export function Legend({
       {someFindOther && (
         <li>
           <Sign kind={0} isOther />
-          <span>finds something else</span>
+          <span>Receiver reacts differently</span>
         </li>
       )}
     </ul>

@@ -52,7 +52,7 @@ export function OutcomeGroup({
   return (
     <section className={styles.group} data-outcome={name} data-broken={broken.length > 0 || undefined}>
       <h3>
-        <b>{futures.length}</b> {name}
+        <b>{futures.length}</b> {futures.length === 1 ? 'order' : 'orders'}: {name}
         {broken.length > 0 && <span>✕ {milestones.length > 0 && broken.join(', ')}</span>}
       </h3>
       {rows.map((row) => (
@@ -88,7 +88,7 @@ export function OutcomeGroup({
           aria-expanded={isWhole}
           onClick={() => setWhole(!isWhole)}
         >
-          {isWhole ? 'fewer' : `${futures.length - SHOWN} more orders`}
+          {isWhole ? 'Show fewer' : `Show ${futures.length - SHOWN} more`}
         </button>
       )}
     </section>

@@ -12,7 +12,10 @@ export function OutcomeTable({
 }) {
   return (
     <div className="visually-hidden">
-      <TwinTable caption="What comes of the orders" titles={['Outcome', 'Orders', 'Broken', 'One of them']}>
+      <TwinTable
+        caption="Outcomes of all delivery orders"
+        titles={['Outcome', 'Number of orders', 'Violated invariants', 'Example order']}
+      >
         {outcomes.map((outcome) => {
           const [first] = outcome.futures
           const name = nameOf(outcome, outcomes)
@@ -20,7 +23,7 @@ export function OutcomeTable({
             <tr key={name}>
               <th scope="row">{name}</th>
               <td>{outcome.futures.length}</td>
-              <td>{outcome.broken.join(', ') || 'nothing'}</td>
+              <td>{outcome.broken.join(', ') || 'none'}</td>
               <td>{first && wordsOf(first)}</td>
             </tr>
           )

@@ -20,14 +20,14 @@ export function TryingProgress({
   if (state === 'failed')
     return (
       <p className={styles.failed} role="alert">
-        The orders cannot be tried: {why}.
+        Could not simulate the delivery orders: {why}.
       </p>
     )
-  const count = `${done} of ${total ?? '…'} orders`
-  if (state === 'cancelled') return <p className={styles.progress}>Cancelled after {count}.</p>
+  const count = `${done} of ${total ?? '…'} delivery orders`
+  if (state === 'cancelled') return <p className={styles.progress}>Canceled after {count}.</p>
   return (
     <p className={styles.progress}>
-      <progress aria-label="Orders tried" max={total ?? 1} value={done} />
+      <progress aria-label="Delivery orders simulated" max={total ?? 1} value={done} />
       {count}
       <Button onClick={onCancel}>Cancel</Button>
     </p>

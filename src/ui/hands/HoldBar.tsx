@@ -30,7 +30,7 @@ export function HoldBar({
       className={styles.bar}
       role="toolbar"
       tabIndex={-1}
-      aria-label={`${title}: the arrows move, Enter lets go, Escape gives up`}
+      aria-label={`${title}: use the arrow keys to move, Enter to apply, Escape to cancel`}
       onBlur={({ currentTarget, relatedTarget }) => {
         if (relatedTarget !== null && !currentTarget.contains(relatedTarget)) giveUp()
       }}
@@ -38,14 +38,14 @@ export function HoldBar({
       <Button aria-label="Move back" onClick={() => onMove(-1)}>
         <ArrowLeft size={16} aria-hidden="true" />
       </Button>
-      <Button aria-label="Move on" onClick={() => onMove(1)}>
+      <Button aria-label="Move forward" onClick={() => onMove(1)}>
         <ArrowRight size={16} aria-hidden="true" />
       </Button>
       <Button onClick={onLetGo}>
-        Let go <kbd>Enter</kbd>
+        Apply <kbd>Enter</kbd>
       </Button>
       <Button onClick={giveUp}>
-        Give up <kbd>Esc</kbd>
+        Cancel <kbd>Esc</kbd>
       </Button>
     </div>
   )

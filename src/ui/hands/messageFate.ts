@@ -22,18 +22,22 @@ export function outcomeOf(opened: Opened, held: MessageRecord, fate: Fate): Omit
   const name = ({ message, from, to }: MessageRecord) =>
     say`${call(protocol.label(message))} ${held.to === other?.to ? say`from ${node(from)}` : say`to ${node(to)}`}`
   const atOnce = (first: MessageRecord, second?: MessageRecord) => ({
-    says: say`Let go, and ${name(first)} ${change('arrives at once')}${second ? say`, before ${name(second)}` : ''}.`,
+    says: say`If you release now, ${name(first)} ${change('arrives immediately')}${second ? say`, before ${name(second)}` : ''}.`,
     actions: [{ do: 'deliver', message: first.id }],
   })
   if (fate === 'now') return atOnce(held)
   if (fate === 'lost')
     return {
-      says: say`Let go, and ${name(held)} ${wrong('is lost')}.`,
+      says: say`If you release now, ${name(held)} ${wrong('is lost')}.`,
       actions: [{ do: 'drop', message: held.id }],
     }
   if (other === undefined) {
-    const or = frame.inFlight.length > 1 ? 'past another to change their order' : 'to its receiver'
-    return { says: say`You hold ${name(held)}. Move it away to lose it, or ${or}.`, actions: [] }
+    const or =
+      frame.inFlight.length > 1 ? 'past another message to reorder them' : 'to its receiver to deliver it'
+    return {
+      says: say`You are moving ${name(held)}. Drag it off its path to drop it, or ${or}.`,
+      actions: [],
+    }
   }
   if (!frame.foretells) return atOnce(held, other)
   const [early, late] = byArrival(held, other) < 0 ? [held, other] : [other, held]
@@ -44,8 +48,8 @@ export function outcomeOf(opened: Opened, held: MessageRecord, fate: Fate): Omit
   return {
     says:
       early === held
-        ? say`Let go, and ${name(held)} takes ${ms} ms longer and ${change('arrives after')} ${name(other)}.`
-        : say`Let go, and ${name(held)} ${change('arrives before')} ${name(other)}, which takes ${ms} ms longer.`,
+        ? say`If you release now, ${name(held)} is delayed by ${ms} ms and ${change('arrives after')} ${name(other)}.`
+        : say`If you release now, ${name(held)} ${change('arrives before')} ${name(other)}, which is delayed by ${ms} ms.`,
     actions,
   }
 }

@@ -32,7 +32,7 @@ export function Pointing({ opened }: { opened: Opened }) {
       )}
       {mention && (
         <Button onClick={() => askAbout(mention, opened)}>
-          {mention.kind === 'node' ? 'Ask about its values' : 'Why this?'}
+          {mention.kind === 'node' ? 'Explain this node’s state' : 'Show causes'}
         </Button>
       )}
       {mention && mention.kind !== 'node' && (
@@ -41,10 +41,10 @@ export function Pointing({ opened }: { opened: Opened }) {
             askWhy({ side: 'effects', step: meantBy(mention, opened.frame, opened.protocol).origin ?? 0 })
           }
         >
-          What follows?
+          Show effects
         </Button>
       )}
-      {isHeld && !mention && <Button onClick={() => askWhy({ side: 'terms' })}>All terms</Button>}
+      {isHeld && !mention && <Button onClick={() => askWhy({ side: 'terms' })}>Open the glossary</Button>}
     </Card>
   )
 }

@@ -18,7 +18,9 @@ export function LazyPredict({ loadQuestions, ...props }: Props) {
   if (typeof loaded === 'object') return <loaded.View {...props} askers={loaded.askers} />
   return (
     <div className={props.railClass}>
-      {loaded && <p role="alert">The questions could not be loaded. Check the connection and reload.</p>}
+      {loaded && (
+        <p role="alert">Could not load the questions. Check your connection, then reload the page.</p>
+      )}
     </div>
   )
 }

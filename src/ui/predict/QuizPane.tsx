@@ -31,11 +31,13 @@ export function QuizPane({ quiz, title }: { quiz: Quiz; title: string }) {
         {question === undefined && (
           <p>
             {goOn
-              ? 'Say what a step will do before you see it. The run itself judges your answer.'
-              : 'There is nothing to ask here.'}
+              ? 'Predict what the next step will do. The simulation then shows whether you were right.'
+              : 'There are no more questions in this run.'}
           </p>
         )}
-        {isOpen && choices.some(({ marks }) => marks) && <p>Point at it in the figure, or choose here.</p>}
+        {isOpen && choices.some(({ marks }) => marks) && (
+          <p>Click your answer in the figure, or choose it below.</p>
+        )}
         {isOpen && <Choices quiz={quiz} />}
         <div className={styles.actions}>
           {goOn && (
@@ -49,18 +51,18 @@ export function QuizPane({ quiz, title }: { quiz: Quiz; title: string }) {
             </Button>
           )}
           {question && guess && (
-            <Button onClick={() => pose(trace.recording, question.step)}>See it again</Button>
+            <Button onClick={() => pose(trace.recording, question.step)}>Replay this step</Button>
           )}
           {isOpen && question.choices.length > LETTERS.length && (
             <Button weight="quiet" onClick={() => quiz.narrow(!isNarrowed)}>
-              {isNarrowed ? 'Show all answers' : 'Show only A, B, C'}
+              {isNarrowed ? 'Show all answers' : 'Show only three choices'}
             </Button>
           )}
         </div>
       </div>
       <AskedCode quiz={quiz} />
       {isOpen || answers.length === 0 ? (
-        <Cover className={styles.cover}>Values, checks and later steps are covered</Cover>
+        <Cover className={styles.cover}>State, invariants and later steps are hidden until you answer</Cover>
       ) : (
         <Results quiz={quiz} title={title} />
       )}

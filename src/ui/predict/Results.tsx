@@ -20,9 +20,9 @@ export function Results({ quiz: { answers, steps, trace }, title }: { quiz: Quiz
       <table aria-label="Your answers">
         <thead>
           <tr>
-            <th>step</th>
-            <th>you said</th>
-            <th>the answer</th>
+            <th>Step</th>
+            <th>Your answer</th>
+            <th>Correct answer</th>
           </tr>
         </thead>
         <tbody>

@@ -12,8 +12,8 @@ export function Series({ quiz: { steps, answers, question, trace } }: { quiz: Qu
         <h2>Predict</h2>
         {answers.length > 0 && (
           <p data-testid="score">
-            {answers.length === steps.length && 'All answered: '}
-            <b>{points}</b> of {answers.length} right
+            {answers.length === steps.length && 'Final score: '}
+            <b>{points}</b> of {answers.length} correct
           </p>
         )}
         <StopButton />
@@ -28,7 +28,7 @@ export function Series({ quiz: { steps, answers, question, trace } }: { quiz: Qu
               key={step}
               data-state={state}
               aria-current={step === question?.step}
-              aria-label={`Question ${i + 1}: ${state}`}
+              aria-label={`Question ${i + 1}: ${{ open: 'not answered', right: 'correct', wrong: 'incorrect' }[state]}`}
               onClick={() => pose(trace.recording, step)}
             >
               {{ open: i + 1, right: '✓', wrong: '✕' }[state]}

@@ -16,12 +16,12 @@ export function Verdict({ quiz: { question, guess, isPosed, trace } }: { quiz: Q
         <>
           {!guess.isRight && (
             <p>
-              <b className={styles.wrong}>✕ You said: {guess.label}.</b> {guess.whyNot}
+              <b className={styles.wrong}>✕ Your answer: {guess.label}.</b> {guess.whyNot}
             </p>
           )}
           <p>
             <mark>
-              ✓ {guess.isRight ? 'Right' : 'The answer'}: {question.right.label}.
+              ✓ {guess.isRight ? 'Correct' : 'Correct answer'}: {question.right.label}.
             </mark>{' '}
             {reasonOf(question, trace)}
           </p>

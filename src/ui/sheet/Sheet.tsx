@@ -39,7 +39,7 @@ export function Sheet({
       <div ref={box} className={styles.figure}>
         {asTable ? (
           // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
-          <section className={styles.table} tabIndex={0} aria-label={`${title}, as a table`}>
+          <section className={styles.table} tabIndex={0} aria-label={`${title} (table view)`}>
             {table}
           </section>
         ) : (
@@ -50,7 +50,7 @@ export function Sheet({
         {tools}
         <label className={styles.asTable} data-aside={asTable ? undefined : true}>
           <input type="checkbox" checked={asTable} onChange={(event) => setAsTable(event.target.checked)} />
-          as a table
+          Table view
         </label>
       </div>
       {rail && <div className={styles.rail}>{rail}</div>}

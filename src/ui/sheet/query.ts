@@ -11,7 +11,7 @@ export class Query {
     const text = this.#values.get(name)
     if (text === null) return undefined
     const value = parse(text)
-    if (value === undefined) this.faults.push(`“${text.slice(0, 30)}” is no value for “${name}”.`)
+    if (value === undefined) this.faults.push(`“${text.slice(0, 30)}” is not a valid value for “${name}”.`)
     return value
   }
 

@@ -18,7 +18,7 @@ export function BeatTrack({
           <li key={claim} data-tense={i < now ? 'past' : i === now ? 'now' : 'future'}>
             <button
               type="button"
-              aria-label={`Go to beat ${i + 1}${i <= now ? `: ${plainClaim(claim)}` : ''}`}
+              aria-label={`Go to key step ${i + 1}${i <= now ? `: ${plainClaim(claim)}` : ''}`}
               aria-current={i === now ? 'step' : undefined}
               onClick={() => onGo(i)}
             />

@@ -42,7 +42,7 @@ export function BranchPicker({ opened }: { opened: Opened }) {
           <BranchItems opened={opened} chosen={branch} onChoose={switchTo} />
           <DropdownMenu.Separator className={menu.separator} />
           <DropdownMenu.Item className={menu.item} onSelect={() => compareIn(protocol.lab)}>
-            Compare side by side (D)
+            Compare branches (D)
           </DropdownMenu.Item>
         </DropdownMenu.Content>
       </DropdownMenu.Portal>

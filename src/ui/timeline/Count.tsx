@@ -4,9 +4,9 @@ import styles from './Timeline.module.css'
 import { flightWords, grouped, shortTime } from './words.ts'
 
 function statusWords(passed: number, inFlight: number, onlyRoutine: boolean): string {
-  if (onlyRoutine) return 'nothing new follows'
+  if (onlyRoutine) return 'End of run'
   if (passed === 0) return flightWords(inFlight)
-  return passed === 1 ? '1 event without news' : `${grouped(passed)} events without news`
+  return passed === 1 ? '1 event skipped' : `${grouped(passed)} events skipped`
 }
 
 /** "Step 8 of 16", and what is going on. Room is kept for the longest number, so nothing moves while stepping. */
@@ -31,8 +31,14 @@ export function Count({ opened }: { opened: Opened }) {
         of {grouped(length)}
       </p>
       <p className={styles.status}>
-        <span title={passed > 0 ? 'Passed over since the stop before; > and < stop at them, too' : undefined}>
-          {isCutOff ? 'stopped before the end' : statusWords(passed, frame.inFlight.length, onlyRoutine)}
+        <span
+          title={
+            passed > 0
+              ? 'Background events, which change nothing, were skipped. Press > or < to step through them.'
+              : undefined
+          }
+        >
+          {isCutOff ? 'Simulation stopped' : statusWords(passed, frame.inFlight.length, onlyRoutine)}
         </span>
         <span className={styles.time}>t = {shortTime(frame.now_us)}</span>
       </p>

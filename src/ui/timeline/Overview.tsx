@@ -25,7 +25,7 @@ export function Overview({ opened, axis, y }: { opened: Opened; axis: StepAxis; 
   return (
     <g data-overview>
       <text className={styles.overviewName} x={-16} y={y + 4}>
-        all steps
+        All steps
       </text>
       <rect className={styles.whole} y={y - 1.5} width={axis.width} height={3} rx={1.5} />
       <rect className={styles.recorded} y={y - 1.5} width={x(opened.length)} height={3} rx={1.5} />

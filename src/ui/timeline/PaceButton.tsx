@@ -9,17 +9,18 @@ export function PaceButton({ opened, className }: { opened: Opened; className: s
   if (!opened.scenario.beats?.length) return null
   const passed = steps.filter((step) => step <= opened.cursor).length
   const other = pace === 'beats' ? 'events' : 'beats'
+  const modes = { beats: 'Key steps', events: 'All messages' }
   const missing = opened.recordingOn ? 0 : (opened.scenario.beats?.length ?? 0) - steps.length
   const note = missing === 0 ? '' : `. Key steps that do not occur in this run: ${missing}`
   return (
     <button
       type="button"
       className={className}
-      aria-label={`→ goes by ${pace}: go by ${other}${note}`}
-      title={`→ goes by ${pace}. Go by ${other} (B); Shift → does so once${note}`}
+      aria-label={`Stepping mode: ${modes[pace]}. Switch to ${modes[other]}${note}`}
+      title={`Stepping mode: ${modes[pace]}. Click or press B to switch to ${modes[other]}${note}`}
       onClick={() => usePlayer.getState().setPace(other)}
     >
-      {pace === 'beats' ? `${passed} of ${steps.length} beats` : 'by events'}
+      {pace === 'beats' ? `Key step ${passed}/${steps.length}` : modes.events}
     </button>
   )
 }

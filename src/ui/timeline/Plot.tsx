@@ -145,7 +145,7 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
           className={styles.cover}
           style={{ left: axis.x(playheadStep(playheadPlace(opened))) + 10, height: rows.lanes.bottom + 4 }}
         >
-          covered while you predict
+          Hidden while you predict
         </Cover>
       )}
       {!phone && (

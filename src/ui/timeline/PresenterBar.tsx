@@ -60,13 +60,13 @@ export function PresenterBar() {
         <span className={styles.words}>
           {(after ?? stop) === undefined ? (
             player.isAhead() ? (
-              'being computed'
+              'Simulating…'
             ) : (
               lastWords(length - cursor, cursor)
             )
           ) : (
             <>
-              next: <b>{after ?? stop?.question}</b>
+              Next: <b>{after ?? stop?.question}</b>
             </>
           )}
         </span>
@@ -99,7 +99,7 @@ function besideEvent({ cursor, recording, protocol, frame }: Opened): Beside {
   const stop = recording.stopBefore(cursor)
   const next = recording.stopAfter(cursor)
   return {
-    before: stop > 0 ? words(stop) : cursor > 0 ? 'the start' : undefined,
+    before: stop > 0 ? words(stop) : cursor > 0 ? 'Start of run' : undefined,
     after: next > cursor ? (frame.foretells ? words(next) : '?') : undefined,
   }
 }
@@ -114,7 +114,7 @@ function besideBeat(beats: readonly PlacedBeat[], { cursor, frame }: Opened): Be
 }
 
 function lastWords(routine: number, cursor: number): string {
-  return routine === 0 ? `step ${grouped(cursor)} is the last` : 'nothing new follows'
+  return routine === 0 ? `End of run (step ${grouped(cursor)})` : 'End of run'
 }
 
 /** The beats of a run, each to be gone to. */

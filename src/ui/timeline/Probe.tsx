@@ -43,7 +43,7 @@ export function Probe({
       type="button"
       className={styles.probe}
       style={{ left: x }}
-      aria-label="What happens at this step"
+      aria-label="Details of this step"
       aria-describedby={focused ? tipId : undefined}
       onFocus={() => {
         setChosen(0)

@@ -16,9 +16,14 @@ export function RecordingProgress({ opened }: { opened: Opened }) {
   if (!recordingOn && !recording.complete && cursor === length) {
     return (
       <div className={styles.progress}>
-        <span>The run goes on</span>
-        <button type="button" className={styles.cancel} title="Record what follows" onClick={recordOn}>
-          Record on
+        <span>The run is not finished</span>
+        <button
+          type="button"
+          className={styles.cancel}
+          title="Simulate more steps of this run"
+          onClick={recordOn}
+        >
+          Continue
         </button>
       </div>
     )
@@ -26,10 +31,15 @@ export function RecordingProgress({ opened }: { opened: Opened }) {
   if (!shown) return null
   return (
     <div className={styles.progress}>
-      <span role="status">Recording …</span>
+      <span role="status">Simulating…</span>
       <span className={styles.recorded}>{grouped(length)} steps</span>
-      <button type="button" className={styles.cancel} title="Keep what is recorded" onClick={cancelRecording}>
-        Cancel
+      <button
+        type="button"
+        className={styles.cancel}
+        title="Stop simulating and keep the steps so far"
+        onClick={cancelRecording}
+      >
+        Stop
       </button>
     </div>
   )

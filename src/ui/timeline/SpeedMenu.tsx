@@ -14,7 +14,7 @@ export function SpeedMenu() {
       <DropdownMenu.Trigger
         className={`${styles.button} ${styles.bare} ${styles.speed}`}
         aria-label={`Speed ${speed}×`}
-        title="Speed"
+        title="Playback speed"
       >
         {speed}×
         <ChevronDown size={15} className={styles.chevron} aria-hidden="true" />

@@ -35,7 +35,7 @@ export function StepInput({ opened }: { opened: Opened }) {
       className={styles.input}
       aria-label="Step"
       aria-valuetext={
-        frame.last ? `${place}: ${narratePlainly(frame.last, protocol)}` : `${place}: the start`
+        frame.last ? `${place}: ${narratePlainly(frame.last, protocol)}` : `${place}: start of the run`
       }
       min={0}
       max={length}

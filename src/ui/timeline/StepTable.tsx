@@ -21,7 +21,7 @@ export const StepTable = memo(function StepTable({
     <div className="visually-hidden">
       <table>
         <caption>
-          Events of steps {grouped(first)} to {grouped(last)}
+          Events in steps {grouped(first)} to {grouped(last)}
         </caption>
         <thead>
           <tr>

@@ -22,8 +22,8 @@ export const Transport = memo(function Transport({
       <button
         type="button"
         className={`${styles.button} ${styles.bare} ${styles.jump}`}
-        aria-label="To start"
-        title="To start (Home)"
+        aria-label="Go to start"
+        title="Go to start (Home)"
         disabled={atStart}
         onClick={() => seek(0)}
       >
@@ -43,7 +43,7 @@ export const Transport = memo(function Transport({
         type="button"
         className={`${styles.button} ${styles.play}`}
         aria-label={playing ? 'Pause' : 'Play'}
-        title={playing ? 'Pause (space)' : atLastStop ? 'Play from the start (space)' : 'Play (space)'}
+        title={playing ? 'Pause (Space)' : atLastStop ? 'Play from the start (Space)' : 'Play (Space)'}
         disabled={atStart && atLastStop}
         onClick={toggle}
       >
@@ -66,8 +66,8 @@ export const Transport = memo(function Transport({
       <button
         type="button"
         className={`${styles.button} ${styles.bare} ${styles.jump}`}
-        aria-label="To end"
-        title="To end (End)"
+        aria-label="Go to end"
+        title="Go to end (End)"
         disabled={atEnd}
         onClick={() => seek(Number.POSITIVE_INFINITY)}
       >

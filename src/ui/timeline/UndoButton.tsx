@@ -13,7 +13,7 @@ export function UndoButton() {
       type="button"
       className={picker.undo}
       aria-label="Undo"
-      title={`Undo ${deedWords(deed)} (Ctrl Z)`}
+      title={`Undo: ${deedWords(deed)} (Ctrl+Z)`}
       onClick={undo}
     >
       <Undo2 size={15} aria-hidden="true" />

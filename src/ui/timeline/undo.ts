@@ -6,7 +6,7 @@ import { actionWords } from './words.ts'
 
 /** What was done by hand: `crash 58`, `the change of W`. */
 export function deedWords({ what, before }: Deed): string {
-  if (typeof what === 'string') return `the change of ${what}`
+  if (typeof what === 'string') return `change to ${what}`
   const recording = before.tree.recording(before.branch)
   return what.map((action) => actionWords(action, before.protocol, recording)).join(', ')
 }
@@ -18,7 +18,7 @@ export function undo(): void {
 
 /** Does again what was undone last. */
 export function redo(): void {
-  change('Done again', useSession.getState().redo)
+  change('Redone', useSession.getState().redo)
 }
 
 function change(word: string, move: () => Deed | undefined): void {

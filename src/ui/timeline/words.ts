@@ -4,6 +4,7 @@ import { lossWords, type Names } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../engine/record/step.ts'
 import type { Action } from '../../engine/scenario/scenario.ts'
+import { formatNodeName } from '../../scene/nodeName.ts'
 import type { Branch } from '../../store/branches.ts'
 
 const NUMBER = new Intl.NumberFormat('en', { maximumFractionDigits: 3 })
@@ -28,8 +29,8 @@ const FOUR_DIGITS = new Intl.NumberFormat('en', { maximumSignificantDigits: 4 })
 
 /** What is going on, beneath the count. */
 export function flightWords(inFlight: number): string {
-  if (inFlight === 0) return 'nothing is in flight'
-  return inFlight === 1 ? 'a message is in flight' : `${grouped(inFlight)} messages are in flight`
+  if (inFlight === 0) return 'Nothing in flight'
+  return inFlight === 1 ? '1 message in flight' : `${grouped(inFlight)} messages in flight`
 }
 
 /** A step in a few words: its milestone, or what it is. */
@@ -45,7 +46,7 @@ const LONGEST = 40
 
 /** What kind of event a step is, and where. */
 export function eventWords(step: Step<unknown>, names: Names): string {
-  const { node, from } = step
+  const [node, from] = [formatNodeName(step.node), formatNodeName(step.from)]
   const own = names.eventWords?.(step)
   if (own !== undefined) return own
   switch (step.kind) {
@@ -54,17 +55,17 @@ export function eventWords(step: Step<unknown>, names: Names): string {
     case 'lost':
       return `${names.label(step.input)} from ${from} is lost`
     case 'timer':
-      return `a timer of ${node}`
+      return `a timer fires at ${node}`
     case 'command':
       return `${node} ${commandWords(step.input as Action)}`
     case 'crash':
       return `${node} crashes`
     case 'recover':
-      return `${node} is back`
+      return `${node} recovers`
     case 'partition':
-      return 'the network splits'
+      return 'the network is partitioned'
     case 'heal':
-      return 'the network is whole'
+      return 'the network heals'
     case 'advance':
       return 'time passes'
     case 'drop':
@@ -72,9 +73,9 @@ export function eventWords(step: Step<unknown>, names: Names): string {
     case 'delay':
       return `${names.label(step.input)} is delayed`
     case 'duplicate':
-      return `${names.label(step.input)} is doubled`
+      return `${names.label(step.input)} is duplicated`
     case 'deliver':
-      return `${names.label(step.input)} arrives at once`
+      return `${names.label(step.input)} is delivered now`
   }
 }
 
@@ -82,9 +83,9 @@ export function eventWords(step: Step<unknown>, names: Names): string {
 const DOES: Readonly<Record<string, string>> = {
   start: 'starts',
   timeout: 'times out',
-  hold: 'holds its timers',
-  release: 'lets its timers run',
-  pause: 'stops',
+  hold: 'pauses its timers',
+  release: 'resumes its timers',
+  pause: 'pauses',
   snapshot: 'takes a snapshot',
   beat: 'sends a heartbeat',
   slow: 'changes its speed',
@@ -96,7 +97,7 @@ const DOES: Readonly<Record<string, string>> = {
 /** What a node does when it is told to: `begins lookup 42`. A command has the fields of its action, or of what is `asked`. */
 function commandWords(command: Action): string {
   const [verb, ...rest] = partsOf({ ...command, ...(command.asked as Action | undefined) })
-  return [DOES[command.do] ?? `begins ${verb}`, ...rest].join(' ')
+  return [DOES[command.do] ?? `starts ${verb}`, ...rest].join(' ')
 }
 
 /** Where a message is between, in steps and in virtual time. */
@@ -114,13 +115,13 @@ export function messageWords(
   const when = at === undefined ? '' : ` (${virtualTime(at)})`
   return Number.isFinite(endStep)
     ? `${sent}, arrives in step ${grouped(endStep)}${when}`
-    : `${sent}, due${when}`
+    : `${sent}, still in flight${at === undefined ? '' : `, due at ${virtualTime(at)}`}`
 }
 
 /** What an intervention does, in the imperative: `drop notify(50)`, `crash 58`, `join 50 through 15`. */
 export function actionWords(action: Action, names: Names, recording: Recording<unknown> | undefined): string {
   const { do: verb, message, ms } = action
-  if (verb === 'steady') return 'no more losses by chance'
+  if (verb === 'steady') return 'stop random message loss'
   if (message !== undefined) {
     const record = recording?.message(Number(message))
     const label = record === undefined ? `message ${shown(message)}` : names.label(record.message)
@@ -149,7 +150,7 @@ function partsOf(action: Action): readonly string[] {
 /** What made a branch. */
 export function originWords(branch: Branch, names: Names, recording: Recording<unknown> | undefined): string {
   const { origin } = branch
-  if (origin === undefined) return 'the scenario as it was opened'
+  if (origin === undefined) return 'the original scenario'
   return `after step ${grouped(origin.action.at_step ?? 0)}: ${actionWords(origin.action, names, recording)}`
 }
 

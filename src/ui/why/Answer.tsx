@@ -1,7 +1,8 @@
 import { useCallback, useMemo, useState } from 'react'
 import { Causes } from '../../engine/causes/causes.ts'
+import { formatFieldPath } from '../../scene/fieldNames.ts'
+import { formatNodeName } from '../../scene/nodeName.ts'
 import { causesOf, effectsOf } from '../../scene/why/story.ts'
-import { pathWords } from '../../scene/why/values.ts'
 import type { Opened } from '../../store/opened.ts'
 import type { Question } from '../../store/why.ts'
 import { Button } from '../Button.tsx'
@@ -34,30 +35,32 @@ export function Answer({ opened, question }: { opened: Opened; question: Questio
     [word, words, opened, horizon, length],
   )
   const tell = useCallback(() => {
-    const run = { causes, recording, names: protocol, listing, horizon }
+    const run = { causes, recording, names: protocol, fieldLabels: protocol.fieldLabels, listing, horizon }
     return way ?? (step ? (side === 'causes' ? causesOf : effectsOf)(run, step) : [])
   }, [way, step, side, causes, recording, protocol, listing, horizon])
   const [most, setMost] = useState(AT_A_TIME)
   const { links, state } = useStory(tell, most)
   const end = () => {
-    if (way) return way.length === 0 ? 'No step has touched this word.' : ''
+    if (way) return way.length === 0 ? 'No step has processed this word yet.' : ''
     if (step === undefined)
       return value
-        ? 'No step has written it: it has been so from the start.'
-        : 'Nothing has happened yet. Take a step.'
-    if (side === 'causes') return 'The chain begins here. “Why?” beside a step goes deeper.'
+        ? 'This value has not changed since the start of the run.'
+        : 'Nothing has happened yet. Step forward first.'
+    if (side === 'causes')
+      return 'This is the start of the causal chain. Click “Why?” beside a step to see its own causes.'
     return horizon === undefined
-      ? 'Nothing else in this run follows from it.'
-      : 'What is still to come is covered while you predict.'
+      ? 'This step has no further effects in this run.'
+      : 'Later steps are hidden while you predict.'
   }
   return (
     <>
       {value && (
         <h3>
-          {pathWords(value.path)} of {value.node}, as of step {at}
+          Causes of the value of “{formatFieldPath(value.path, protocol.fieldLabels)}” at{' '}
+          {formatNodeName(value.node)} (step {at})
         </h3>
       )}
-      {way && <h3>The way of “{word}”, backwards</h3>}
+      {way && <h3>Steps that processed “{word}”, latest first</h3>}
       <ol className={styles.links}>
         {links.map((link, i) => (
           <LinkRow
@@ -70,11 +73,11 @@ export function Answer({ opened, question }: { opened: Opened; question: Questio
       </ol>
       {state === 'more' && (
         <Button onClick={() => setMost(most + AT_A_TIME)}>
-          {side === 'causes' ? 'Further back' : 'Further on'}
+          {side === 'causes' ? 'Show earlier causes' : 'Show later effects'}
         </Button>
       )}
       <p className={styles.note} aria-live="polite">
-        {state === 'searching' && `Searching: ${links.length} so far. Esc stops.`}
+        {state === 'searching' && `Searching… ${links.length} found so far. Press Esc to stop.`}
         {state === 'whole' && end()}
       </p>
     </>

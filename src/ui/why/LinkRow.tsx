@@ -21,7 +21,7 @@ export function LinkRow({ link, isShown, isAsked }: { link: Link; isShown: boole
         {step}
       </button>
       <div className={styles.how}>
-        <span>{how || 'the step in question'}</span>
+        <span>{how || 'The step that you asked about'}</span>
         {!isAsked && (
           <Button weight="quiet" aria-label={`Why? Step ${step}`} onClick={() => askWhy({ step })}>
             Why?

@@ -13,8 +13,8 @@ export function TermList({ opened }: { opened: Opened }) {
   )
   const all = Object.keys(glossary).sort((a, b) => a.localeCompare(b, 'en'))
   const parts = {
-    'In the sentence': all.filter((term) => said.includes(term)),
-    'In this lab': all.filter((term) => !said.includes(term)),
+    'Terms in this step': all.filter((term) => said.includes(term)),
+    'Other terms in this lab': all.filter((term) => !said.includes(term)),
   }
   return Object.entries(parts).map(
     ([title, terms]) =>

@@ -1,8 +1,10 @@
 import { type ReactNode, useState } from 'react'
 import { valueAt } from '../../engine/causes/reads.ts'
 import { captionOf } from '../../scene/caption.ts'
+import { formatFieldPath } from '../../scene/fieldNames.ts'
 import { mentionsIn } from '../../scene/mention.ts'
-import { changedValues, pathWords, valueWords } from '../../scene/why/values.ts'
+import { formatNodeName } from '../../scene/nodeName.ts'
+import { changedValues, valueWords } from '../../scene/why/values.ts'
 import type { Opened } from '../../store/opened.ts'
 import { useView } from '../../store/view.ts'
 import { askWhy } from '../../store/why.ts'
@@ -25,7 +27,7 @@ export function Values({ opened }: { opened: Opened }) {
   }
   return (
     <>
-      <Choices title="In the sentence">
+      <Choices title="Mentioned in this step">
         {mentionsIn(captionOf(frame, protocol, '')).map((mention, i) => (
           <Button
             key={i}
@@ -37,7 +39,7 @@ export function Values({ opened }: { opened: Opened }) {
           </Button>
         ))}
       </Choices>
-      <Choices title="Words">
+      <Choices title="Words in the input">
         {(words?.offered(opened) ?? []).map((word) => (
           <Button key={word} onClick={() => follow(word)}>
             {word}
@@ -45,17 +47,18 @@ export function Values({ opened }: { opened: Opened }) {
         ))}
       </Choices>
       {node !== undefined && (
-        <Choices title={`What has changed at ${node}`}>
+        <Choices title={`Values that have changed at ${formatNodeName(node)}`}>
           {changedValues(frame, node).map((path, i) => (
             <Button key={i} onClick={() => askWhy({ value: { node, path } })}>
-              {pathWords(path)} <b>{valueWords(valueAt(frame.state(node), path))}</b>
+              {formatFieldPath(path, protocol.fieldLabels)}{' '}
+              <b>{valueWords(valueAt(frame.state(node), path))}</b>
             </Button>
           ))}
         </Choices>
       )}
       <p className={styles.note}>
-        Choose a value to see why it is so. Select a node in the figure for those that the run has changed
-        there.
+        Click a value to see which steps caused it. To list the values of another node, select that node in
+        the figure.
       </p>
     </>
   )

@@ -12,9 +12,9 @@ import styles from './Why.module.css'
 
 const SIDES = [
   ['causes', 'Causes'],
-  ['effects', 'What follows'],
+  ['effects', 'Effects'],
   ['values', 'Values'],
-  ['terms', 'Terms'],
+  ['terms', 'Glossary'],
 ] as const
 
 /** Why something is so, what follows from it, and what the words mean. */
@@ -60,7 +60,7 @@ export function Why() {
       </header>
       {questions.length > 1 && (
         <Button weight="quiet" onClick={askBefore}>
-          <ArrowLeft size={16} aria-hidden="true" /> The question before
+          <ArrowLeft size={16} aria-hidden="true" /> Back to the previous question
         </Button>
       )}
       {side === 'values' && <Values opened={opened} />}
@@ -80,7 +80,7 @@ export function WhyButton() {
       type="button"
       className={styles.opener}
       aria-expanded={isOpen}
-      title="Causes, what follows, terms (Y)"
+      title="Show the causes and effects of this step, and the glossary (Y)"
       data-asks-why
       onClick={toggleWhy}
     >

@@ -4,27 +4,27 @@ import { button, byRole, byText, menuItem, type Scope } from './common.ts'
 export const modelChecker = {
   check: (scope: Scope, invariantLabel: string) => button(`Can this break? ${invariantLabel}`)(scope),
   result: (scope: Scope) => scope.locator('div[data-outcome]'),
-  replay: button('Step through it'),
+  replay: button('Show counterexample'),
   stop: button('Stop'),
-  resume: button('Look further'),
-  back: button('Back to all checks'),
-  mutateLine: (scope: Scope, line: string) => button(`Leave out or change: ${line}`)(scope),
-  restoreLine: (scope: Scope, line: string) => button(`Put back: ${line}`)(scope),
+  resume: button('Continue search'),
+  back: button('Back to all invariants'),
+  mutateLine: (scope: Scope, line: string) => button(`Disable or change this line: ${line}`)(scope),
+  restoreLine: (scope: Scope, line: string) => button(`Restore: ${line}`)(scope),
 }
 
 export const whatIf = {
-  open: button(/What could happen\?/),
+  open: button('What if?'),
 }
 
 export const why = {
   pane: byRole('region', 'Why?'),
   open: button('Why?'),
   messageItem: menuItem(/^Why was it sent\?/),
-  explainTerm: button('Why this?'),
+  explainTerm: button('Show causes'),
   staleVerdict: byText('which is stale'),
-  effectsTab: button('What follows'),
+  effectsTab: button('Effects'),
   valuesTab: button('Values'),
-  termsTab: button('Terms'),
+  termsTab: button('Glossary'),
   showStep: (scope: Scope, step: number) => button(`Show step ${step}`)(scope),
   /** A node, a key or a field with its value, as the run names them. */
   value: (scope: Scope, ...parts: (string | number)[]) => button(parts.join(' '))(scope),
@@ -44,9 +44,9 @@ export const comparison = {
   branchPicker: (scope: Scope, side: Side, branch: number) =>
     button(new RegExp(`^${side} Branch ${branch}`))(scope),
   readQuorumTitle: (scope: Scope, side: Side, r: number) => button(new RegExp(`^${side} R = ${r}`))(scope),
-  settings: (scope: Scope, side: Side) => button(`Settings of ${side}`)(scope),
-  openAlone: (scope: Scope, side: Side) => byRole('link', `Open ${side} alone`)(scope),
-  stepSlider: byRole('slider', 'Step of both runs'),
+  settings: (scope: Scope, side: Side) => button(`Settings of run ${side}`)(scope),
+  openAlone: (scope: Scope, side: Side) => byRole('link', `Open run ${side} on its own`)(scope),
+  stepSlider: byRole('slider', 'Step in both runs'),
   statusRows: byRole('rowheader', /status/),
   /** The row of an invariant that run A violates and run B keeps. */
   violatedOnlyInA: (scope: Scope) =>
@@ -57,7 +57,8 @@ export const comparison = {
 
 /** Parts of the summary of two runs. */
 export const comparisonSummary = {
-  divergesAt: (step: number) => `The runs part at step ${step}. No node or check differs now.`,
-  divergesHere: 'Here the runs part.',
-  identical: 'A and B are the same run.',
+  divergesAt: (step: number) =>
+    `The runs diverge at step ${step}. At this step, no node or invariant differs.`,
+  divergesHere: 'The runs diverge here.',
+  identical: 'Runs A and B are identical.',
 }

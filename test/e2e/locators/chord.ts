@@ -47,8 +47,8 @@ export const chord = {
   zoomControls: byRole('group', 'Zoom'),
   zoomIn: button(/^Zoom in/),
   zoomOut: button(/^Zoom out/),
-  resetZoom: button(/^Show all/),
-  followEvent: button(/^Follow the event/),
+  resetZoom: button(/^Reset zoom/),
+  followEvent: button(/^Follow the active node/),
 }
 
 export const directory = {
@@ -88,5 +88,5 @@ export const overlayComparison = {
   keyField: byRole('textbox', 'Key'),
   nodesField: field('Nodes'),
   stepBack: button(/^Step back/),
-  toStart: button(/^To start/),
+  toStart: button(/^Go to start/),
 }

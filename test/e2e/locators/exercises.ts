@@ -7,10 +7,11 @@ export const challenge = {
   nextHint: button('Next hint'),
   tryAgain: button('Try again'),
   showSolution: button('Show a solution'),
-  pendingCondition: byText('not yet'),
-  failed: byText('The goal is not reached this way.'),
-  solvedInOneMove: byText('Solved with one deed: no way is shorter.'),
-  shownSolution: (scope: Scope, moves: number) => scope.getByText(`This is a solution, with ${moves} deeds.`),
+  pendingCondition: byText('not met yet'),
+  failed: byText('This attempt does not reach the goal.'),
+  solvedInOneMove: byText('Solved in one move, the minimum.'),
+  shownSolution: (scope: Scope, moves: number) =>
+    scope.getByText(`This sample solution takes ${moves} moves.`),
   message: (scope: Scope, label: string) => scope.locator('[data-flying]').filter({ hasText: label }),
   messageBetween: (scope: Scope, from: string, to: string) =>
     button(new RegExp(`from ${from} to ${to}`))(scope),
@@ -21,15 +22,15 @@ export const challenge = {
 
 export const predict = {
   start: button('Predict'),
-  startItem: menuItem(/^Ask what comes next/),
+  startItem: menuItem(/^Predict the next step/),
   answers: (scope: Scope) => scope.locator('[data-lettered] button'),
   verdict: (scope: Scope) => scope.getByTestId('verdict'),
   score: (scope: Scope, points: number, count: number) =>
-    scope.getByTestId('score').filter({ hasText: `${points} of ${count} right` }),
-  replay: button('See it again'),
+    scope.getByTestId('score').filter({ hasText: `${points} of ${count} correct` }),
+  replay: button('Replay this step'),
   nextQuestion: button('Next question'),
   saveResults: button('Save results'),
-  eventTable: byRole('table', /^Events of steps/),
+  eventTable: byRole('table', /^Events in steps/),
 }
 
 /** Texts that would reveal the answer to the question at a place. The spec also checks that they appear afterward. */

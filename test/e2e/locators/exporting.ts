@@ -2,7 +2,7 @@
 import { button, byLabel, byRole, byText, menuItem } from './common.ts'
 
 /** The beginning of the export command's title, in the menu and in the palette. */
-export const EXPORT_COMMAND = 'Take it along'
+export const EXPORT_COMMAND = 'Export'
 
 export const exporting = {
   openItem: menuItem(new RegExp(`^${EXPORT_COMMAND}`)),
@@ -12,13 +12,13 @@ export const exporting = {
   gif: button('GIF'),
   pdf: button('PDF'),
   slides: button('PowerPoint'),
-  trace: button('JSON lines'),
-  htmlFile: button('One HTML file'),
-  firstStep: byLabel(/from step/),
+  trace: button('JSON Lines'),
+  htmlFile: button('HTML file'),
+  firstStep: byLabel(/From step/),
   lastStep: byLabel('to'),
   cancel: button('Cancel'),
-  lectureSlides: button('Slides as PowerPoint…'),
+  lectureSlides: button('Export as PowerPoint…'),
   copyEmbedCode: menuItem(/^Copy embed code/),
-  embedCodeCopied: byText('The embed code is copied'),
+  embedCodeCopied: byText('Copied the embed code'),
   fullAppLink: byRole('link', /Clusterscope/),
 }

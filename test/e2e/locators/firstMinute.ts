@@ -2,10 +2,10 @@
 import { button } from './common.ts'
 
 export const tour = {
-  keyPrompt: button('Press → to take a step'),
-  tapPrompt: button('Tap to take a step'),
-  skip: button('Skip'),
+  keyPrompt: button('Press → for the next step'),
+  tapPrompt: button('Tap for the next step'),
+  skip: button('Skip the tour'),
 }
 
 /** Finds the command in the palette that shows the tour again. */
-export const TOUR_COMMAND = 'first minute'
+export const TOUR_COMMAND = 'Restart the tour'

@@ -2,10 +2,10 @@
 import { button, byRole, menuItem, type Scope } from './common.ts'
 
 export const home = {
-  start: byRole('link', /Start/),
-  variantsLink: byRole('link', 'variants'),
-  machinesWithFailures: byRole('img', /machines of the runs above, [1-9]\d* of them down/),
-  layers: byRole('list', 'The stack of cluster software'),
+  start: byRole('link', /^Start with/),
+  variantsLink: (scope: Scope) => scope.locator('a[href="#/chord/variants"]'),
+  machinesWithFailures: byRole('img', /machines from the labs above, of which [1-9]\d* crashed/),
+  layers: byRole('list', 'Layers of cluster software'),
   labMenu: (scope: Scope, title: string) => button(`Lab: ${title}`)(scope),
   labItem: (scope: Scope, title: string) => menuItem(new RegExp(title))(scope),
 }

@@ -33,7 +33,7 @@ export const mesos = {
   increaseFrameworks: button('increase frameworks'),
   undo: button(/^Undo/),
   recoverItem: menuItem(/^Recover/),
-  originalBranchItem: byRole('menuitemradio', /opened/),
+  originalBranchItem: byRole('menuitemradio', /original scenario/),
   scenarioMenu: (scope: Scope) => scope.getByTitle('Scenarios'),
 
   submitTasks: actionForm('Submit tasks'),

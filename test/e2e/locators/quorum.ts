@@ -27,7 +27,7 @@ export const quorum = {
   policies: button('Policies'),
   readPolicy: byRole('combobox', 'old copies that a get finds'),
   scenarioMenu: (scope: Scope, title: string) => scope.getByRole('button', { name: title }).first(),
-  originalBranch: byRole('menuitemradio', /opened/),
+  originalBranch: byRole('menuitemradio', /original scenario/),
 
   oddsTab: (scope: Scope) => button('Odds')(common.sidebarTabs(scope)),
   historyTab: button('History'),

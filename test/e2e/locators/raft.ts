@@ -27,9 +27,9 @@ export const raft = {
   ownTermRule: byRole('checkbox', /own term/),
   oneVoteRule: byRole('checkbox', 'One vote a term'),
   checkWithoutOneVote: button('Can this break? Without: One vote a term'),
-  openCounterexample: button(/^Step through it/),
-  nextCounterexampleStep: button(/^Step on/),
-  counterexample: byRole('list', 'The way there'),
+  openCounterexample: button(/^Show counterexample/),
+  nextCounterexampleStep: button(/^Next step/),
+  counterexample: byRole('list', 'Steps of the counterexample'),
 }
 
 export const figure8 = {

@@ -9,15 +9,15 @@ export const scenarios = {
   nameField: byLabel('Name'),
   rename: button('Rename'),
   emptyRing: byText('The ring is empty'),
-  dropHint: byText('Drop a scenario, a history, or a text to count its words'),
-  exportItem: menuItem(/^Export this scenario/),
+  dropHint: byText('Drop a scenario file, a history to check, or a text file for word count'),
+  exportItem: menuItem(/^Save scenario as a file/),
   dismissNotice: button(/^Dismiss/),
   goToStart: button('Go to start'),
 }
 
 export const parameters = {
   protocolMenu: button(/Protocol/),
-  increaseSeed: button('increase seed'),
+  increaseSeed: button('increase Seed'),
   increaseBits: button('increase m'),
   decreaseBits: button('decrease m'),
   readQuorum: byRole('slider', /^R,/),

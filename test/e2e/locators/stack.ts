@@ -12,7 +12,7 @@ export const stack = {
   crashMachineItem: (scope: Scope, machine: string) =>
     menuItem(new RegExp(`^Crash machine ${machine}`))(scope),
   openLayer: (scope: Scope, layer: string) => scope.locator(`[data-zoom="${layer}"]`),
-  backToStack: (scope: Scope) => scope.getByRole('button', { name: 'Back to the stack' }),
+  backToStack: (scope: Scope) => scope.getByRole('button', { name: 'Back to the whole stack' }),
   machineCrashed: (machine: string) => `${machine} dies`,
   otherLayerNarration: (scope: Scope) => scope.getByRole('main').getByText('Meanwhile'),
 }

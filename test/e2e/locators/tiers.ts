@@ -15,7 +15,7 @@ export const tiers = {
 }
 
 export const rent = {
-  lectureItem: button(/Own for the peak, or rent for the load\?/),
+  lectureItem: button(/Is it cheaper to own servers or to rent them\?/),
   loadPlot: byRole('slider', /^The load/),
   owningCost: value('own'),
   rentingCost: value('rent'),

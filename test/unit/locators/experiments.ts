@@ -23,5 +23,5 @@ export const experimentPage = {
   compareWith: (entryTitle: string) => screen.getByRole('checkbox', named(`Compare with ${entryTitle}`)),
   chartProbe: (title: string) => screen.getByRole('slider', named(`Values of ${title}`)),
   downloadChart: (title: string) => button(`Download ${title} as SVG`),
-  tableViewToggle: () => screen.getByRole('checkbox', named('as a table')),
+  tableViewToggle: () => screen.getByRole('checkbox', named('Table view')),
 }

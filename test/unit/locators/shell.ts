@@ -15,7 +15,7 @@ const button = (name: string | RegExp) => byRole('button', name)
 export const shell = {
   closeDialog: button('Close'),
   dismissNotice: (title: string) => button(`Dismiss: ${title}`)(),
-  letterKeys: byRole('checkbox', /Letters and signs are keys/),
+  letterKeys: byRole('checkbox', /Enable single-key shortcuts/),
   reload: button('Reload'),
   copyDetails: button('Copy details'),
   copied: button('Copied'),
@@ -27,13 +27,13 @@ export const shell = {
 export const timeline = {
   region: byRole('region', 'Timeline'),
   scrubber: byRole<HTMLInputElement>('slider', 'Step'),
-  toStart: button('To start'),
+  toStart: button('Go to start'),
   stepBack: button('Step back'),
   play: button('Play'),
   pause: button('Pause'),
   stepForward: button('Step forward'),
-  toEnd: button('To end'),
+  toEnd: button('Go to end'),
   speedMenu: (speed: number) => button(`Speed ${speed}×`)(),
-  stepDetails: button('What happens at this step'),
+  stepDetails: button('Details of this step'),
   branchMenu: (branch: number, count: number) => button(new RegExp(`^Branch ${branch} of ${count}`))(),
 }

@@ -1,0 +1,26 @@
+/** Display names of state fields by their raw names; see `Protocol.fieldLabels`. */
+export type FieldLabels = Readonly<Record<string, string>>
+
+/** Keys that are data, such as `K14`, `blk_1` or a word of the input, do not match. */
+const IDENTIFIER = /^[a-z]+(?:[A-Z][a-z]+|_[a-z]+)+$/
+
+/** The protocol's label for a state field, or else its camelCase or snake_case name in lower-case words. */
+export function formatFieldName(name: string, labels: FieldLabels = {}): string {
+  if (Object.hasOwn(labels, name)) return labels[name] as string
+  if (!IDENTIFIER.test(name)) return name
+  return name.replaceAll(/_|(?=[A-Z])/g, ' ').toLowerCase()
+}
+
+const ORDINAL_RULES = new Intl.PluralRules('en', { type: 'ordinal' })
+const ORDINAL_SUFFIXES: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd' }
+
+/** An ordinal is right whether the protocol numbers its list from 0 or from 1. */
+const formatListIndex = (index: number) =>
+  `${index + 1}${ORDINAL_SUFFIXES[ORDINAL_RULES.select(index + 1)] ?? 'th'} entry`
+
+/** A nested field, such as "log › 3rd entry › term". */
+export function formatFieldPath(path: readonly (string | number)[], labels?: FieldLabels): string {
+  return path
+    .map((part) => (typeof part === 'number' ? formatListIndex(part) : formatFieldName(part, labels)))
+    .join(' › ')
+}
