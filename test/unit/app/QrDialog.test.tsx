@@ -13,9 +13,9 @@ test('a local link and a link that is too long each get a reason instead of a QR
   expect(whyNobodyElse('file:///home/ada/player.html#/chord')).toBe(local)
   expect(whyNobodyElse(undefined)).toBe(tooLong)
   expect(local).toMatchInlineSnapshot(
-    `"This address works on this machine alone. Open the page from a server that the audience reaches, too."`,
+    `"This link works only on this computer. To show a QR code, open Clusterscope from a server that your audience can reach."`,
   )
   expect(tooLong).toMatchInlineSnapshot(
-    `"This run is too long for a code. Put one of the scenarios that come with the page before them, or export this one and share the file."`,
+    `"The link to this run is too long for a QR code. Show a built-in scenario instead, or save this one as a file and share the file."`,
   )
 })

@@ -136,10 +136,10 @@ describe('the palette', () => {
     await userEvent.type(input, '170')
     expect(options()).toEqual([])
     expect(screen.getByText(/170/)).toBeVisible()
-    expect(screen.getByText(/170/).textContent).toMatchInlineSnapshot(`"There is no step 170."`)
+    expect(screen.getByText(/170/).textContent).toMatchInlineSnapshot(`"This run has no step 170."`)
     await userEvent.type(input, 'xyz')
     expect(screen.getByText(/170xyz/)).toBeVisible()
-    expect(screen.getByText(/170xyz/).textContent).toMatchInlineSnapshot(`"No command is about “170xyz”."`)
+    expect(screen.getByText(/170xyz/).textContent).toMatchInlineSnapshot(`"No command matches “170xyz”."`)
   })
 
   test('switches branches', async () => {
@@ -148,7 +148,7 @@ describe('the palette', () => {
     const input = await open()
     await userEvent.type(input, shell.command('branch-0').textContent)
     expect(shell.commandIds()).toEqual(['branch-0'])
-    expect(options()[0]).toMatchInlineSnapshot(`"Branch 1: the scenario as it was opened"`)
+    expect(options()[0]).toMatchInlineSnapshot(`"Branch 1: the original scenario"`)
     await userEvent.keyboard('{Enter}')
     expect(opened().branch).toBe(0)
   })

@@ -35,7 +35,7 @@ describe('a file that is dropped on the page', () => {
     expect(drag('dragover', [])).toBe(true)
     expect(dropTarget()).toBeVisible()
     expect(dropTarget()?.textContent).toMatchInlineSnapshot(
-      `"Drop a scenario, a history, or a text to count its words"`,
+      `"Drop a scenario file, a history to check, or a text file for word count"`,
     )
     drag('dragenter', [])
     drag('dragleave', [])
@@ -82,9 +82,9 @@ describe('the page keeps what it has, and says what is wrong, when a file', () =
     })
     expect(noticeText()).toMatchInlineSnapshot(`
       [
-        "big.json cannot be opened",
-        "big.json has 70 MB; at most 64 MB are read here.",
-        "Choose a scenario file, such as join.json, a text or a history.",
+        "Could not open big.json",
+        "big.json is 70 MB, but the limit is 64 MB.",
+        "Choose a scenario file (such as join.json), a text file, or a history of reads and writes.",
       ]
     `)
     expect(read).not.toHaveBeenCalled()
@@ -96,8 +96,8 @@ describe('the page keeps what it has, and says what is wrong, when a file', () =
     expect(notice?.lines[0].match(/\d+/g)).toEqual(['1', '12'])
     expect(noticeText()).toMatchInlineSnapshot(`
       [
-        "a.json cannot be opened",
-        "this is not JSON: line 1, column 12: expected a value, got "oops". Put field names and text in double quotes.",
+        "Could not open a.json",
+        "invalid JSON: line 1, column 12: expected a value, got "oops". Put field names and text in double quotes.",
       ]
     `)
   })
@@ -115,7 +115,7 @@ describe('the page keeps what it has, and says what is wrong, when a file', () =
     ])
     expect(notice?.lines).toMatchInlineSnapshot(`
       [
-        "seed: expected an integer 0..9007199254740991, got -1",
+        "seed: expected an integer from 0 to 9007199254740991, got -1",
         "actions[0].node: expected an identifier 0..63, got 99",
       ]
     `)
@@ -127,9 +127,9 @@ describe('the page keeps what it has, and says what is wrong, when a file', () =
     expect(await keeps(folder)).toMatchObject({ kind: 'error', title: expect.stringContaining('folder') })
     expect(noticeText()).toMatchInlineSnapshot(`
       [
-        "folder cannot be opened",
-        "The browser cannot read it: it is a folder, or was moved.",
-        "Choose a scenario file, such as join.json, a text or a history.",
+        "Could not open folder",
+        "The browser could not read the file. It may be a folder, or it may have been moved.",
+        "Choose a scenario file (such as join.json), a text file, or a history of reads and writes.",
       ]
     `)
   })
@@ -172,8 +172,8 @@ test('a text in Windows-1252 opens with a word about it, one in UTF-16 without',
   expect(lastNotice()).toMatchObject({ kind: 'info', title: expect.stringContaining('fr.txt') })
   expect(noticeText()).toMatchInlineSnapshot(`
     [
-      "fr.txt was read",
-      "It is not in UTF-8 and was read as Windows-1252; if letters are wrong, save it as UTF-8.",
+      "Opened fr.txt",
+      "The file is not UTF-8, so it was read as Windows-1252. If some letters look wrong, save the file as UTF-8.",
     ]
   `)
   dismissAll()
@@ -200,8 +200,8 @@ test('of several files the first is opened, and the others are named', async () 
   })
   expect(noticeText()).toMatchInlineSnapshot(`
     [
-      "lookup.json is open",
-      "One file is opened at a time. Not opened: b.json, c.json.",
+      "Opened lookup.json",
+      "You can open only one file at a time. These files were ignored: b.json, c.json.",
     ]
   `)
 })
@@ -216,8 +216,8 @@ test('an action by hand whose event does not happen any more stays at its step, 
   expect(opened().scenario.actions.at(-1)).toMatchObject({ do: 'crash', at_step: 9 })
   expect(noticeText()).toMatchInlineSnapshot(`
     [
-      "This run has changed since the file was made",
-      "Step 9: what was done here by hand followed something that does not happen any more.",
+      "This run has changed since the file was saved",
+      "Step 9: a manual action was saved after an event that no longer occurs in this run.",
     ]
   `)
   dismissAll()

@@ -59,9 +59,9 @@ test('each action on notify(50) is the next step, and has its own narration', ()
   expect(steps.map(({ kind }) => kind)).toEqual(['drop', 'duplicate', 'delay', 'message'])
   expect(steps.map((step) => narratePlainly(step, protocolOf('chord')))).toMatchInlineSnapshot(`
     [
-      "notify(50) from 50 is dropped. It never arrives.",
-      "notify(50) from 50 is doubled. It arrives twice.",
-      "notify(50) from 50 is delayed.",
+      "The message notify(50) from node 50 is dropped, so it never arrives.",
+      "The message notify(50) from node 50 is duplicated, so it will arrive twice.",
+      "The message notify(50) from node 50 is delayed.",
       "58 changes its predecessor from 44 to 50. It hands keys 46, 48 to 50.",
     ]
   `)
@@ -113,8 +113,8 @@ test('the causes and effects of notify(50)', () => {
     plain(effects.find(({ otherwise }) => otherwise).otherwise),
   ]).toMatchInlineSnapshot(`
     [
-      "sent notify(50)",
-      "wrote predecessor = 50",
+      "Sent notify(50)",
+      "Changed predecessor (now 50)",
       "Without step 11: 58 has the predecessor 44. It answers pred = 44 to 44.",
     ]
   `)
@@ -124,7 +124,7 @@ test('a stale get is explained by the write that has not arrived', () => {
   const missed = explain('quorum-stale-read', causesOf, 34).filter(({ kind }) => kind === 'missed')
   expect(missed).toHaveLength(1)
   expect(missed[0].sentence).toEqual(expect.arrayContaining([{ node: 'writer' }, { node: 'N5' }]))
-  expect(plain(missed[0].sentence)).toMatchInlineSnapshot(`"v2 from writer to N5 is still on its way."`)
+  expect(plain(missed[0].sentence)).toMatchInlineSnapshot(`"v2 from writer to N5 is still in flight."`)
 })
 
 test('the shortest counterexamples have 3 steps without notify, and 12 steps for two gets', () => {
@@ -143,9 +143,9 @@ test('the shortest counterexamples have 3 steps without notify, and 12 steps for
   expect(results.map(({ length }) => length)).toEqual([3, 12, undefined])
   expect(results.map(({ answer }) => answer)).toMatchInlineSnapshot(`
     [
-      "Yes, it can stay false after 3 steps.",
-      "Yes, in 12 steps.",
-      "Only temporarily: it can be false, but cannot stay false (4 reachable states).",
+      "Yes, it can become permanently false in 3 steps.",
+      "Yes, it can be violated in 12 steps.",
+      "The invariant can be temporarily false, but it cannot stay false (4 reachable states).",
     ]
   `)
 })

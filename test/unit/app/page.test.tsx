@@ -77,7 +77,7 @@ describe('the error page', () => {
     broken(new Error('The ring has no node 7.'))
     expect(screen.getByRole('alert')).toHaveTextContent('The ring has no node 7')
     expect(screen.getByRole('alert').textContent).toMatchInlineSnapshot(
-      `"An error in Clusterscope stops it: The ring has no node 7. Reloading returns to the step that the link below names."`,
+      `"Clusterscope stopped because of an error: The ring has no node 7. Reload the page to return to the step that you were viewing."`,
     )
     expect(screen.getByText(/#\/chord\/chord-join-50\/8$/)).toBeVisible()
     expect(shell.reload()).toBeVisible()
@@ -91,6 +91,6 @@ describe('the error page', () => {
   test('stands whatever was thrown', () => {
     broken(undefined)
     expect(screen.getByRole('heading')).toBeVisible()
-    expect(screen.getByRole('heading').textContent).toMatchInlineSnapshot(`"This page cannot be drawn"`)
+    expect(screen.getByRole('heading').textContent).toMatchInlineSnapshot(`"Something went wrong"`)
   })
 })

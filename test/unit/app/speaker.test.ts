@@ -73,10 +73,10 @@ describe('ahead or behind', () => {
     expect(new Set(texts).size).toBe(4)
     expect(texts).toMatchInlineSnapshot(`
       [
-        "On time",
-        "5 minutes ahead",
-        "1 minute behind",
-        "1 minute ahead",
+        "On schedule",
+        "5 minutes ahead of schedule",
+        "1 minute behind schedule",
+        "1 minute ahead of schedule",
       ]
     `)
   })

@@ -78,7 +78,7 @@ describe('the home page', () => {
     await loadHome('/paxos/nothing/3')
     expect(place()).toBe('/')
     expect(titles()).toEqual([naming('paxos')])
-    expect(notice()?.title).toMatchInlineSnapshot(`"There is no lab paxos"`)
+    expect(notice()?.title).toMatchInlineSnapshot(`"There is no lab named “paxos”"`)
   })
 
   test('stays when a link from it cannot be opened, and the way to the lab behind it stays open', async () => {
@@ -147,8 +147,8 @@ describe('the first load', () => {
     })
     expect([notice()?.title, ...notice().lines]).toMatchInlineSnapshot(`
       [
-        "Step 40 of this link does not exist",
-        "The scenario has 16 steps. You are at the last one.",
+        "This run has no step 40",
+        "The run has only 16 steps. Showing the last step instead.",
       ]
     `)
     act(() => notice()?.action?.run())
@@ -193,7 +193,7 @@ describe('the first load', () => {
     }
     const { unmount } = render(<Other />)
     await waitFor(() => expect(titles()).toContainEqual(naming('A lost notify')))
-    expect(notice()?.title).toMatchInlineSnapshot(`"A lost notify cannot be loaded"`)
+    expect(notice()?.title).toMatchInlineSnapshot(`"Could not load “A lost notify”"`)
     served.mockImplementation(async () => new Response(scenarioText('chord-lost-notify')))
     act(() => notice()?.action?.run())
     await waitFor(() => expect(opened().source.builtIn).toBe('chord-lost-notify'))
@@ -418,13 +418,13 @@ describe('the link to copy', () => {
     expect(notice()?.lines).toMatchInlineSnapshot(`
       [
         "It opens join(50) at step 8.",
-        "Its address works on this machine alone.",
+        "The link works only on this computer.",
       ]
     `)
     vi.stubGlobal('navigator', {})
     await act(copyLink)
     expect(notice()).toMatchObject({ kind: 'error', lines: [expect.any(String), currentLink()] })
-    expect(notice()?.lines[0]).toMatchInlineSnapshot(`"Select the link and copy it:"`)
+    expect(notice()?.lines[0]).toMatchInlineSnapshot(`"Select the link below and copy it:"`)
     vi.unstubAllGlobals()
   })
 

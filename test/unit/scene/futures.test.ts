@@ -36,15 +36,15 @@ test('what means nothing for a run tells no orders apart', () => {
 
 test('the sentence says what comes of how many orders, or that it is all the same', () => {
   expect(told([future(['new']), future(['new']), future(['old'], ['Fresh'])])).toMatchInlineSnapshot(
-    `"Three messages are in flight. Of their 6 orders, 2 come to “new”, 1 to “old”."`,
+    `"Three messages are in flight. The result is “new” in 2 of the 6 delivery orders, and “old” in 1."`,
   )
   expect(told([future([]), future([], ['Fresh'])])).toMatchInlineSnapshot(
-    `"Three messages are in flight. In 1 of their 6 orders “Gets are fresh” is broken."`,
+    `"Three messages are in flight. In 1 of the 6 delivery orders, “Gets are fresh” is violated."`,
   )
   expect(told([future(['a']), future(['b']), future(['c'])])).toMatchInlineSnapshot(
-    `"Three messages are in flight. Their 6 orders come to three different ends."`,
+    `"Three messages are in flight. The 6 delivery orders give three different results."`,
   )
   expect(told([future(['done'])], { moved: 2, others: 5, total: 2 })).toMatchInlineSnapshot(
-    `"Two of 7 messages in flight change places. Both orders come to the same."`,
+    `"Two of the 7 messages in flight are reordered. Both delivery orders give the same result."`,
   )
 })

@@ -44,7 +44,7 @@ test('a stale get names the write that was late, but not to who may have to pred
   expect(links).toMatchObject([{ step: 12 }])
   expect(plain(links[0].otherwise)).toContain('v2')
   expect(plain(links[0].otherwise)).toMatchInlineSnapshot(
-    `"Had it come first: N5 has v2 under key k14. It answers v2 to reader."`,
+    `"If this message had arrived first: N5 has v2 under key k14. It answers v2 to reader."`,
   )
   expect(missed(34)).toEqual([])
 })

@@ -25,14 +25,14 @@ test('what a challenge does not allow is refused with what it allows', () => {
   const refusal = { path: '', text: expect.stringContaining(allowedWords(scenario.allowed)) }
   const notAllowed = session().act({ do: 'crash', node: 50 })
   expect(notAllowed).toEqual([refusal])
-  expect(notAllowed[0].text).toMatchInlineSnapshot(`"This challenge lets you drop one message."`)
+  expect(notAllowed[0].text).toMatchInlineSnapshot(`"In this challenge, you may only drop one message."`)
   expect(session().act({ do: 'drop', message: 9 })).toEqual([])
   session().goTo(13)
   const usedUp = session().act({ do: 'drop', message: 10 })
   expect(usedUp).toEqual([refusal])
   expect(usedUp).not.toEqual(notAllowed)
   expect(usedUp[0].text).toMatchInlineSnapshot(
-    `"This challenge lets you drop one message. You have done that: go back, or try again."`,
+    `"In this challenge, you may only drop one message. You have already used that move. Step back, or click “Try again”."`,
   )
   // Before it was done, it is still to do.
   session().goTo(6)
@@ -81,5 +81,7 @@ test('what is allowed is said in words', () => {
       { do: 'crash', times: 2, nodes: ['a', 'b', 'c'] },
       { do: 'stabilize', times: 9 },
     ]),
-  ).toMatchInlineSnapshot(`"crash 10, set one clock wrong, crash two of a, b or c and stabilize 9 times"`)
+  ).toMatchInlineSnapshot(
+    `"crash 10, skew one clock, crash two of the nodes a, b or c and stabilize 9 times"`,
+  )
 })

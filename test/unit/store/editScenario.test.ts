@@ -50,7 +50,7 @@ test('an edited run says what was changed; with its first values the scenario is
   expect(words()).toMatchInlineSnapshot(`
     [
       "W = 3 in “A stale read”",
-      "“A stale read”, but with W = 3 instead of 1.",
+      "This is “A stale read”, but with W = 3 instead of 1.",
     ]
   `)
   // What the built-in run is expected to show need not hold for this one.
@@ -82,13 +82,15 @@ test('the same N is the same run, whichever way the slider went there', async ()
   const someLeftOut = notice()
   expect(someLeftOut).toBeDefined()
   expect(actionsOnMessages()).not.toEqual([])
-  expect(someLeftOut).toMatchInlineSnapshot(`"Some of what this scenario does to messages is left out"`)
+  expect(someLeftOut).toMatchInlineSnapshot(
+    `"Some of the scenario’s scripted actions on messages were removed"`,
+  )
   expect(opened()?.cursor).toBeLessThan(29)
   setN(3)
   expect([opened()?.scenario.actions, messages()]).toEqual([actions, sent])
   expect(actionsOnMessages()).toEqual([])
   expect(notice()).not.toBe(someLeftOut)
-  expect(notice()).toMatchInlineSnapshot(`"What this scenario does to messages is left out"`)
+  expect(notice()).toMatchInlineSnapshot(`"The scenario’s scripted actions on messages were removed"`)
   setN(5)
   expect([opened()?.scenario, opened()?.cursor]).toEqual([original, 29])
 })
@@ -126,7 +128,7 @@ test('what was done by hand is no part of the built-in scenario', async () => {
   expect(opened()?.source).toEqual({ builtIn: undefined })
   expect(words()[0]).toContain(original.title)
   expect(words()[0]).not.toBe(original.title)
-  expect(words()[0]).toMatchInlineSnapshot(`"By hand in “A stale read”"`)
+  expect(words()[0]).toMatchInlineSnapshot(`"“A stale read” with your actions"`)
 })
 
 test('the title of a scenario of the user’s own stays; its summary spoke of other values', async () => {

@@ -114,7 +114,7 @@ describe('a link that carries its scenario', () => {
     expect(found.lines).toMatchInlineSnapshot(`
       [
         "actions[0].node: expected an identifier 0..63, got 99",
-        "Copy the link again, or ask for the scenario as a file.",
+        "Copy the link again, or ask the sender for the scenario file.",
       ]
     `)
   })
@@ -152,9 +152,9 @@ describe('a damaged link', () => {
     expect(problem.kind).toBe('truncated')
     expect(textOf(problem)).toMatchInlineSnapshot(`
       [
-        "This link is cut off",
-        "The end of its scenario is missing.",
-        "Copy the whole link again, or ask for the scenario as a file.",
+        "This link is incomplete",
+        "The data for the link’s scenario is incomplete.",
+        "Copy the whole link again, or ask the sender for the scenario file.",
       ]
     `)
   })
@@ -194,9 +194,9 @@ describe('what would fill the memory', () => {
     expect(problem.lines[0]).toMatch(/200,010.*200,000/)
     expect(textOf(problem)).toMatchInlineSnapshot(`
       [
-        "This link is too large",
-        "It has 200,010 characters; at most 200,000 are read.",
-        "Ask for the scenario as a file and open that.",
+        "This link is too long",
+        "The link has 200,010 characters, but the limit is 200,000.",
+        "Ask the sender for the scenario file, and open the file instead.",
       ]
     `)
   })
@@ -218,7 +218,9 @@ describe('what would fill the memory', () => {
     const origins = Array.from({ length: 201 }, () => crash(58, 5))
     const path = `/chord/chord-join-50/3/${pack({ v: 1, branches: origins, current: 0 })}`
     expect(problemOf(path).lines[0]).toMatch(/201.*200/)
-    expect(problemOf(path).lines[0]).toMatchInlineSnapshot(`"It has 201 branches; at most 200 are read."`)
+    expect(problemOf(path).lines[0]).toMatchInlineSnapshot(
+      `"The link has 201 branches, but the limit is 200."`,
+    )
     const place = { source: own, scenario: join50, tree: treeOf(join50, origins), branch: 0, cursor: 0 }
     expect(formatLink(place)).toBeUndefined()
   })

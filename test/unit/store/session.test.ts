@@ -151,7 +151,7 @@ describe('a parameter that is changed in a branch', () => {
     session().edit(withoutSecond)
     expect(opened().scenario.actions).toEqual([twoLookups.actions[0]])
     expect(notices()).toMatchObject([{ kind: 'info' }])
-    expect(notices()[0].title).toMatchInlineSnapshot(`"What was done to messages by hand is left out"`)
+    expect(notices()[0].title).toMatchInlineSnapshot(`"Your actions on messages were removed"`)
   })
 
   test('keeps what a scenario does to messages, and leaves out what concerned those that are gone', async () => {
@@ -170,7 +170,7 @@ describe('a parameter that is changed in a branch', () => {
     expect(delays().length).toBeLessThan(3)
     expect(notices()).toMatchObject([{ kind: 'info' }])
     expect(notices()[0].title).toMatchInlineSnapshot(
-      `"Some of what this scenario does to messages is left out"`,
+      `"Some of the scenario’s scripted actions on messages were removed"`,
     )
   })
 })
@@ -221,7 +221,7 @@ test('a ring that is too large for the page is refused before it is built, and w
   const opening = session().open(huge, own)
   await expect(opening).rejects.toThrow(/400,000.*100,000/)
   await expect(opening).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: It has 400,000 nodes; the page shows up to 100,000. The command line runs it.]`,
+    `[RangeError: The scenario has 400,000 nodes, but the page can show at most 100,000. Run it with the command-line tool instead.]`,
   )
   expect(population).not.toHaveBeenCalled()
   expect(opened().scenario).toBe(scenario)

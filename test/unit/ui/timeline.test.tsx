@@ -236,7 +236,7 @@ describe('branches', () => {
     expect(numbersIn(choices[1].textContent)).toEqual(expect.arrayContaining([10, 50]))
     expect(choices.map(({ textContent }) => textContent)).toMatchInlineSnapshot(`
       [
-        "Branch 1the scenario as it was opened",
+        "Branch 1the original scenario",
         "Branch 2after step 10: drop notify(50)",
       ]
     `)
@@ -252,7 +252,7 @@ describe('the presenter’s bar', () => {
     render(<PresenterBar />)
     expect(region()).toHaveTextContent(shortWords(opened().recording.step(9), opened().protocol))
     expect(region()).toHaveTextContent(milestoneAt(11).label)
-    expect(region().textContent).toMatchInlineSnapshot(`"58 has the predecessor 44next: 58 adopts 50"`)
+    expect(region().textContent).toMatchInlineSnapshot(`"58 has the predecessor 44Next: 58 adopts 50"`)
     await user.click(timeline.stepForward())
     expect(cursor()).toBe(11)
   })

@@ -30,9 +30,9 @@ test('the number of messages in flight is a sentence', () => {
   expect(numbersIn(flightWords(2))).toEqual([2])
   expect([0, 1, 2].map(flightWords)).toMatchInlineSnapshot(`
     [
-      "nothing is in flight",
-      "a message is in flight",
-      "2 messages are in flight",
+      "Nothing in flight",
+      "1 message in flight",
+      "2 messages in flight",
     ]
   `)
 })
@@ -105,17 +105,17 @@ describe('where a message is between', () => {
   test('it is still on its way', () => {
     expect(numbersIn(messageWords({ ...record, endStep: Infinity }, never))).toEqual([10, 80, 90])
     expect(messageWords({ ...record, endStep: Infinity }, never)).toMatchInlineSnapshot(
-      `"sent in step 10 (80 ms), due (90 ms)"`,
+      `"sent in step 10 (80 ms), still in flight, due at 90 ms"`,
     )
   })
 
   test('it is lost at once, or later', () => {
     const lost = { ...record, endStep: 10, lost: 'network' as const }
     expect(numbersIn(messageWords(lost, never))).toEqual([10, 80])
-    expect(messageWords(lost, never)).toMatchInlineSnapshot(`"sent in step 10 (80 ms): the network loses it"`)
+    expect(messageWords(lost, never)).toMatchInlineSnapshot(`"sent in step 10 (80 ms): lost in the network"`)
     expect(numbersIn(messageWords({ ...lost, endStep: 13, lost: 'dropped' }, never))).toEqual([10, 80, 13])
     expect(messageWords({ ...lost, endStep: 13, lost: 'dropped' }, never)).toMatchInlineSnapshot(
-      `"sent in step 10 (80 ms), lost in step 13: is dropped"`,
+      `"sent in step 10 (80 ms), lost in step 13: dropped"`,
     )
   })
 })

@@ -318,15 +318,20 @@ describe('reading a chart off', () => {
   })
 
   test('in words: where each curve begins and ends', () => {
-    expect(describePicture(shown)).toBe(
-      'Paths: share over share. measured: 1.4 at 8, 2.9 at 64. published: 2.8 at 64, 3.84 at 256. upright: at 9.',
+    expect(describePicture(shown)).toMatchInlineSnapshot(
+      `"Paths: share versus share. measured: from 1.4 at 8 to 2.9 at 64. published: from 2.8 at 64 to 3.84 at 256. upright: vertical line at 9."`,
     )
   })
 
   test('the sources of dashed lines, by name where there are several', () => {
     const of = (...sources: string[]) =>
       sourceLines(picture(sources.map((source, i) => curve(`c${i}`, [], { source }))))
-    expect(of('table II', 'table II')).toEqual(['Dashed: table II.'])
+    expect(of('table II', 'table II')).toHaveLength(1)
+    expect(of('table II', 'table II')).toMatchInlineSnapshot(`
+      [
+        "Source of dashed lines: table II.",
+      ]
+    `)
     expect(of('table II', 'theory')).toEqual(['c0: table II.', 'c1: theory.'])
   })
 })
