@@ -144,7 +144,7 @@ export interface Experiment {
 /** The experiment was ended before it was done. */
 export class Cancelled extends Error {
   constructor() {
-    super('The experiment was cancelled')
+    super('The experiment was canceled')
   }
 }
 

@@ -18,10 +18,10 @@ export function startInWorker(job: Job, report: (report: Report) => void): () =>
     if (data.kind === 'done' || data.kind === 'failed') end()
     report(data)
   })
-  worker.addEventListener('messageerror', () => fail('A result could not be read'))
+  worker.addEventListener('messageerror', () => fail('The result of the experiment could not be read'))
   worker.addEventListener('error', (event) => {
     event.preventDefault()
-    fail(event.message || 'The part that runs experiments cannot be loaded. Check the connection')
+    fail(event.message || 'The code that runs experiments could not be loaded. Check your connection')
   })
   worker.postMessage(job)
   return end

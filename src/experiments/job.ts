@@ -26,7 +26,7 @@ export async function runJob(
 ): Promise<void> {
   try {
     const experiment = await load(job.experiment)
-    if (experiment === undefined) throw new Error(`There is no experiment ${job.experiment}`)
+    if (experiment === undefined) throw new Error(`There is no experiment named ${job.experiment}`)
     const count = job.points.length
     for (const [i, values] of job.points.entries()) {
       const result = await experiment.run(values, {
@@ -46,6 +46,6 @@ export async function runJob(
 /** A text that comes with the page, such as `texts/declaration.txt`. */
 async function textOfPage(file: string, folder: string | undefined): Promise<string> {
   const response = /^texts\/[a-z0-9-]+\.txt$/.test(file) ? await fetch(new URL(file, folder)) : undefined
-  if (response?.ok !== true) throw new Error(`${file} does not come with the page`)
+  if (response?.ok !== true) throw new Error(`${file} is not one of the built-in text files`)
   return response.text()
 }

@@ -9,7 +9,7 @@ export function aboveLimit(path: string, limit: string, got: unknown): Parameter
 /** A value is greater than `max`, the value of another parameter. */
 export function aboveParameter(path: string, max: number, parameter: string, got: unknown): ParameterFault {
   return {
-    ...fault(path, `at most ${max}, which is ${parameter}`, got),
+    ...fault(path, `at most ${max} (the value of ${parameter})`, got),
     requirement: { kind: 'maximumParameter', max, parameter },
   }
 }

@@ -3,7 +3,7 @@ import type { Parameter } from './experiment.ts'
 export const SEED: Parameter = {
   kind: 'number',
   name: 'seed',
-  meaning: 'Start of the random numbers: the same seed gives the same result.',
+  meaning: 'Seed of the random number generator. The same seed gives the same result.',
   default: 1,
   min: 0,
   max: 2 ** 31,

@@ -12,7 +12,7 @@ export function checkValues(
     .map(
       (name): ParameterFault => ({
         path: name,
-        text: `is no parameter of ${experiment.name}: ${known.join(', ')}`,
+        text: `is not a parameter of ${experiment.name}; its parameters are ${known.join(', ')}`,
       }),
     )
   const values: Record<string, Value> = {}

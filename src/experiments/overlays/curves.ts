@@ -31,7 +31,7 @@ export type Against = Pick<Sweep, 'parameter' | 'x'> & { readonly values: readon
 export const AGAINST_NODES: Against = {
   parameter: 'nodes',
   values: SIZES,
-  x: { label: 'nodes', scale: 'log2' },
+  x: { label: 'Number of nodes', scale: 'log2' },
 }
 
 /** One figure of all five. */

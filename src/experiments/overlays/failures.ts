@@ -9,21 +9,21 @@ import { survey } from './survey.ts'
 const SUCCESSORS = 8
 /** Every curve goes on at least so far: their ends are what is compared. */
 const SHOWN_HOPS = 40
-const RIGHT: Axis = { label: 'share of right answers', scale: 'linear', from: 0, to: 1 }
+const RIGHT: Axis = { label: 'Fraction of lookups that are correct', scale: 'linear', from: 0, to: 1 }
 const AGAINST_FAILED: Against = {
   parameter: 'failed',
   values: [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7],
-  x: { label: 'p, share of failed nodes', scale: 'linear' },
+  x: { label: 'Fraction of nodes that crash, p', scale: 'linear' },
 }
 const FORMULAS: readonly Formula[] = [
   {
-    name: 'a successor lives',
-    source: 'Stoica et al. 2003, section IV-E.3: 1 − p^r for one node, at r = 8',
+    name: 'at least one successor is alive',
+    source: 'Stoica et al. 2003, section IV-E.3: 1 − p^r for one node, with r = 8',
     at: (p) => 1 - p ** SUCCESSORS,
   },
   {
-    name: 'the zone’s node lives',
-    source: '1 − p: the most that CAN reaches before a takeover',
+    name: 'the zone’s owner is alive',
+    source: '1 − p, the upper bound for CAN before any takeover',
     at: (p) => 1 - p,
   },
 ]
@@ -31,49 +31,49 @@ const FORMULAS: readonly Formula[] = [
 /** The same nodes fail in the five overlays, and nothing is repaired. */
 export const failures: Experiment = {
   name: 'overlays/failures',
-  title: 'Lookups after many nodes fail',
+  title: 'Lookups after many nodes crash',
   summary:
-    'The same nodes fail at once in all five; every lookup is run by messages, through tables that nobody has repaired.',
+    'The same nodes crash at the same time in all five DHTs. Lookups then run on routing tables that have not been repaired.',
   figures: {
     ...ofEach({
-      Right: 'Share of lookups that name the node responsible among the live ones.',
-      Hops: 'Mean hops of answered lookups, the last one included; 0 where none was.',
-      Timeouts: 'Messages of a lookup to failed nodes.',
-      Messages: 'All messages of a lookup, with acknowledgements and answers.',
+      Right: 'Fraction of lookups that return the live node responsible for the key.',
+      Hops: 'Mean hops of completed lookups, including the last hop; 0 if no lookup completed.',
+      Timeouts: 'Mean number of messages per lookup that go to crashed nodes.',
+      Messages: 'Mean number of messages per lookup, including acknowledgments and replies.',
     }),
     canRight:
-      'Share of lookups that reach the key’s zone. That of a failed node is nobody’s until it is taken over.',
+      'Fraction of lookups that reach the owner of the key’s zone. The zone of a crashed node has no owner until a takeover.',
   },
   parameters: parametersWith(
     [
       {
         kind: 'number',
         name: 'failed',
-        meaning: 'Share of the nodes that fail.',
+        meaning: 'Fraction of the nodes that crash.',
         default: 0.3,
         min: 0,
         max: 0.9,
       },
-      count('lookups', 'Lookups, each from a random live node for a hashed name.', 500, 100_000),
+      count('lookups', 'Number of lookups, each from a random live node for a random key.', 500, 100_000),
     ],
     SUCCESSORS,
   ),
   charts: [
     chartOfFive(
-      'Right answers within so many hops',
-      { label: 'hops', scale: 'linear', from: 0 },
-      'share of all lookups',
+      'Lookups that are correct within x hops',
+      { label: 'Hops', scale: 'linear', from: 0 },
+      'Fraction of all lookups',
     ),
   ],
   sweeps: [
-    sweepOfFive('Right answers against the share that fails', 'Right', RIGHT, AGAINST_FAILED, FORMULAS),
+    sweepOfFive('Correct lookups vs. fraction of crashed nodes', 'Right', RIGHT, AGAINST_FAILED, FORMULAS),
     sweepOfFive(
-      'Timeouts against the share that fails',
+      'Timeouts vs. fraction of crashed nodes',
       'Timeouts',
-      { label: 'timeouts, mean', scale: 'linear', from: 0 },
+      { label: 'Mean timeouts per lookup', scale: 'linear', from: 0 },
       AGAINST_FAILED,
     ),
-    sweepOfFive('Right answers against the number of nodes', 'Right', RIGHT, AGAINST_NODES),
+    sweepOfFive('Correct lookups vs. number of nodes', 'Right', RIGHT, AGAINST_NODES),
   ],
   faults: workloadFaults,
   async run(values, control) {

@@ -9,13 +9,13 @@ const FORMULAS: readonly Formula[] = [
   {
     name: 'Chord: (log2 N)²',
     overlays: ['chord'],
-    source: 'Stoica et al. 2001: O(log² N) messages, drawn with the factor 1',
+    source: 'Stoica et al. 2001: O(log² N) messages, plotted with a constant factor of 1',
     at: (n) => Math.log2(n) ** 2,
   },
   {
     name: 'Pastry: 12 log4 N',
     overlays: ['pastry'],
-    source: 'Rowstron and Druschel 2001, section 2.4: about 3 × 2^b messages a row, at b = 2',
+    source: 'Rowstron and Druschel 2001, section 2.4: about 3 × 2^b messages per row, with b = 2',
     at: (n) => 6 * Math.log2(n),
   },
 ]
@@ -23,33 +23,40 @@ const FORMULAS: readonly Formula[] = [
 /** What it takes to let one more node in. */
 export const joinCost: Experiment = {
   name: 'overlays/join-cost',
-  title: 'Messages of a join',
+  title: 'Messages per join',
   summary:
-    'All messages, acknowledgements too, from a newcomer’s first to the last that it causes; no keys are stored.',
+    'Counts all messages that one join causes, including acknowledgments. No keys are stored, so none are transferred.',
   figures: {
-    ...ofEach({ Nodes: 'Members that get a message, on average.' }),
+    ...ofEach({ Nodes: 'Mean number of existing nodes that receive a message.' }),
     chordMessages:
-      'Join, stabilize at the newcomer and before it, its fingers. The fingers of others are left to maintenance.',
-    canMessages: 'The way to its point, the split, updates to the neighbours.',
-    pastryMessages: 'The way to its identifier, the tables of the nodes on it, word to all that it knows.',
-    tapestryMessages: 'The way to its surrogate, the multicast, filling its table; no search for near nodes.',
-    kademliaMessages: 'The lookup of itself, and those that refresh its buckets.',
+      'Mean messages to join, to stabilize the new node and its predecessor, and to fill its finger table. Updates of other finger tables are not counted.',
+    canMessages: 'Mean messages to route to the new node’s point, split the zone and update the neighbors.',
+    pastryMessages:
+      'Mean messages to route to the new ID, copy the tables along the path and announce the new node.',
+    tapestryMessages:
+      'Mean messages to route to the surrogate, multicast and fill the new table. The search for nearby nodes is not simulated.',
+    kademliaMessages: 'Mean messages for the new node to look up its own ID and refresh its buckets.',
   },
   parameters: parametersWith([
-    count('joins', 'Newcomers: each meets the same N nodes, through a random one.', 20, 1000),
+    count(
+      'joins',
+      'Number of joins. Each new node joins the same N nodes through a random member.',
+      20,
+      1000,
+    ),
   ]),
   charts: [
     chartOfFive(
-      'Messages of a join',
-      { label: 'messages', scale: 'log2' },
-      'share of joins with at most so many',
+      'Messages per join',
+      { label: 'Messages', scale: 'log2' },
+      'Fraction of joins with at most x messages',
     ),
   ],
   sweeps: [
     sweepOfFive(
-      'Messages against the number of nodes',
+      'Messages per join vs. number of nodes',
       'Messages',
-      { label: 'messages, mean', scale: 'log2' },
+      { label: 'Mean messages per join', scale: 'log2' },
       AGAINST_NODES,
       FORMULAS,
     ),

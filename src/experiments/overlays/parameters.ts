@@ -14,12 +14,12 @@ export const DEFAULT_DIGIT_COUNT = MAX_BITS / DEFAULT_DIGIT_BITS
 /** The parameters of the workload, around those of one experiment. */
 export function parametersWith(own: readonly Parameter[], successors = 1): Parameter[] {
   return [
-    count('nodes', 'Nodes, the same in every overlay.', 1024, 4096, 8),
+    count('nodes', 'Number of nodes. All DHTs use the same nodes.', 1024, 4096, 8),
     ...own,
     {
       kind: 'choice',
       name: 'overlay',
-      meaning: 'Which to measure.',
+      meaning: 'The DHT to measure.',
       default: 'all',
       options: ['all', ...FIVE],
     },
@@ -27,7 +27,7 @@ export function parametersWith(own: readonly Parameter[], successors = 1): Param
       kind: 'choice',
       name: 'placement',
       meaning:
-        'Identifiers: hashes of “node 0”, “node 1”, …; drawn by the seed; or evenly apart, which gives 2^i nodes of CAN equal zones.',
+        'How node IDs are chosen: by hashing “node 0”, “node 1”, …; at random; or evenly spaced, which gives CAN equal zones if the number of nodes is a power of 2.',
       default: 'hash',
       options: ['hash', 'random', 'even'],
     },
@@ -35,17 +35,17 @@ export function parametersWith(own: readonly Parameter[], successors = 1): Param
       kind: 'choice',
       name: 'tables',
       meaning:
-        'Computed from the list of nodes, or left by joins, message by message (in Chord with its maintenance).',
+        'How routing tables are built: computed from the list of nodes, or by simulating every join (in Chord, with stabilization).',
       default: 'computed',
       options: ['computed', 'joined'],
     },
     count('successors', 'Chord: r, the length of a successor list.', successors, 64),
-    count('dimensions', 'CAN: d, the dimensions of the space.', 2, 4),
-    count('digitBits', 'Pastry and Tapestry: b, the bits of a digit.', DEFAULT_DIGIT_BITS, 4),
+    count('dimensions', 'CAN: d, the number of dimensions.', 2, 4),
+    count('digitBits', 'Pastry and Tapestry: b, the number of bits per digit.', DEFAULT_DIGIT_BITS, 4),
     count('leaves', 'Pastry: L, the size of a leaf set.', 8, 32, 2),
-    count('backups', 'Tapestry: nodes that an entry keeps besides its first.', 2, 4, 0),
-    count('k', 'Kademlia: the size of a bucket.', 20, 20, 2),
-    count('alpha', 'Kademlia: nodes that are asked at once.', 3, 8),
+    count('backups', 'Tapestry: backup nodes per routing table entry.', 2, 4, 0),
+    count('k', 'Kademlia: the size of a k-bucket.', 20, 20, 2),
+    count('alpha', 'Kademlia: the number of nodes queried in parallel.', 3, 8),
     SEED,
   ]
 }

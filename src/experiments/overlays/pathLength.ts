@@ -12,26 +12,26 @@ const FORMULAS: readonly Formula[] = [
   {
     name: 'Chord: ½ log2 N + 1',
     overlays: ['chord'],
-    source: 'Stoica et al. 2003, section V-C, with the last hop added',
+    source: 'Stoica et al. 2003, section V-C, plus the last hop',
     at: (n) => Math.log2(n) / 2 + 1,
   },
   {
     name: 'CAN: ½ √N',
     overlays: ['can'],
-    source: 'Ratnasamy et al. 2001, section 2.1: (d/4) N^(1/d) for equal zones, at d = 2',
+    source: 'Ratnasamy et al. 2001, section 2.1: (d/4) N^(1/d) for equal zones, with d = 2',
     at: (n) => Math.sqrt(n) / 2,
   },
   {
     name: 'Pastry: log4 N',
     overlays: ['pastry'],
-    source: 'Rowstron and Druschel 2001: the expected number of hops among N nodes, at b = 2',
+    source: 'Rowstron and Druschel 2001: the expected number of hops for N nodes, with b = 2',
     at: (n) => Math.log2(n) / 2,
   },
   {
     name: `Tapestry: at most ${DEFAULT_DIGIT_COUNT}`,
     overlays: ['tapestry'],
     source:
-      'Zhao et al. 2004, section III: an upper bound of one hop per digit, log4 of the namespace size 2^32, for any number of nodes',
+      'Zhao et al. 2004, section III: an upper bound of one hop per digit (log4 of the namespace size 2^32), for any number of nodes',
     at: () => DEFAULT_DIGIT_COUNT,
   },
   {
@@ -45,24 +45,26 @@ const FORMULAS: readonly Formula[] = [
 /** How far the same lookups go in the five overlays. */
 export const pathLength: Experiment = {
   name: 'overlays/path-length',
-  title: 'Path length in five overlays',
+  title: 'Path length in five DHTs',
   summary:
-    'Hops of the same lookups among the same nodes, from the node that is asked to the owner; the last hop counts.',
+    'Runs the same lookups on the same nodes in each DHT and counts the hops to the responsible node, including the last hop.',
   figures: {
-    ...ofEach({ Hops: 'Mean hops to the owner, walked through the tables by the protocol’s own rule.' }),
-    chordForwardings: 'The same without the last hop, as chord/path-length counts.',
+    ...ofEach({ Hops: 'Mean number of hops to the responsible node.' }),
+    chordForwardings: 'Mean hops without the last hop, as the experiment chord/path-length counts them.',
     kademliaHops:
-      'Mean length of the chain of who named whom, up to the nearest node; run by messages. A hop is a round trip.',
+      'Mean number of hops to the closest node. Each hop is a round trip that finds the next node.',
   },
   parameters: parametersWith([
-    count('lookups', 'Lookups, each from a random node for a hashed name.', 1000, 100_000),
+    count('lookups', 'Number of lookups, each from a random node for a random key.', 1000, 100_000),
   ]),
-  charts: [chartOfFive('Hops of a lookup', { label: 'hops', scale: 'linear', from: 0 }, 'share of lookups')],
+  charts: [
+    chartOfFive('Hops per lookup', { label: 'Hops', scale: 'linear', from: 0 }, 'Fraction of lookups'),
+  ],
   sweeps: [
     sweepOfFive(
-      'Mean path against the number of nodes',
+      'Mean path length vs. number of nodes',
       'Hops',
-      { label: 'hops, mean', scale: 'log2' },
+      { label: 'Mean hops', scale: 'log2' },
       AGAINST_NODES,
       FORMULAS,
     ),
@@ -86,6 +88,7 @@ export const pathLength: Experiment = {
 function hopsOf(testbed: Testbed, lookup: Lookup): number {
   const { router, name } = testbed.contender
   const hops = (router ? walk(testbed.tables, lookup.from, lookup.key, router) : testbed.lookup(lookup))?.hops
-  if (typeof hops !== 'number') throw new Error(`${name} finds no way from ${lookup.from} to ${lookup.key}`)
+  if (typeof hops !== 'number')
+    throw new Error(`${name} found no route from node ${lookup.from} to key ${lookup.key}`)
   return hops
 }

@@ -8,32 +8,33 @@ const FORMULAS: readonly Formula[] = [
   {
     name: 'Chord: log2 N',
     overlays: ['chord'],
-    source: 'Stoica et al. 2003: O(log N) different fingers, drawn with the factor 1',
+    source: 'Stoica et al. 2003: O(log N) distinct fingers, plotted with a constant factor of 1',
     at: Math.log2,
   },
   {
     name: 'CAN: 2d',
     overlays: ['can'],
-    source: 'Ratnasamy et al. 2001, section 2.1: for equal zones, at d = 2',
+    source: 'Ratnasamy et al. 2001, section 2.1: for equal zones, with d = 2',
     at: () => 4,
   },
   {
     name: 'Pastry: 3 log4 N + 8',
     overlays: ['pastry'],
-    source: 'Rowstron and Druschel 2001, section 2.1: 2^b − 1 entries a row and L leaves, at b = 2, L = 8',
+    source:
+      'Rowstron and Druschel 2001, section 2.1: 2^b − 1 entries per row and a leaf set of size L, with b = 2, L = 8',
     at: (n) => 1.5 * Math.log2(n) + 8,
   },
   {
     name: `Tapestry: at most ${12 * DEFAULT_DIGIT_COUNT}`,
     overlays: ['tapestry'],
     source:
-      'Zhao et al. 2004, section III: an upper bound of c × β entries per level, with log4 of the namespace size 2^32 levels, at c = 3, β = 4',
+      'Zhao et al. 2004, section III: an upper bound of c × β entries per level and one level per digit (log4 of the namespace size 2^32), with c = 3, β = 4',
     at: () => 12 * DEFAULT_DIGIT_COUNT,
   },
   {
     name: 'Kademlia: 20 log2 N',
     overlays: ['kademlia'],
-    source: 'After Maymounkov and Mazières 2002: an estimate, log2 N full buckets, at k = 20',
+    source: 'Estimate based on Maymounkov and Mazières 2002: log2 N full buckets, with k = 20',
     at: (n) => 20 * Math.log2(n),
   },
 ]
@@ -41,23 +42,24 @@ const FORMULAS: readonly Formula[] = [
 /** What a node must know for its short paths. */
 export const state: Experiment = {
   name: 'overlays/state',
-  title: 'Entries a node',
-  summary: 'How many other nodes the tables of a node name; one that stands in several places counts once.',
+  title: 'Routing table size',
+  summary:
+    'Counts the distinct other nodes in each node’s routing tables. A node that appears in several entries counts once.',
   figures: {
-    ...ofEach({ Most: 'Of the node that knows most.' }),
-    chordEntries: 'Fingers, successors and the predecessor, on average.',
-    canEntries: 'Neighbours, on average; not what they have told of theirs.',
-    pastryEntries: 'Routing table and leaf set, on average.',
-    tapestryEntries: 'Routing table with its backups, on average.',
-    kademliaEntries: 'All buckets, on average; not their spares.',
+    ...ofEach({ Most: 'Largest number of entries at any node.' }),
+    chordEntries: 'Mean entries per node: fingers, successors and the predecessor.',
+    canEntries: 'Mean neighbors per node, not counting neighbors of neighbors.',
+    pastryEntries: 'Mean entries per node: routing table and leaf set.',
+    tapestryEntries: 'Mean routing table entries per node, including backups.',
+    kademliaEntries: 'Mean contacts per node in all buckets, not counting the replacement cache.',
   },
   parameters: parametersWith([]),
-  charts: [chartOfFive('Entries of a node', { label: 'entries', scale: 'log2' }, 'share of nodes')],
+  charts: [chartOfFive('Entries per node', { label: 'Entries', scale: 'log2' }, 'Fraction of nodes')],
   sweeps: [
     sweepOfFive(
-      'Entries against the number of nodes',
+      'Entries per node vs. number of nodes',
       'Entries',
-      { label: 'entries, mean', scale: 'log2' },
+      { label: 'Mean entries per node', scale: 'log2' },
       AGAINST_NODES,
       FORMULAS,
     ),

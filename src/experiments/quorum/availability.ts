@@ -12,12 +12,12 @@ const TURN = 5000
 /** How often enough replicas are up, and what each of them has to do (Naor and Wool 1998). */
 export const availability: Experiment = {
   name: 'quorum/availability',
-  title: 'Availability of a quorum',
+  title: 'Quorum availability',
   summary:
-    'How likely at least q of n replicas are up when each one is down with probability p, and the load.',
+    'The probability that at least q of n replicas are up when each is down with probability p, and the load on each replica.',
   parameters: [
-    count('n', 'Replicas.', 3, 100),
-    count('q', 'Replicas that an operation needs.', 2, 100),
+    count('n', 'Number of replicas.', 3, 100),
+    count('q', 'Quorum size: the number of replicas that an operation needs.', 2, 100),
     {
       kind: 'number',
       name: 'p',
@@ -26,41 +26,41 @@ export const availability: Experiment = {
       min: 0,
       max: 1,
     },
-    count('trials', 'Systems that are drawn.', 100_000, 1_000_000),
+    count('trials', 'Number of random trials.', 100_000, 1_000_000),
     SEED,
   ],
   figures: {
-    probability: 'Chance that at least q replicas are up.',
-    simulated: 'The same, as a share of the systems drawn.',
-    unavailability: 'Chance that fewer than q are up.',
-    majority: 'Chance that no majority is up.',
-    load: 'Share of all operations that each replica serves, q / n, where they are spread evenly.',
-    tolerates: 'Replicas that may be down: n − q.',
+    probability: 'Exact probability that at least q replicas are up.',
+    simulated: 'Fraction of the trials in which at least q replicas are up.',
+    unavailability: 'Probability that fewer than q replicas are up.',
+    majority: 'Probability that no majority of the replicas is up.',
+    load: 'Fraction of all operations that each replica serves if they are spread evenly: q / n.',
+    tolerates: 'Number of failures tolerated: n − q.',
   },
   charts: [
     {
-      title: 'Availability, when q of n replicas are needed',
-      x: { label: 'q, replicas needed', scale: 'linear', from: 1 },
-      y: { label: 'probability that q are up; load', scale: 'linear', from: 0, to: 1 },
+      title: 'Availability and load vs. quorum size',
+      x: { label: 'Quorum size, q', scale: 'linear', from: 1 },
+      y: { label: 'Availability or load', scale: 'linear', from: 0, to: 1 },
       kind: 'line',
       shows: [SERIES.availability, SERIES.load, SERIES.simulated],
     },
     {
-      title: 'Unavailability, when replicas are down with probability p',
-      x: { label: 'p, that one is down', scale: 'log10' },
-      y: { label: 'probability that an operation cannot go on', scale: 'log10', from: 1e-9, to: 1 },
+      title: 'Unavailability vs. failure probability',
+      x: { label: 'Probability that a replica is down, p', scale: 'log10' },
+      y: { label: 'Probability that no quorum is up', scale: 'log10', from: 1e-9, to: 1 },
       kind: 'line',
       shows: [SERIES.unavailability, SERIES.oneReplica],
     },
   ],
   sweeps: [
     {
-      title: 'Unavailability of majorities, against the number of replicas',
+      title: 'Unavailability of majority quorums vs. number of replicas',
       parameter: 'n',
       values: [3, 4, 5, 6, 7, 8, 9],
       figures: [{ figure: 'majority', name: 'no majority is up' }],
-      x: { label: 'n, replicas', scale: 'linear' },
-      y: { label: 'probability', scale: 'log10' },
+      x: { label: 'Number of replicas, n', scale: 'linear' },
+      y: { label: 'Probability', scale: 'log10' },
       reference: [],
       fixed: { q: 1, trials: 1 },
     },
@@ -104,7 +104,7 @@ export const availability: Experiment = {
       reference: [
         {
           name: SERIES.oneReplica,
-          source: 'a system of one replica is down when that one is',
+          source: 'a system with one replica is down whenever that replica is down',
           points: [
             [0.001, 0.001],
             [0.5, 0.5],

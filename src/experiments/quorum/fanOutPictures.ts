@@ -4,9 +4,9 @@ import { SERIES } from './seriesNames.ts'
 /** What one run of the fan-out shows. */
 export const FAN_OUT_CHARTS: readonly Chart[] = [
   {
-    title: 'Requests done within x ms',
-    x: { label: 'latency, ms', scale: 'log10' },
-    y: { label: 'share of requests', scale: 'linear', from: 0, to: 1 },
+    title: 'Requests completed within x ms',
+    x: { label: 'Latency (ms)', scale: 'log10' },
+    y: { label: 'Fraction of requests', scale: 'linear', from: 0, to: 1 },
     kind: 'line',
     shows: [SERIES.oneShard, SERIES.slowestShard, SERIES.slowestHedged, SERIES.exactSlowestShard],
   },
@@ -21,45 +21,45 @@ const harmonic = (k: number) => Array.from({ length: k }, (_, i) => 1 / (i + 1))
 /** The slowest of k over k, and second requests over how long they wait. */
 export const FAN_OUT_SWEEPS: readonly Sweep[] = [
   {
-    title: 'Mean of the slowest of k shards',
+    title: 'Mean latency vs. number of shards',
     parameter: 'shards',
     values: SHARDS,
     figures: [
-      { figure: 'plainMean_ms', name: 'slowest shard' },
-      { figure: 'mean_ms', name: 'with second requests' },
+      { figure: 'plainMean_ms', name: 'without hedging' },
+      { figure: 'mean_ms', name: 'with hedging' },
     ],
-    x: { label: 'k, shards; mean of one: 10 ms', scale: 'log10' },
-    y: { label: 'mean latency, ms', scale: 'linear', from: 0 },
+    x: { label: 'Number of shards, k (10 ms each on average)', scale: 'log10' },
+    y: { label: 'Mean latency (ms)', scale: 'linear', from: 0 },
     reference: [
       {
         name: 'H(k) / rate',
-        source: 'the greatest of k exponential times',
+        source: 'the mean of the maximum of k exponential delays; H(k) is the k-th harmonic number',
         points: SHARDS.map((k) => [k, 10 * harmonic(k)]),
       },
     ],
     fixed: { fit: 'exponential', rate: 0.1 },
   },
   {
-    title: 'Slowest request in 100, against when the second request goes',
+    title: '99th percentile latency vs. hedging threshold',
     parameter: 'hedge',
     values: HEDGES,
     figures: [
-      { figure: 'p99_ms', name: 'with second requests' },
-      { figure: 'plain99_ms', name: 'without' },
+      { figure: 'p99_ms', name: 'with hedging' },
+      { figure: 'plain99_ms', name: 'without hedging' },
     ],
-    x: { label: 'share of answers that are waited for', scale: 'linear', to: 1 },
-    y: { label: 'latency, ms', scale: 'linear', from: 0 },
+    x: { label: 'Hedging threshold (quantile of shard latency)', scale: 'linear', to: 1 },
+    y: { label: 'Latency (ms)', scale: 'linear', from: 0 },
     reference: [],
   },
   {
-    title: 'Load that second requests add',
+    title: 'Extra load vs. hedging threshold',
     parameter: 'hedge',
     values: HEDGES,
-    figures: [{ figure: 'extraLoad', name: 'second requests' }],
-    x: { label: 'share of answers that are waited for', scale: 'linear', to: 1 },
-    y: { label: 'share of first requests', scale: 'linear', from: 0 },
+    figures: [{ figure: 'extraLoad', name: 'hedged requests' }],
+    x: { label: 'Hedging threshold (quantile of shard latency)', scale: 'linear', to: 1 },
+    y: { label: 'Hedged requests per original request', scale: 'linear', from: 0 },
     reference: [
-      { name: '1 − share', source: 'by definition', points: HEDGES.map((hedge) => [hedge, 1 - hedge]) },
+      { name: '1 − threshold', source: 'by definition', points: HEDGES.map((hedge) => [hedge, 1 - hedge]) },
     ],
   },
 ]

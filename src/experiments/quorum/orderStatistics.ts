@@ -13,40 +13,40 @@ const TURN = 2000
 /** How long an operation takes that goes on with the k-th of n answers. */
 export const orderStatistics: Experiment = {
   name: 'quorum/order-statistics',
-  title: 'Waiting for the k-th answer',
+  title: 'Waiting for the k-th reply',
   summary:
-    'The mean time until k of n replicas have answered, when each leg takes 1 on average, exponentially.',
+    'The mean time until k of n replicas have replied, when each one-way delay is exponentially distributed with mean 1.',
   parameters: [
-    count('n', 'Replicas that are asked.', 3, 100),
-    count('k', 'Answers that are waited for.', 2, 100),
-    count('legs', 'Legs of a round trip, one after another.', 2, 20),
-    count('trials', 'Operations that are drawn.', 100_000, 1_000_000),
+    count('n', 'Number of replicas that receive the request.', 3, 100),
+    count('k', 'Number of replies to wait for.', 2, 100),
+    count('legs', 'Number of one-way delays per request; a round trip has 2.', 2, 20),
+    count('trials', 'Number of simulated operations.', 100_000, 1_000_000),
     SEED,
   ],
   figures: {
-    mean: 'Wait for the k-th answer, derived, in means of a leg.',
-    simulated: 'The same, drawn.',
+    mean: 'Exact mean wait for the k-th reply, in one-way delays.',
+    simulated: 'Simulated mean wait for the k-th reply, in one-way delays.',
   },
   charts: [
     {
-      title: 'Mean wait for the k-th answer',
-      x: { label: 'k, answers waited for', scale: 'linear', from: 1 },
-      y: { label: 'mean wait, in means of a leg', scale: 'linear', from: 0 },
+      title: 'Mean wait for the k-th reply',
+      x: { label: 'Replies to wait for, k', scale: 'linear', from: 1 },
+      y: { label: 'Mean wait (one-way delays)', scale: 'linear', from: 0 },
       kind: 'line',
       shows: [SERIES.simulated, SERIES.exact],
     },
   ],
   sweeps: [
     {
-      title: 'Waiting for one of more and more replicas',
+      title: 'Wait for the first reply vs. number of replicas',
       parameter: 'n',
       values: [1, 2, 3, 5, 7, 10],
       figures: [
         { figure: 'mean', name: 'exact' },
-        { figure: 'simulated', name: 'drawn' },
+        { figure: 'simulated', name: 'simulated' },
       ],
-      x: { label: 'n, replicas asked; the first answer counts', scale: 'linear' },
-      y: { label: 'mean wait, in means of a leg', scale: 'linear', from: 0 },
+      x: { label: 'Number of replicas, n', scale: 'linear' },
+      y: { label: 'Mean wait (one-way delays)', scale: 'linear', from: 0 },
       reference: [],
       fixed: { k: 1, legs: 2 },
     },
@@ -80,7 +80,7 @@ export const orderStatistics: Experiment = {
       reference: [
         {
           name: SERIES.exact,
-          source: 'integral of the chance that fewer than k answers are there',
+          source: 'the integral of the probability that fewer than k replies have arrived',
           points: pointsOf(ranks, (rank) => meanOfRank(rank, n, legs)),
         },
       ],

@@ -29,7 +29,7 @@ const MOST_VERSIONS = 10
 const rate = (name: string, meaning: string): Parameter => ({
   kind: 'number',
   name,
-  meaning: `${meaning}, in 1/ms: one over its mean. Only where the fit is exponential.`,
+  meaning: `${meaning}, in 1/ms (1 / mean delay). Used only with the exponential fit.`,
   only: { parameter: 'fit', value: 'exponential' },
   default: 0.1,
   min: 0.001,
@@ -41,22 +41,22 @@ export const pbs: Experiment = {
   name: 'quorum/pbs',
   title: 'Probabilistically bounded staleness',
   summary:
-    'How likely a get is fresh that starts t ms after a put returned, and how long puts and gets take. A leg is one way of a message: Write, Ack, Read, answer (S); the model is named WARS after the four.',
+    'The probability that a read is fresh (not stale) t ms after a write returns, and the latency of both. The WARS model has four message delays: write (W), acknowledgment (A), read (R) and response (S).',
   parameters: [
     ...sizeParameters(50),
     {
       kind: 'choice',
       name: 'fit',
       meaning:
-        'Delays of the legs: exponential, or fitted to production systems: SSD and DISK LinkedIn’s, YMMR Yammer’s; WAN: each replica 75 ms away, with the legs of DISK.',
+        'Distribution of message delays: exponential, or fitted to production systems (SSD and DISK: LinkedIn; YMMR: Yammer). WAN is DISK with each replica 75 ms away.',
       default: 'exponential',
       options: FITS,
     },
-    rate('rateW', 'Rate of the write leg'),
-    rate('rateA', 'Rate of the ack leg'),
-    rate('rateR', 'Rate of the read leg'),
-    rate('rateS', 'Rate of the answer leg'),
-    count('trials', 'Puts, each with a get after it.', 100_000, 10_000_000),
+    rate('rateW', 'Rate for write requests'),
+    rate('rateA', 'Rate for write acknowledgments'),
+    rate('rateR', 'Rate for read requests'),
+    rate('rateS', 'Rate for read responses'),
+    count('trials', 'Number of simulated writes, each followed by a read.', 100_000, 10_000_000),
     SEED,
   ],
   figures: PBS_FIGURES,
@@ -145,7 +145,7 @@ const measured = ({ t_ms, latency_ms }: Grids, samples: WarsSamples): Series[] =
 ]
 
 function derived({ t_ms, latency_ms }: Grids, exact: ExactWars): Reference[] {
-  const source = 'derived from WARS with exponential legs (Bailis et al. 2012, section 4)'
+  const source = 'derived from the WARS model with exponential delays (Bailis et al. 2012, section 4)'
   return [
     { name: SERIES.exactFreshness, source, points: pointsOf(t_ms, exact.fresh) },
     { name: SERIES.exactReadLatency, source, points: pointsOf(latency_ms, exact.read) },

@@ -2,16 +2,16 @@ import type { PublishedFigure } from '../experiment.ts'
 
 /** What the figures of PBS mean. */
 export const PBS_FIGURES: Readonly<Record<string, string>> = {
-  freshAt0: 'Gets that are fresh when they start as the put returns.',
-  exactFreshAt0: 'The same chance, derived instead of drawn.',
-  t99_ms: 'A get that starts so long after the put is fresh in 99 of 100 cases.',
-  t999_ms: 'A get that starts so long after the put is fresh in 999 of 1,000 cases.',
-  read50_ms: 'Half of the gets return within.',
-  read99_ms: '99 of 100 gets return within.',
-  read999_ms: '999 of 1,000 gets return within.',
-  write50_ms: 'Half of the puts return within.',
-  write99_ms: '99 of 100 puts return within.',
-  write999_ms: '999 of 1,000 puts return within.',
+  freshAt0: 'Fraction of reads that are fresh if they start as soon as the write returns.',
+  exactFreshAt0: 'Exact probability that a read is fresh if it starts as soon as the write returns.',
+  t99_ms: 'Time after a write until 99% of reads are fresh.',
+  t999_ms: 'Time after a write until 99.9% of reads are fresh.',
+  read50_ms: 'Median read latency.',
+  read99_ms: '99th percentile read latency.',
+  read999_ms: '99.9th percentile read latency.',
+  write50_ms: 'Median write latency.',
+  write99_ms: '99th percentile write latency.',
+  write999_ms: '99.9th percentile write latency.',
 }
 
 /** The paper's N, with R = 1. */
@@ -26,7 +26,8 @@ const fresh = (fit: string, value: number): PublishedFigure => ({
  * The authors' simulator draws new trials for each t in turn and stops at the first that looks fresh enough: the luckiest
  * of many estimates. So with 50,000 trials a step, DISK comes to 45 ms, where the percentile is 52 ms.
  */
-const LOW = 'its estimate is low: the first of many t at which a sample happens to be fresh enough'
+const LOW =
+  'the paper’s estimate is low, because its simulator stops at the first t whose sample happens to be fresh enough'
 const until = (fit: string, w: number, value: number): PublishedFigure => ({
   figure: 't999_ms',
   value,

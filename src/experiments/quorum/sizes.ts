@@ -6,9 +6,9 @@ import type { Sizes } from './wars.ts'
 
 /** N, W and R as parameters; N is at most `most`. */
 export const sizeParameters = (most: number): readonly Parameter[] => [
-  count('n', 'Replicas of a key.', 3, most),
-  count('w', 'Acks that a put waits for.', 1, most),
-  count('r', 'Answers that a get waits for.', 1, most),
+  count('n', 'Number of replicas of a key.', 3, most),
+  count('w', 'Write quorum size: the acknowledgments that a write waits for.', 1, most),
+  count('r', 'Read quorum size: the replies that a read waits for.', 1, most),
 ]
 
 /** N, W and R of values that were checked. */

@@ -7,50 +7,50 @@ import { timing } from './cluster.ts'
 import { doneWithin } from './doneWithin.ts'
 import { type Probe, probes } from './outages.ts'
 
-const MAJORITY = 'chance of a majority'
+const MAJORITY = 'probability that a majority is up'
 const CURVES = {
   figures: [
     { figure: 'served', name: 'served' },
-    { figure: 'led', name: 'found a leader' },
+    { figure: 'led', name: 'sent while a leader exists' },
     { figure: 'formula', name: MAJORITY },
   ],
-  y: { label: 'share of requests', scale: 'linear', to: 1 },
+  y: { label: 'Fraction of requests', scale: 'linear', to: 1 },
   reference: [],
 } satisfies Partial<Sweep>
 
 export const availability: Experiment = {
   name: 'raft/availability',
-  title: 'Requests served while servers crash',
+  title: 'Availability while servers crash',
   summary:
-    'How many puts are served in time while servers crash and are repaired, beside the chance that a majority is up.',
+    'The fraction of writes that are served in time while servers crash and recover, compared with the probability that a majority is up.',
   parameters: [
-    count('servers', 'Servers, which fail independently.', 5, MOST_SERVERS),
-    amount('down', 'The share of the time that a server is down.', 0.2, 0.9),
-    amount('repair_s', 'How long a repair takes, on average.', 10, 3600, 0.1),
+    count('servers', 'Number of servers. They crash independently.', 5, MOST_SERVERS),
+    amount('down', 'Fraction of the time that each server is down.', 0.2, 0.9),
+    amount('repair_s', 'Mean time until a crashed server recovers.', 10, 3600, 0.1),
     amount(
       'patience_ms',
-      'A later answer does not count. After a tenth of it the client asks the next server.',
+      'Deadline for a reply. The client tries the next server after each tenth of this time.',
       300,
       10_000,
       50,
     ),
     ...timing(150),
-    count('requests', 'Puts, each to a cluster of its own.', 2000, 100_000),
+    count('requests', 'Number of writes, each simulated in a separate cluster.', 2000, 100_000),
     SEED,
   ],
   figures: {
-    served: 'Requests that are answered in time. A repair may come while they wait.',
-    servedLow: 'With 95 % confidence at least.',
-    servedHigh: 'With 95 % confidence at most.',
-    formula: 'The binomial chance that a majority is up, derived.',
-    majority: 'Requests that are sent while a majority is up.',
-    led: 'Requests that are sent while that majority has a leader.',
+    served: 'Fraction of requests served before the deadline. A server may recover while a request waits.',
+    servedLow: 'Lower end of the 95% confidence interval of the fraction served.',
+    servedHigh: 'Upper end of the 95% confidence interval of the fraction served.',
+    formula: 'Probability that a majority is up, from the binomial distribution.',
+    majority: 'Fraction of requests sent while a majority is up.',
+    led: 'Fraction of requests sent while a majority is up and has a leader.',
   },
   charts: [
     {
-      title: 'Requests served within t',
+      title: 'Requests served within t ms',
       kind: 'line',
-      x: { label: 't, ms', scale: 'linear', from: 0 },
+      x: { label: 'Time, t (ms)', scale: 'linear', from: 0 },
       y: { ...CURVES.y, from: 0 },
       shows: ['served', MAJORITY],
     },
@@ -58,24 +58,24 @@ export const availability: Experiment = {
   sweeps: [
     {
       ...CURVES,
-      title: 'Against the number of servers',
+      title: 'Availability vs. number of servers',
       parameter: 'servers',
       values: [1, 3, 5, 7],
-      x: { label: 'servers', scale: 'linear' },
+      x: { label: 'Number of servers', scale: 'linear' },
     },
     {
       ...CURVES,
-      title: 'Against the time that a server is down',
+      title: 'Availability vs. server downtime',
       parameter: 'down',
       values: [0.05, 0.1, 0.2, 0.35, 0.5, 0.7],
-      x: { label: 'share of the time down', scale: 'linear' },
+      x: { label: 'Fraction of the time that each server is down', scale: 'linear' },
     },
     {
       ...CURVES,
-      title: 'Many short outages, or few long ones',
+      title: 'Many short outages vs. a few long outages',
       parameter: 'repair_s',
       values: [0.1, 0.3, 1, 10, 100],
-      x: { label: 'time to repair, s', scale: 'log10' },
+      x: { label: 'Mean time to recover (s)', scale: 'log10' },
     },
   ],
   async run(values, control) {

@@ -14,11 +14,17 @@ export type Cluster = Kernel<RaftState, RaftMessage, RaftTimer, RaftCommand>
 export const FITTED = { delay_ms: 2.25, jitter_ms: 0.5, disk_ms: 10 } as const
 
 export const timing = (spread_ms: number): readonly Parameter[] => [
-  amount('timeout_ms', 'The shortest election timeout; heartbeats come twice as often.', 150, 1000, 5),
-  amount('spread_ms', 'A timeout is up to so much longer, by chance.', spread_ms, 1000),
-  amount('delay_ms', 'The least that a message takes, one way.', FITTED.delay_ms, 100, 0.01),
-  amount('jitter_ms', 'A message takes up to so much longer, by chance.', FITTED.jitter_ms, 100),
-  amount('disk_ms', 'To store a vote or entries before the answer leaves.', FITTED.disk_ms, 100),
+  amount(
+    'timeout_ms',
+    'Minimum election timeout. The heartbeat interval is half of this time.',
+    150,
+    1000,
+    5,
+  ),
+  amount('spread_ms', 'Maximum random time that is added to each election timeout.', spread_ms, 1000),
+  amount('delay_ms', 'Minimum one-way message delay.', FITTED.delay_ms, 100, 0.01),
+  amount('jitter_ms', 'Maximum random time that is added to each message delay.', FITTED.jitter_ms, 100),
+  amount('disk_ms', 'Time to write a vote or log entries to disk before replying.', FITTED.disk_ms, 100),
 ]
 
 export const serverNames = (values: Values): string[] =>

@@ -8,7 +8,7 @@ import { type Downtime, LONGEST_ms, leaderCrashes } from './leaderCrash.ts'
 
 const source = 'Ongaro and Ousterhout 2014, section 9.3'
 const AS_PAPER = { servers: 5, logs: 'different', ...FITTED }
-const TIME = { label: 'time without a leader, ms', scale: 'log10' } as const
+const TIME = { label: 'Time without a leader (ms)', scale: 'log10' } as const
 const CURVES = {
   figures: [
     { figure: 'median_ms', name: 'median' },
@@ -24,28 +24,28 @@ export const election: Experiment = {
   name: 'raft/election',
   title: 'Time without a leader',
   summary:
-    'How long a cluster has no leader after its leader crashes, and how much chance its timeouts need.',
+    'How long a cluster has no leader after its leader crashes, and how much randomness the election timeouts need.',
   parameters: [
-    count('servers', 'Servers, with the leader that crashes.', 5, MOST_SERVERS, 3),
+    count('servers', 'Number of servers, including the leader that crashes.', 5, MOST_SERVERS, 3),
     ...timing(5),
     {
       kind: 'choice',
       name: 'logs',
-      meaning: 'Lengths of the logs. Where they differ, some candidates cannot win.',
+      meaning: 'Whether the servers’ logs have equal lengths. If they differ, some candidates cannot win.',
       default: 'different',
       options: ['different', 'equal'],
     },
-    count('trials', 'Crashes, each in a cluster of its own.', 1000, 100_000),
+    count('trials', 'Number of leader crashes, each simulated in a separate cluster.', 1000, 100_000),
     SEED,
   ],
   figures: {
-    median_ms: 'Half of the trials have a leader within.',
-    mean_ms: 'From the crash to the next leader, on average.',
-    p99_ms: '99 of 100 trials have a leader within.',
-    longest_ms: 'The longest trial.',
-    unelected: `The share of trials without a leader after ${LONGEST_ms / 1000} s.`,
-    terms: 'Terms that a trial uses up, on average.',
-    broadcast_ms: 'There, to the disk and back, on average: 2 delay + jitter + disk.',
+    median_ms: 'Median time from the crash until a new leader is elected.',
+    mean_ms: 'Mean time from the crash until a new leader is elected.',
+    p99_ms: '99th percentile of the time until a new leader is elected.',
+    longest_ms: 'Longest time without a leader in any trial.',
+    unelected: `Fraction of trials that still have no leader after ${LONGEST_ms / 1000} s.`,
+    terms: 'Mean number of terms that a trial needs.',
+    broadcast_ms: 'Mean broadcast time (a round trip and a disk write): 2 × delay + jitter + disk.',
   },
   published: [
     { figure: 'unelected', value: 1, source, when: { ...AS_PAPER, timeout_ms: 150, spread_ms: 0 } },
@@ -54,14 +54,14 @@ export const election: Experiment = {
       value: 287,
       source,
       when: { ...AS_PAPER, timeout_ms: 150, spread_ms: 5 },
-      note: 'the paper gives a broadcast time of about 15 ms. Its division into delay, jitter and disk is chosen to fit this figure.',
+      note: 'the paper gives a broadcast time of about 15 ms. Its split into delay, jitter and disk time was chosen to match this value.',
     },
     {
       figure: 'longest_ms',
       value: 513,
       source,
       when: { ...AS_PAPER, timeout_ms: 150, spread_ms: 50, trials: 1000 },
-      note: 'the longest trial differs by a whole timeout from seed to seed.',
+      note: 'the longest trial can vary by a whole election timeout between seeds.',
     },
     { figure: 'mean_ms', value: 35, source, when: { ...AS_PAPER, timeout_ms: 12, spread_ms: 12 } },
     {
@@ -73,35 +73,35 @@ export const election: Experiment = {
   ],
   charts: [
     {
-      title: 'Trials that have a leader again',
+      title: 'Trials with a new leader within x ms',
       kind: 'line',
       x: { ...TIME, scale: 'linear', from: 0 },
-      y: { label: 'share of trials', scale: 'linear', from: 0, to: 1 },
+      y: { label: 'Fraction of trials', scale: 'linear', from: 0, to: 1 },
       shows: ['elected'],
     },
   ],
   sweeps: [
     {
       ...CURVES,
-      title: 'Against the spread of timeouts',
+      title: 'Election time vs. randomness of the timeout',
       parameter: 'spread_ms',
       values: [0, 1, 5, 25, 50, 150],
-      x: { label: 'spread of timeouts, ms', scale: 'linear' },
+      x: { label: 'Random spread of the election timeout (ms)', scale: 'linear' },
     },
     {
       ...CURVES,
-      title: 'Against the shortest timeout',
+      title: 'Election time vs. minimum timeout',
       parameter: 'timeout_ms',
       values: [6, 12, 25, 50, 100, 150],
       fixed: { ...CURVES.fixed, spread_ms: 12 },
-      x: { label: 'shortest timeout, ms', scale: 'linear' },
+      x: { label: 'Minimum election timeout (ms)', scale: 'linear' },
     },
     {
       ...CURVES,
-      title: 'Against the delay of the network',
+      title: 'Election time vs. network delay',
       parameter: 'delay_ms',
       values: [0.25, 0.5, 1, 2, 4, 8],
-      x: { label: 'delay one way, ms', scale: 'linear' },
+      x: { label: 'One-way delay (ms)', scale: 'linear' },
     },
   ],
   async run(values, control) {
@@ -129,7 +129,7 @@ export const election: Experiment = {
       ],
       reference: [],
       ...(unelected > 0 && {
-        note: `${unelected} of ${trials.length} trials had no leader after ${LONGEST_ms / 1000} s and count as that long: the true times are longer.`,
+        note: `${unelected} of ${trials.length} trials still had no leader after ${LONGEST_ms / 1000} s. They are counted as ${LONGEST_ms / 1000} s, so the true times are longer.`,
       }),
     }
   },

@@ -13,7 +13,7 @@ export function ExperimentsPage({ lab, rest, keep }: PageProps) {
     return (
       <p className={styles.empty}>
         {loaded === 'failed'
-          ? 'The experiments cannot be loaded. Check the connection, then reload the page.'
+          ? 'The experiments could not be loaded. Check your connection, then reload the page.'
           : 'This lab has no experiments.'}
       </p>
     )

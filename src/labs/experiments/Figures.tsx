@@ -16,16 +16,16 @@ export function Figures({ experiment, result }: { experiment: Experiment; result
   return (
     <div className={styles.scroll}>
       <table className={styles.figures}>
-        <caption className="visually-hidden">Figures of this run</caption>
+        <caption className="visually-hidden">Results of this run</caption>
         <thead>
           <tr>
-            <th scope="col">figure</th>
-            <th scope="col">value</th>
+            <th scope="col">Metric</th>
+            <th scope="col">Value</th>
             {compares && (
               <>
-                <th scope="col">published</th>
-                <th scope="col">difference</th>
-                <th scope="col">source</th>
+                <th scope="col">Published</th>
+                <th scope="col">Difference</th>
+                <th scope="col">Source</th>
               </>
             )}
           </tr>
@@ -68,5 +68,5 @@ function nameInSweep({ sweeps = [] }: Experiment, figure: string): string | unde
 /** Where a published value comes from, and why this run may come to another one. */
 function sourceWords({ source, differs, note }: Published): string {
   if (differs.length === 0) return note === undefined ? source : `${source}; ${note}`
-  return `${source}; this run has other ${differs.map(parameterTitle).join(', ')}`
+  return `${source}; this run differs in ${differs.map(parameterTitle).join(', ')}`
 }

@@ -141,12 +141,16 @@ async function copy(text: string): Promise<void> {
   const { show } = useNotices.getState()
   try {
     await navigator.clipboard.writeText(text)
-    show({ kind: 'info', title: 'The command is copied', lines: ['Run it where Clusterscope is installed.'] })
+    show({
+      kind: 'info',
+      title: 'Command copied',
+      lines: ['Run it in a terminal where Clusterscope is installed.'],
+    })
   } catch {
     show({
       kind: 'error',
-      title: 'The browser does not let the page copy',
-      lines: ['Select the command and copy it.'],
+      title: 'The browser blocked access to the clipboard',
+      lines: ['Select the command and copy it manually.'],
     })
   }
 }

@@ -32,7 +32,7 @@ export function ParameterForm({
   return (
     <form
       className={styles.form}
-      aria-label="Values"
+      aria-label="Parameters"
       noValidate
       onSubmit={(event) => {
         event.preventDefault()
@@ -60,7 +60,7 @@ export function ParameterForm({
           disabled={isStandard(experiment, drafts)}
           onClick={() => onChange(defaultsOf(experiment))}
         >
-          Standard values
+          Reset to defaults
         </Button>
       </div>
       {(experiment.sweeps ?? []).map((sweep, i) => {
@@ -79,7 +79,7 @@ export function ParameterForm({
               <small>
                 {fault === undefined
                   ? sweepWords(sweep.parameter, sweep.values.length, sweep.fixed)
-                  : `Not with these values. ${faultLine(fault)}`}
+                  : `This sweep cannot run with the current values. ${faultLine(fault)}`}
               </small>
             </p>
           </div>
@@ -92,7 +92,7 @@ export function ParameterForm({
 function sweepWords(parameter: string, count: number, fixed: Values = {}): string {
   const words = Object.keys(fixed).map((name) => named(name, fixed))
   const others = words.length === 0 ? '' : `, with ${words.join(', ')}`
-  return `${count} values of ${parameterTitle(parameter)}${others}`
+  return `Tries ${count} values of “${parameterTitle(parameter)}”${others}`
 }
 
 /** Whether the other values leave a parameter without a meaning. */

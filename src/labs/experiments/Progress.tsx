@@ -14,7 +14,7 @@ export function Progress() {
     <div className={styles.progress} data-progress>
       <p className={work?.state === 'failed' ? styles.failed : undefined} data-work={work?.state ?? 'none'}>
         {work === undefined ? (
-          'Nothing has run yet.'
+          'No experiment has run yet.'
         ) : (
           <>
             <b>{workWords(work, now_ms)}</b> {work.title}
@@ -25,7 +25,7 @@ export function Progress() {
         Cancel
       </Button>
       <progress
-        aria-label="How much is done"
+        aria-label="Progress of the experiment"
         data-running={running}
         max={1}
         value={work === undefined || work.state === 'failed' ? 0 : work.share}

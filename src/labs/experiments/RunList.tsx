@@ -48,7 +48,7 @@ export function RunList({
                   aria-label={`Compare with ${titleOf(entry)}`}
                   onChange={(event) => compare(entry, event.target.checked)}
                 />
-                compare
+                Compare
               </label>
             </li>
           )

@@ -110,7 +110,9 @@ function Results({ experiment }: { experiment: Experiment }) {
   )
   if (shown === undefined) {
     return (
-      <p className={styles.hint}>Set the values, then press Run. The same values give the same result.</p>
+      <p className={styles.hint}>
+        Set the parameters, then press Run. The same parameters always give the same result.
+      </p>
     )
   }
   return (

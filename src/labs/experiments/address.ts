@@ -31,8 +31,9 @@ export function askedBy(rest: string, experiments: readonly Experiment[]): Asked
   const found = experiments.find((one) => slugOf(one) === slug)
   const experiment = found ?? (experiments[0] as Experiment)
   if (found === undefined) {
-    const lines = [`There are ${experiments.map(slugOf).join(', ')}.`]
-    const wrong = slug === '' ? undefined : { title: `There is no experiment ${slug.slice(0, 60)}`, lines }
+    const lines = [`The available experiments are ${experiments.map(slugOf).join(', ')}.`]
+    const wrong =
+      slug === '' ? undefined : { title: `There is no experiment named ${slug.slice(0, 60)}`, lines }
     return { experiment, values: defaultsOf(experiment), wrong }
   }
   const given: Record<string, Value> = Object.fromEntries(new URLSearchParams(query))
@@ -45,7 +46,7 @@ export function askedBy(rest: string, experiments: readonly Experiment[]): Asked
   return {
     experiment,
     values,
-    wrong: { title: 'Values of this link do not fit', lines: faults.map(faultLine) },
+    wrong: { title: 'This link has invalid parameter values', lines: faults.map(faultLine) },
   }
 }
 

@@ -44,5 +44,5 @@ function differing({ parameters }: Experiment, { parameter, fixed = {} }: Sweep,
 export function deviation(value: number, published: number): string | undefined {
   if (published === 0 || !Number.isFinite(value)) return undefined
   const percent = (100 * (value - published)) / Math.abs(published)
-  return `${percent < 0 ? '−' : '+'}${Math.abs(percent).toFixed(1)} %`
+  return `${percent < 0 ? '−' : '+'}${Math.abs(percent).toFixed(1)}%`
 }

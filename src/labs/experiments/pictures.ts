@@ -61,7 +61,7 @@ function cutOffLine(sweep: Sweep, { results }: Entry): Reference[] {
     {
       name: 'cut-off',
       points: [0, -1].map((end) => [Number(sweep.values.at(end)), at]),
-      source: `${means}. Beyond it, and not drawn: ${beyond.join('; ')}`,
+      source: `${means}. These points lie above the cut-off and are not shown: ${beyond.join('; ')}`,
     },
   ]
 }

@@ -29,19 +29,19 @@ export function boundsText(parameter: Parameter): string {
   return `${valueText(parameter.min)} to ${valueText(parameter.max)}`
 }
 
-/** What is wrong with a value, for who reads the name of its field beside it: `Needs a whole number from 1 to 64.` */
+/** What is wrong with a value, for who reads the name of its field beside it: `Must be a whole number from 1 to 64.` */
 export function faultText({ text, requirement }: ParameterFault): string {
   switch (requirement?.kind) {
     case undefined:
       return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
     case 'domain':
-      return `Needs ${formatDomain(requirement.parameter)}.`
+      return `Must be ${formatDomain(requirement.parameter)}.`
     case 'maximum':
-      return `Can be at most ${requirement.limit}.`
+      return `Must be at most ${requirement.limit}.`
     case 'maximumParameter':
-      return `Can be at most ${requirement.max}, as ${parameterTitle(requirement.parameter)} is.`
+      return `Must be at most ${requirement.max}, the value of “${parameterTitle(requirement.parameter)}”.`
     case 'other':
-      return `Needs ${requirement.expected}.`
+      return `Must be ${requirement.expected}.`
   }
 }
 
@@ -50,7 +50,7 @@ function formatDomain(parameter: Parameter): string {
   return `${parameter.integer ? 'a whole number' : 'a number'} from ${boundsText(parameter)}`
 }
 
-/** The same with the name of the field: `Nodes: needs a whole number from 1 to 64.` */
+/** The same with the name of the field: `Nodes: must be a whole number from 1 to 64.` */
 export function faultLine(fault: ParameterFault): string {
   const title = parameterTitle(fault.path)
   const text = faultText(fault)
@@ -65,7 +65,7 @@ export function entryWords(experiment: Experiment, entry: Entry, others: readonl
     .filter((one) => sweep === undefined || isFree(sweep, one.name))
     .filter((one) => differ(one.name) || entry.values[one.name] !== one.default)
     .map(({ name }) => named(name, entry.values))
-  return words.length === 0 ? 'standard values' : words.join(', ')
+  return words.length === 0 ? 'default values' : words.join(', ')
 }
 
 /** `lookups 2,000`. */
@@ -84,23 +84,23 @@ export function durationText(time_ms: number): string {
 /** How the work stands; `now_ms` as `performance.now()` counts. */
 export function workWords({ state, share, startedAt_ms, endedAt_ms, why }: Work, now_ms: number): string {
   const time = durationText(Math.max(0, (endedAt_ms ?? now_ms) - startedAt_ms))
-  const percent = `${Math.floor(100 * share)} %`
+  const percent = `${Math.floor(100 * share)}%`
   switch (state) {
     case 'running':
       return `${percent}, ${time}`
     case 'done':
       return `Done in ${time}`
     case 'cancelled':
-      return `Cancelled at ${percent}, after ${time}`
+      return `Canceled at ${percent}, after ${time}`
     case 'failed':
-      return `Failed after ${time}: ${why ?? 'the reason is not known'}.`
+      return `Failed after ${time}: ${why ?? 'unknown error'}.`
   }
 }
 
 /** What is announced of the work: its quarters and its end, not each step. */
 export function announcement({ title, state, share, why }: Work): string {
-  if (state === 'failed') return `${title} failed: ${why ?? 'the reason is not known'}.`
-  if (state !== 'running') return `${title}: ${state}.`
+  if (state === 'failed') return `${title} failed: ${why ?? 'unknown error'}.`
+  if (state !== 'running') return `${title}: ${state === 'done' ? 'done' : 'canceled'}.`
   const quarter = Math.floor(4 * share) * 25
-  return `${title}: ${quarter === 0 ? 'running' : `${quarter} % done`}.`
+  return `${title}: ${quarter === 0 ? 'running' : `${quarter}% done`}.`
 }

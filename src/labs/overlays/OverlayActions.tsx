@@ -23,8 +23,8 @@ export function OverlayActions({ picture: { frame, ids, rules, subject, quest } 
             selected={subject}
             keys={{ sought: key, stored: key }}
           />
-          <Button title="Every live node repairs once" onClick={maintainAll}>
-            Repair
+          <Button title="Every live node runs repair() once" onClick={maintainAll}>
+            Repair all nodes
           </Button>
         </>
       )}

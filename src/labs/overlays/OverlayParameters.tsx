@@ -11,12 +11,18 @@ import { RunFields } from '../dht/RunFields.tsx'
 import { hasDigits, nodeCount, withNodes, withValues } from './edits.ts'
 
 const NUMBERS = {
-  dimensions: { label: 'd', title: 'Dimensions of the space', min: 1, max: 4 },
-  digitBits: { label: 'b', title: 'Bits of a digit', min: 1, max: 4 },
-  leaves: { label: 'leaves', title: 'Nodes in a leaf set, half on each side', min: 2, max: 32, step: 2 },
-  backups: { label: 'backups', title: 'Nodes that an entry keeps besides its first', min: 0, max: 4 },
-  k: { label: 'k', title: 'Nodes in a bucket, and copies of a key', min: 2, max: 20 },
-  alpha: { label: 'α', title: 'Nodes that a lookup asks at once', min: 1, max: 8 },
+  dimensions: { label: 'd', title: 'Number of dimensions of the coordinate space', min: 1, max: 4 },
+  digitBits: { label: 'b', title: 'Bits per digit of an ID', min: 1, max: 4 },
+  leaves: {
+    label: 'Leaf set',
+    title: 'Number of nodes in a leaf set, half on each side',
+    min: 2,
+    max: 32,
+    step: 2,
+  },
+  backups: { label: 'Backups', title: 'Backup nodes per routing table entry', min: 0, max: 4 },
+  k: { label: 'k', title: 'Contacts per k-bucket, and replicas per key', min: 2, max: 20 },
+  alpha: { label: 'α', title: 'Number of nodes that a lookup queries in parallel', min: 1, max: 8 },
 } as const
 
 /** The first one stands in the bar. */
@@ -53,26 +59,26 @@ export function OverlayParameters() {
   return (
     <ParameterBar
       label="Protocol"
-      title="Protocol: which overlay, its nodes and its tables"
+      title="Protocol settings: DHT, nodes and routing tables"
       run={<RunFields latency={scenario.network.latency_ms} />}
       protocol={
         <>
           <Choice
-            label="overlay"
+            label="DHT"
             options={TITLES}
             value={config.overlay}
-            onChange={(overlay) => edit('the overlay', { overlay })}
+            onChange={(overlay) => edit('the DHT', { overlay })}
           />
           <Choice
-            label="nodes"
+            label="Nodes"
             options={Object.fromEntries([...COUNTS, count].map((one) => [one, one.toLocaleString('en')]))}
             value={String(count)}
             onChange={(chosen) => editScenario('nodes', (old) => withNodes(old, Number(chosen)))}
           />
           {others}
           <Stepper
-            label="bits"
-            title="Bits of an identifier"
+            label="ID bits"
+            title="Number of bits in an ID"
             value={config.bits}
             min={fewestBits(scenario)}
             max={32}

@@ -73,7 +73,7 @@ function Stage({ picture }: { picture: Picture }) {
     <Figure
       box={box}
       size={size}
-      label={`${OVERLAYS[overlay].title} of ${ids.length.toLocaleString('en')} ${ids.length === 1 ? 'node' : 'nodes'}`}
+      label={`${OVERLAYS[overlay].title} network with ${ids.length.toLocaleString('en')} ${ids.length === 1 ? 'node' : 'nodes'}`}
       ids={ids}
       selected={subject}
       menuOf={(id) => peerActions(id as Id, frame)}

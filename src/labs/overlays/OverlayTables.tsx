@@ -26,20 +26,23 @@ export function OverlayTables({
   return (
     <TwinTables>
       {quest && progress && (
-        <PlainTable caption={`${errandLabel(quest.errand)} of node ${quest.origin}`} {...progress} />
+        <PlainTable
+          caption={`Progress of ${errandLabel(quest.errand)}, started by node ${quest.origin}`}
+          {...progress}
+        />
       )}
       <PlainTable
-        caption={`What node ${subject} knows`}
-        titles={['entry', 'nodes']}
+        caption={`Routing state of node ${subject}`}
+        titles={['Entry', 'Nodes']}
         rows={entriesOf(own).map(({ label, nodes }) => [label, nodes.join(', ')])}
       />
       <PlainTable
         caption={
           shown.length === ids.length
             ? 'All nodes'
-            : `${shown.length} of ${ids.length.toLocaleString('en')} nodes: those of the event, and the next ones by identifier`
+            : `${shown.length} of ${ids.length.toLocaleString('en')} nodes: the nodes in this step and the next nodes by ID`
         }
-        titles={['node', 'stands', whereabouts(subject, own).label, 'knows', 'stored keys']}
+        titles={['Node', 'Status', whereabouts(subject, own).label, 'Known nodes', 'Stored keys']}
         rows={shown.map((id) => {
           const state = frame.state(id) as Peer
           const known = ascending(OVERLAYS[rules.overlay].contacts(state))

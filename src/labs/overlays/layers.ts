@@ -8,14 +8,14 @@ type Switch = Layer & { readonly name: keyof Layers }
 
 const switches = (route: string, contacts?: string): readonly Switch[] => [
   ...(contacts === undefined ? [] : [{ name: 'contacts', label: contacts, on: true } as const]),
-  { name: 'keys', label: 'keys', on: true },
+  { name: 'keys', label: 'Keys', on: true },
   { name: 'route', label: route, on: true },
-  { name: 'table', label: 'as a table', on: false },
+  { name: 'table', label: 'Table view', on: false },
 ]
 
 export const LAYERS: Readonly<Record<OverlayName, readonly Switch[]>> = {
-  can: switches('route', 'neighbours'),
-  pastry: switches('route', 'leaf set'),
-  tapestry: switches('route'),
-  kademlia: switches('distance', 'buckets'),
+  can: switches('Route', 'Neighbors'),
+  pastry: switches('Route', 'Leaf set'),
+  tapestry: switches('Route'),
+  kademlia: switches('XOR distance', 'k-buckets'),
 }

@@ -12,7 +12,7 @@ export function peerActions(node: Id, world: World<Peer>): MenuItem[] {
     return [
       {
         label: 'Recover',
-        hint: 'It comes back with the tables that it had',
+        hint: 'Restart the node with the routing tables that it had before the crash',
         run: () => perform({ do: 'recover', node }),
       },
     ]
@@ -20,10 +20,16 @@ export function peerActions(node: Id, world: World<Peer>): MenuItem[] {
   return [
     {
       label: 'Repair',
-      hint: isMember ? 'Find out who is silent, and mend the tables' : 'It has not joined yet',
+      hint: isMember
+        ? 'Detect crashed nodes and repair this node’s routing tables'
+        : 'This node has not joined yet',
       disabled: !isMember,
       run: () => perform({ do: 'repair', node }),
     },
-    { label: 'Crash', hint: 'Stop answering without a word', run: () => perform({ do: 'crash', node }) },
+    {
+      label: 'Crash',
+      hint: 'Stop the node without notifying the other nodes',
+      run: () => perform({ do: 'crash', node }),
+    },
   ]
 }

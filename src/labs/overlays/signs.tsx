@@ -24,17 +24,17 @@ export const overlaySigns: readonly Sign[] = [
       <rect key={i} className={look} x={2 + 21 * i} y={5} width={18} height={22} />
     )),
     name: 'Zones',
-    means: 'grey, a neighbour’s; dashed, given to a newcomer; hatched, without a live node',
+    means: 'Gray: a neighbor’s zone. Dashed: given to a joining node. Hatched: no live owner.',
   },
   {
     drawing: <Hops hops={[{ number: 2, path: 'M3 16H60', at: { x: 28, y: 16 } }]} />,
-    name: 'Numbers',
-    means: 'the hops of a query so far',
+    name: 'Numbered arrows',
+    means: 'The hops that the request has taken so far.',
   },
   {
     drawing: digits('prefix', 2, 23, 20),
     name: 'Digits',
-    means: 'marked as far as they are the key’s, from the left',
+    means: 'The highlighted digits are the prefix that the ID shares with the key.',
   },
   {
     drawing: (
@@ -44,12 +44,12 @@ export const overlaySigns: readonly Sign[] = [
       </>
     ),
     name: 'Ring',
-    means: 'a shade for each first digit; the dark line is the reach of a leaf set',
+    means: 'Each shade marks the IDs with the same first digit. The dark line is the range of the leaf set.',
   },
   {
     drawing: digits('difference', 1, 7, 4),
     name: 'Bits',
-    means: 'filled where they differ from the key: these add up to the distance',
+    means: 'Filled bits differ from the key. Read as a number, they are the XOR distance.',
   },
   {
     drawing: (
@@ -59,6 +59,6 @@ export const overlaySigns: readonly Sign[] = [
       </>
     ),
     name: 'Diamonds',
-    means: 'filled, a key or a node that stores it; empty, a node that points to it',
+    means: 'Filled: a key, or a node that stores it. Hollow: a node with a pointer to the key.',
   },
 ]

@@ -19,11 +19,11 @@ export const overlayViews: LabViews = {
   panes: [
     { id: 'Code', label: 'Code', Content: CodePane, kind: 'code' },
     { id: 'State', label: 'State', Content: OverlayInspector, kind: 'state' },
-    { id: 'Checks', label: 'Checks', Content: OverlayChecks, kind: 'state', projected: true },
+    { id: 'Checks', label: 'Invariants', Content: OverlayChecks, kind: 'state', projected: true },
   ],
   glossary,
   signs: overlaySigns,
-  commands: dhtCommands('overlays', 'Repair the overlay: every node once'),
+  commands: dhtCommands('overlays', 'Repair all nodes'),
   lanes,
   hiddenProperties: (config) => foreignProperties((config as OverlayConfig).overlay),
   laneState: standingOf,

@@ -24,25 +24,31 @@ export type OverlayName = (typeof OVERLAY_NAMES)[number]
 export const MOST_JOINED = 64
 
 export const overlayConfigSchema = fields({
-  overlay: about('The protocol that the nodes run.', v.picklist(OVERLAY_NAMES)),
-  bits: about('Identifiers are 0 .. 2^bits - 1.', integer(3, 32)),
-  nodes: about('The nodes at the start, in the order in which they have joined.', nodes),
-  keys: v.optional(about('What has been put at the start.', keys), {}),
+  overlay: about('The DHT protocol that the nodes run.', v.picklist(OVERLAY_NAMES)),
+  bits: about('The number of bits in an ID. IDs range from 0 to 2^bits - 1.', integer(3, 32)),
+  nodes: about('The initial nodes, in the order in which they joined.', nodes),
+  keys: v.optional(about('The keys and values that are stored at the start.', keys), {}),
   names,
   tables: v.optional(
     about(
-      `Where the first tables come from: from joins by messages, or computed from the list of nodes. Absent: joined up to ${MOST_JOINED} nodes.`,
+      `How the initial routing tables are built: "joined" simulates every join, and "computed" calculates them from the list of nodes. The default is "joined" for up to ${MOST_JOINED} nodes.`,
       v.picklist(['joined', 'computed']),
     ),
   ),
-  dimensions: v.optional(about('CAN: d, the dimensions of the space.', integer(1, 4)), 2),
+  dimensions: v.optional(
+    about('CAN: d, the number of dimensions of the coordinate space.', integer(1, 4)),
+    2,
+  ),
   digitBits: v.optional(
-    about('Pastry and Tapestry: b, the bits of one digit. It divides bits.', integer(1, 4)),
+    about(
+      'Pastry and Tapestry: b, the number of bits per digit. "bits" must be a multiple of it.',
+      integer(1, 4),
+    ),
     2,
   ),
   leaves: v.optional(
     about(
-      'Pastry: the size of a leaf set, half on each side.',
+      'Pastry: the number of nodes in a leaf set, half on each side of the node.',
       v.pipe(
         integer(2, 32),
         v.check((size) => size % 2 === 0, 'an even number'),
@@ -50,21 +56,37 @@ export const overlayConfigSchema = fields({
     ),
     8,
   ),
-  backups: v.optional(about('Tapestry: how many nodes an entry keeps besides its first.', integer(0, 4)), 2),
-  k: v.optional(about('Kademlia: the size of a bucket, and how many nodes store a key.', integer(2, 20)), 20),
-  alpha: v.optional(about('Kademlia: how many nodes a lookup asks at once.', integer(1, 8)), 3),
+  backups: v.optional(
+    about('Tapestry: the number of backup nodes in each routing table entry.', integer(0, 4)),
+    2,
+  ),
+  k: v.optional(
+    about('Kademlia: the size of a k-bucket, which is also the number of replicas of a key.', integer(2, 20)),
+    20,
+  ),
+  alpha: v.optional(
+    about('Kademlia: the number of nodes that a lookup queries in parallel.', integer(1, 8)),
+    3,
+  ),
 })
 
 const ownActions = [
   join,
-  action('repair', 'The node finds out who is silent, mends its tables and sends keys where they belong.', {
-    node: nodeOrAll,
-    via: v.optional(
-      about('A node to ask besides those that it knows: so parts that have lost each other meet.', id),
-    ),
-  }),
-  action('maintain', 'Every live node repairs, in the order of identifiers.', {
-    rounds: about('How many times.', integer(1, 20)),
+  action(
+    'repair',
+    'The node detects crashed nodes, repairs its routing table and sends keys to the nodes responsible for them.',
+    {
+      node: nodeOrAll,
+      via: v.optional(
+        about(
+          'An extra node to contact. Use it to reconnect groups of nodes that no longer know each other.',
+          id,
+        ),
+      ),
+    },
+  ),
+  action('maintain', 'Every live node runs repair, in order of ID.', {
+    rounds: about('The number of repair rounds.', integer(1, 20)),
   }),
   failPart,
   action('lookup', 'Finds the node that is responsible for a key.', { from, key }),

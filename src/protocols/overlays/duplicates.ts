@@ -10,7 +10,7 @@ import type { Peer } from './peer.ts'
 type OverlayBehaviour = Behaviour<Peer, OverlayMessage, Timeout, OverlayCommand>
 
 export const RECEIVE: Procedure = procedure('receive', 'n.receive(msg)', {
-  duplicate: 'discard msg if seen before',
+  duplicate: 'discard msg if it is a duplicate',
 })
 
 /** Other runs need no sequence numbers: a message that a user duplicates is copied once, not again at every hop. */

@@ -39,7 +39,7 @@ export const overlayFormat: ScenarioFormat = {
       ...scriptFaults(actions, { size: 2 ** config.bits, first, whole: 'overlay' }, sound),
       ...actions.flatMap((one, i) =>
         sound(['actions', i]) && one.do === 'join' && one.via === one.node
-          ? [fault(`actions[${i}].via`, 'another node than the one that joins', one.via)]
+          ? [fault(`actions[${i}].via`, 'a node other than the joining node', one.via)]
           : [],
       ),
     ]
@@ -66,6 +66,6 @@ function storeFaults(config: OverlayConfig): Fault[] {
 function digitFaults({ overlay, bits, digitBits }: OverlayConfig): Fault[] {
   const hasDigits = overlay === 'pastry' || overlay === 'tapestry'
   return hasDigits && bits % digitBits > 0
-    ? [fault('config.bits', `a multiple of ${digitBits}, the bits of a digit`, bits)]
+    ? [fault('config.bits', `a multiple of digitBits (${digitBits})`, bits)]
     : []
 }

@@ -34,15 +34,15 @@ export interface Forwarder<S> {
 const PATIENCE = 2000
 
 /** The end of `route`, and what the last node does: the same in CAN, Pastry and Tapestry. */
-export const FORWARD_LINES = { forward: 'next.route(key, msg)', retry: 'if next is silent: try another' }
+export const FORWARD_LINES = { forward: 'next.route(key, msg)', retry: 'if next times out: try another' }
 export const DELIVER: Procedure = procedure('deliver', 'n.deliver(key, msg)', {
-  serve: 'store or read key',
-  answer: 'answer the origin of msg',
+  serve: 'store or read the key',
+  answer: 'reply to the origin of msg',
 })
 
-export const ANSWERED: Procedure = procedure('answered', 'n.answered(key, owner, value)', {
+export const ANSWERED: Procedure = procedure('answered', 'on reply (key, owner, value)', {
   return: 'return owner and value',
-  drop: 'drop a key that has moved there',
+  drop: 'delete a key that was handed over',
 })
 
 /** An errand begins at this node. */
@@ -57,7 +57,8 @@ export function askToJoin(n: Peer, via: Id, ctx: PeerContext): void {
   ctx.announce?.({
     line: 'join.ask',
     value: `via ${via}`,
-    sends: say`sends ${call(errandLabel(query.errand))} to ${node(via)}, the one member that it knows`,
+    says: say`${me(ctx)} runs join()`,
+    sends: say`sends ${call(errandLabel(query.errand))} to node ${node(via)}, the only member that it knows`,
     milestone: milestones.sendJoin(idOf(ctx), via),
   })
 }
@@ -82,7 +83,7 @@ function route<S extends Peer>(by: Forwarder<S>, n: S, query: Query, ctx: PeerCo
   ctx.explain?.({
     line: 'route.forward',
     value: `to ${hop.next}`,
-    sends: say`passes ${call(errandLabel(query.errand))} to ${node(hop.next)}`,
+    sends: say`forwards ${call(errandLabel(query.errand))} to node ${node(hop.next)}`,
   })
 }
 
@@ -90,7 +91,11 @@ function route<S extends Peer>(by: Forwarder<S>, n: S, query: Query, ctx: PeerCo
 export function serve(n: Peer, query: Query, ctx: PeerContext): void {
   const { errand } = query
   if (errand.item !== undefined && store(n, errand.key, errand.item)) {
-    ctx.explain?.({ line: 'deliver.serve', value: errand.item.value, says: say`It ${change('stores it')}` })
+    ctx.explain?.({
+      line: 'deliver.serve',
+      value: errand.item.value,
+      says: say`It ${change('stores the value')}`,
+    })
   }
   const value = errand.do === 'get' ? (n.keys[errand.key]?.value ?? null) : null
   if (errand.do === 'get') ctx.explain?.({ line: 'deliver.serve', value: value ?? 'nil' })
@@ -112,7 +117,7 @@ function respond(
   ctx.send(origin, message)
   ctx.explain?.({
     line: owner === null ? undefined : 'deliver.answer',
-    sends: say`answers ${call(label(message))} to ${node(origin)}`,
+    sends: say`sends ${call(label(message))} to node ${node(origin)}`,
   })
 }
 
@@ -131,20 +136,20 @@ function finish(n: Peer, errand: Errand, answer: Answer, ctx: PeerContext): void
   if (owner === null)
     return ctx.explain?.({
       line: 'route.retry',
-      says: say`${me(ctx)} ${wrong('gives up')} on ${call(errandLabel(errand))}`,
+      says: say`${me(ctx)} reports that ${call(errandLabel(errand))} ${wrong('failed')}`,
     })
   if (owner === ctx.self && errand.do !== 'get') return
   ctx.explain?.({
     line: 'answered.return',
     value: `${owner}`,
-    says: say`${me(ctx)} learns that ${node(owner)} ${learned(errand, answer)} ${key(errand.key)}`,
+    says: say`${me(ctx)} learns that node ${node(owner)} ${learned(errand, answer)} ${key(errand.key)}`,
   })
   if (errand.do === 'move' && release(n, errand))
-    ctx.explain?.({ line: 'answered.drop', says: say`It ${change('drops its own copy')}` })
+    ctx.explain?.({ line: 'answered.drop', says: say`It ${change('deletes the key')} from its own store` })
 }
 
 function learned({ do: verb, item }: Errand, { value }: Answer): string {
-  if (verb === 'get') return `has ${value ?? 'nothing'} under`
+  if (verb === 'get') return value === null ? 'has no value for' : `has the value ${value} for`
   if (verb === 'lookup') return 'is responsible for'
   return item === undefined ? 'is the root of' : 'stores'
 }
@@ -161,7 +166,7 @@ export function moveKeys<S extends Peer>(
   )
   const foreign = storedKeys(n).filter((one) => isForeign(one) && !moving.has(one))
   for (const one of foreign) setOut(by, n, { do: 'move', key: one, item: n.keys[one] }, inSilence(ctx))
-  if (foreign.length > 0) ctx.explain?.({ sends: say`hands on ${keysInWords(foreign)}` })
+  if (foreign.length > 0) ctx.explain?.({ sends: say`hands over ${keysInWords(foreign)}` })
 }
 
 /** The messages of queries; others are left alone. */
@@ -180,7 +185,7 @@ export function forward<S extends Peer>(
       endWait(n, message.request, ctx)
       return ctx.announce?.({
         line: 'route.forward',
-        says: say`${me(ctx)} hears that ${node(from)} has the query`,
+        says: say`${me(ctx)} receives an acknowledgment: node ${node(from)} has received the request`,
         routine: true,
       })
     case 'answer':
@@ -196,15 +201,15 @@ export function queryTimedOut<S extends Peer>(
   ctx: PeerContext,
 ): void {
   if (waiting.for === 'answer') {
-    ctx.explain?.({ says: say`No answer has come` })
+    ctx.explain?.({ says: say`No reply arrives before the timeout` })
     finish(n, waiting.errand, NO_ANSWER, ctx)
   }
   if (waiting.for !== 'hop') return
   const query = { ...waiting.query, dead: [...waiting.query.dead, waiting.to] }
   ctx.announce?.({
     line: 'route.retry',
-    value: `${waiting.to} is silent`,
-    says: say`${node(waiting.to)} is ${wrong('silent')}`,
+    value: `${waiting.to} timed out`,
+    says: say`The request to node ${node(waiting.to)} ${wrong('times out')}`,
     milestone: milestones.hopTimeout(waiting.to),
   })
   const isOwnJoin = query.errand.do === 'join' && query.origin === ctx.self

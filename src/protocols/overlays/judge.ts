@@ -27,5 +27,5 @@ export const isWrong = ({ result, judgement }: Operation): boolean =>
 export function remark(operation: Operation): Sentence | undefined {
   if (!isWrong(operation)) return undefined
   const { responsible } = operation.judgement as OverlayJudgement
-  return say`, which is ${wrong('wrong')}: ${responsible === null ? 'no live node' : node(responsible)} is responsible`
+  return say`, which is ${wrong('wrong')}: ${responsible === null ? 'no live node' : say`node ${node(responsible)}`} is responsible`
 }

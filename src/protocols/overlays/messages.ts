@@ -73,18 +73,21 @@ export function label(message: OverlayMessage): string {
       return errandLabel(message.query.errand)
     case 'answer': {
       const { owner, value } = message.answer
-      return owner === null ? 'no way' : value === null ? `owner = ${owner}` : `value = ${value}`
+      return owner === null ? 'no route' : value === null ? `owner = ${owner}` : `value = ${value}`
     }
     case 'survey':
       return 'probe'
     case 'view':
-      return 'my zones'
+      return 'zone list'
     case 'multicast':
       return `multicast(${message.newcomer})`
     case 'find_node':
     case 'find_value':
     case 'store':
-      return `${message.kind}(${message.key})`
+      return `${message.kind.toUpperCase()}(${message.key})`
+    case 'ping':
+    case 'pong':
+      return message.kind.toUpperCase()
     case 'nodes':
       return message.nodes.length > MAX_LISTED_NODES
         ? `${message.nodes.length} nodes`
@@ -104,12 +107,12 @@ export function shortLabel(message: OverlayMessage): string {
     case 'answer':
       if (message.answer.owner === null) return label(message)
       return message.answer.value === null ? 'owner' : 'value'
-    case 'multicast':
     case 'find_node':
     case 'find_value':
     case 'store':
+      return message.kind.toUpperCase()
+    case 'multicast':
     case 'value':
-      return message.kind
     case 'nodes':
       return message.nodes.length > MAX_LISTED_NODES ? label(message) : message.kind
     default:

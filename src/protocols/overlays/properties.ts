@@ -20,58 +20,58 @@ import type { Peer } from './peer.ts'
 const OF_TABLES: readonly (Property & { readonly name: TableProperty })[] = [
   {
     name: 'ZonesTile',
-    label: 'Zones tile the space',
+    label: 'Zones cover the space exactly',
     meaning: 'Every point lies in the zone of exactly one live node (Ratnasamy et al. 2001, section 2).',
     kind: 'eventually',
   },
   {
     name: 'NeighboursAgree',
-    label: 'Neighbours agree',
+    label: 'Neighbor lists are correct',
     meaning:
-      'Every node knows exactly the live nodes whose zones abut its own, with the zones that they have.',
+      'Every node lists exactly the live nodes whose zones border its own, and knows their current zones.',
     kind: 'eventually',
     restored: milestones.neighborsRepaired(),
   },
   {
     name: 'LeafSetsRight',
-    label: 'Leaf sets are right',
+    label: 'Leaf sets are correct',
     meaning:
-      'Every leaf set has the numerically nearest live nodes on either side (Rowstron and Druschel 2001, section 2.1).',
+      'Every leaf set contains the numerically closest live nodes on both sides (Rowstron and Druschel 2001, section 2.1).',
     kind: 'eventually',
     restored: milestones.leafSetsRepaired(),
   },
   {
     name: 'NoFalseHoles',
-    label: 'No false holes',
+    label: 'No table entry is missing',
     meaning:
-      'An entry of a table lacks a live node only where no live node has its prefix (Zhao et al. 2004, section III).',
+      'A routing table entry has no live node only if no live node has that entry’s prefix (Zhao et al. 2004, section III).',
     kind: 'eventually',
     restored: milestones.tablesRepaired(),
   },
   {
     name: 'OneRoot',
-    label: 'One root an object',
-    meaning: 'From every node, the way towards an object ends at the same node.',
+    label: 'Each object has one root',
+    meaning: 'Routing toward an object’s ID ends at the same root node, wherever it starts.',
     kind: 'eventually',
   },
   {
     name: 'BucketsInRange',
-    label: 'Buckets in range',
+    label: 'Contacts are in the right bucket',
     meaning:
-      'Bucket i holds nodes at a distance from 2^i to below 2^(i+1), and at most k of them unless it is in the nearest subtree (Maymounkov and Mazières 2002, sections 2.2 and 2.4).',
+      'Bucket i holds only contacts at an XOR distance of at least 2^i and less than 2^(i+1), and at most k of them unless it is in the nearest subtree (Maymounkov and Mazières 2002, sections 2.2 and 2.4).',
     kind: 'always',
   },
   {
     name: 'BucketsCover',
-    label: 'No range unknown',
+    label: 'Buckets cover all ranges',
     meaning:
-      'Every bucket has a live node wherever its range has one: so a lookup can always halve its distance.',
+      'Every bucket has a live contact if its ID range contains a live node, so a lookup can always get one bit closer to the key.',
     kind: 'eventually',
     restored: milestones.bucketsRepaired(),
   },
   {
     name: 'NearestSubtreeKnown',
-    label: 'Nearest subtree known',
+    label: 'Nearest subtree is known',
     meaning:
       'Every node knows all live nodes in the smallest subtree around it that has at least k nodes (Maymounkov and Mazières 2002, section 2.4).',
     kind: 'eventually',
@@ -96,24 +96,23 @@ const PROPERTIES: readonly Judged[] = [
   ),
   {
     name: 'NoDeadEntries',
-    label: 'No dead entries',
-    meaning: 'Routing tables name live members only.',
+    label: 'Tables list only live nodes',
+    meaning: 'No routing table contains a node that has crashed or is not a member.',
     kind: 'eventually',
     against: (census) => (census.members.size === 0 ? NOBODY : census.faulty('NoDeadEntries')),
   },
   {
     name: 'KeysAtOwners',
-    label: 'Keys at their owners',
-    meaning:
-      'Whatever a live node stores, the node that is responsible for the key has it, or a pointer to it.',
+    label: 'Keys are at their owners',
+    meaning: 'For every key stored on a live node, the responsible node has the key or a pointer to it.',
     kind: 'eventually',
     against: (census) => (census.stored.hasKeys ? new Set(census.stored.strays) : vacuous('no keys')),
   },
   {
     name: 'KeysReplicated',
-    label: 'Keys on k nearest nodes',
+    label: 'Keys are on k closest nodes',
     meaning:
-      'Each of the k live nodes nearest to a stored key has its latest value (Maymounkov and Mazières 2002, section 2.5).',
+      'Each of the k live nodes closest to a stored key has its latest value (Maymounkov and Mazières 2002, section 2.5).',
     kind: 'eventually',
     against({ truth, stored }) {
       if (truth.holdersOf === undefined) return NOT_APPLICABLE
@@ -122,18 +121,18 @@ const PROPERTIES: readonly Judged[] = [
   },
   {
     name: 'NoKeyLost',
-    label: 'No key lost',
+    label: 'No key is lost',
     meaning:
-      'Every key that was stored is at a live node. No repair brings back what only failed nodes have.',
+      'Every stored key is still on a live node; repair cannot restore a key that only crashed nodes have.',
     kind: 'eventually',
     against: ({ stored: { hasKeys, missed } }) =>
       hasKeys || missed.length > 0 ? new Set(missed) : vacuous('no keys'),
   },
   {
     name: 'AnswersRight',
-    label: 'Answers are right',
+    label: 'Lookups are correct',
     meaning:
-      'Every answer names the node that a direct computation over all live nodes names when it arrives. In Tapestry and Kademlia a get may end at any copy.',
+      'Every lookup returns the live node that is responsible for the key when the reply arrives; in Tapestry and Kademlia, a read may end at any replica.',
     kind: 'always',
     isViolationPermanent: true,
     against({ world: { operations } }) {
@@ -142,7 +141,7 @@ const PROPERTIES: readonly Judged[] = [
       )
       return hasAnswers
         ? new Set(operations.filter(isWrong).map((one) => one.node as Id))
-        : vacuous('no answers yet')
+        : vacuous('no lookups yet')
     },
   },
 ]

@@ -13,6 +13,7 @@ import { trialOf } from '../dht/trial.ts'
 import { OVERLAYS } from './byName.ts'
 import type { OverlayAction, OverlayConfig } from './config.ts'
 import { duplicatesMessages, RECEIVE, suppressingDuplicates } from './duplicates.ts'
+import { FIELD_LABELS } from './fieldLabels.ts'
 import { overlayFormat } from './format.ts'
 import { judge, remark } from './judge.ts'
 import { label, type OverlayCommand, type OverlayMessage } from './messages.ts'
@@ -32,6 +33,7 @@ export const overlays: OverlayProtocol = {
   format: overlayFormat,
   suite: overlayProperties,
   monitors,
+  fieldLabels: FIELD_LABELS,
   bookkeeping: [
     'rules',
     'requests',

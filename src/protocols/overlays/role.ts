@@ -59,7 +59,7 @@ function repair(overlay: Overlay<Peer>, n: Peer, via: Id | undefined, ctx: PeerC
   else
     ctx.announce?.({
       line: 'repair.probe',
-      says: say`${me(ctx)} is mending its tables already`,
+      says: say`${me(ctx)} is already running repair()`,
       routine: true,
     })
 }
@@ -83,6 +83,6 @@ function ask(
 function tellOutside(what: string, ctx: PeerContext): void {
   ctx.explain?.({
     line: 'join.ask',
-    says: say`${me(ctx)} has not joined yet and can do nothing with ${call(what)}`,
+    says: say`${me(ctx)} cannot run ${call(what)}, because it has not joined yet`,
   })
 }

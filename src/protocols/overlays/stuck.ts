@@ -22,7 +22,7 @@ export function stuck(world: World<Peer>, trial: Trial): Stuck[] {
   if (member === undefined)
     return [
       {
-        says: say`No member is alive`,
+        says: say`All member nodes have crashed`,
         remedy: { label: 'Recover all', actions: [{ do: 'recover', node: 'all' }] },
       },
     ]
@@ -31,13 +31,18 @@ export function stuck(world: World<Peer>, trial: Trial): Stuck[] {
   const found: Stuck[] = [
     ...(behind.length === 0 ? [] : [unrepaired(census, behind, member, trial)]),
     ...outside.map((id) => ({
-      says: say`${node(id)} has not joined`,
-      remedy: { label: `Join ${id} again`, actions: [{ do: 'join', node: id, via: member }] },
+      says: say`Node ${node(id)} has not joined`,
+      remedy: { label: `Retry the join of node ${id}`, actions: [{ do: 'join', node: id, via: member }] },
     })),
     ...unanswered(census, member),
   ]
   if (found.length === 0 || world.networkPartition === undefined) return found
-  return [{ says: say`The network is cut`, remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] } }]
+  return [
+    {
+      says: say`The network is partitioned`,
+      remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] },
+    },
+  ]
 }
 
 function outOfDate(census: Census): Id[] {
@@ -52,12 +57,12 @@ function outOfDate(census: Census): Id[] {
 }
 
 function unrepaired(census: Census, behind: readonly Id[], via: Id, trial: Trial): Stuck {
-  const says = say`Tables or keys are out of date at ${nodesInWords(behind)}`
+  const says = say`Routing tables or keys are out of date at ${nodesInWords(behind)}`
   const repair: Action = { do: 'repair', node: 'all' }
   if (census.members.size > MOST_TRIED) return { says, remedy: { label: 'Repair all', actions: [repair] } }
   for (const [label, action] of [
     ['Repair all', repair],
-    [`Repair all through ${via}`, { ...repair, via }],
+    [`Repair all via node ${via}`, { ...repair, via }],
   ] as const) {
     for (let actions: Action[] = [action]; actions.length <= MOST_ROUNDS; actions = [...actions, action]) {
       const after = trial(actions)
@@ -73,14 +78,14 @@ function unanswered({ world, members }: Census, member: Id): Stuck[] {
   const latest = new Map(world.operations.map(judgedLookup).map((one) => [`${one.do}(${one.key})`, one]))
   return [...latest].flatMap(([words, { do: verb, key: asked, from, owner }]) => {
     if (owner !== null) return []
-    const says = say`${call(words)} of ${node(from)} has no answer`
+    const says = say`${call(words)} from node ${node(from)} got no reply`
     // The value of a put is its user's to give again.
     return verb === 'put'
       ? { says }
       : {
           says,
           remedy: {
-            label: 'Ask again',
+            label: 'Retry',
             actions: [{ do: verb, key: asked, from: members.has(from) ? from : member }],
           },
         }

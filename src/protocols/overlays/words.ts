@@ -3,30 +3,34 @@ import type { Id } from '../dht/identifiers.ts'
 import type { PeerContext } from './messages.ts'
 import type { Errand } from './peer.ts'
 
-/** The node that a handler runs on. */
-export const me = (ctx: PeerContext): Segment => node(ctx.self)
+/** The node that a handler runs on, as the subject of a sentence. */
+export const me = (ctx: PeerContext): Sentence => say`Node ${node(ctx.self)}`
 
-/** "4", "4 and 8", "4, 8 and 12"; of more, how many they are. */
+/** "node 4", "nodes 4 and 8", "nodes 4, 8 and 12"; of more, how many they are. */
 export function nodesInWords(ids: readonly Id[]): Sentence {
-  if (ids.length === 0) return ['nobody']
+  if (ids.length === 0) return ['no nodes']
   if (ids.length > 3) return [`${ids.length} nodes`]
-  return ids.flatMap((id, i) => (i === 0 ? [node(id)] : [i + 1 < ids.length ? ', ' : ' and ', node(id)]))
+  const list = ids.flatMap((id, i) =>
+    i === 0 ? [node(id)] : [i + 1 < ids.length ? ', ' : ' and ', node(id)],
+  )
+  return [ids.length === 1 ? 'node ' : 'nodes ', ...list]
 }
 
 /** The same beside a line of the listing. */
 export const nodesInShort = (ids: readonly Id[]): string =>
-  ids.length > 3 ? `${ids.length} nodes` : ids.join(', ') || 'nobody'
+  ids.length > 3 ? `${ids.length} nodes` : ids.join(', ') || 'none'
 
 /** What an errand is after: a key, or the place of a node that joins. */
 export const sought = (errand: Errand): Segment =>
-  errand.do === 'join' || errand.do === 'refresh' ? String(errand.key) : key(errand.key)
+  errand.do === 'join' || errand.do === 'refresh' ? `ID ${errand.key}` : key(errand.key)
 
-export const silence = (of: Id, ctx: PeerContext): Sentence => say`${me(ctx)} gets no answer from ${node(of)}`
+export const silence = (of: Id, ctx: PeerContext): Sentence =>
+  say`${me(ctx)} gets no reply from node ${node(of)}`
 
 export function tellLate(from: Id, line: string, ctx: PeerContext): void {
   ctx.announce?.({
     line,
-    says: say`${me(ctx)} does not wait for this answer of ${node(from)} any more`,
+    says: say`${me(ctx)} ignores the reply from node ${node(from)}, because it is no longer waiting for it`,
     routine: true,
   })
 }

@@ -75,12 +75,12 @@ export const variants = {
 }
 
 export const overlays = {
-  overlayField: field('overlay'),
-  nodesField: field('nodes'),
-  repair: button('Repair'),
-  holdsPointNote: (scope: Scope) => scope.getByText('it holds the point'),
+  overlayField: field('DHT'),
+  nodesField: field('Nodes'),
+  repair: button('Repair all nodes'),
+  holdsPointNote: (scope: Scope) => scope.getByText('owns the point'),
   partlyDrawnNote: (scope: Scope, nodes: number) =>
-    scope.getByText(new RegExp(`\\d+ of ${nodes} nodes drawn`)),
+    scope.getByText(new RegExp(`\\d+ of ${nodes} nodes shown`)),
 }
 
 export const overlayComparison = {

@@ -36,7 +36,7 @@ export const Column = memo(function Column({
     <section className={styles.column} aria-label={title} data-overlay={trip.name}>
       <header>
         <h2>
-          <a href={link} title={`Open this lookup as a run of ${title}`}>
+          <a href={link} title={`Open this ${title} lookup as a step-by-step run`}>
             {title}
             <ArrowUpRight size={15} aria-hidden="true" data-aside />
           </a>
@@ -67,7 +67,7 @@ export const Column = memo(function Column({
         <thead>
           <tr>
             <td />
-            <th scope="col">this</th>
+            <th scope="col">this run</th>
             <th scope="col">mean</th>
           </tr>
         </thead>

@@ -38,14 +38,16 @@ export function ComparePage({ rest, keep }: PageProps) {
       data-computed={(isBuilt && means !== undefined) || undefined}
       data-stepped={hasStepped || undefined}
     >
-      <h1 className="visually-hidden">Five overlays side by side</h1>
-      {!isBuilt && <progress value={share} aria-label="Building the tables" />}
+      <h1 className="visually-hidden">Five DHTs side by side</h1>
+      {!isBuilt && <progress value={share} aria-label="Building the routing tables" />}
       <div className={styles.voice}>
-        <PageNarration sentence={race ? sentenceAt(race, step) : ['The tables are being computed.']} />
+        <PageNarration
+          sentence={race ? sentenceAt(race, step) : ['The routing tables are being computed.']}
+        />
       </div>
       {asTable && race ? (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
-        <section className={styles.tables} aria-label="The lookups as tables" tabIndex={0}>
+        <section className={styles.tables} aria-label="Table view of the lookups" tabIndex={0}>
           <RaceTable race={race} step={step} means={means} />
         </section>
       ) : (
@@ -58,7 +60,7 @@ export function ComparePage({ rest, keep }: PageProps) {
       <Settings place={place} race={race} onPlace={(next) => setPlace(() => next)}>
         <label>
           <input type="checkbox" checked={asTable} onChange={() => setAsTable(!asTable)} />
-          as a table
+          Table view
         </label>
       </Settings>
       {race && <HopBar race={race} step={step} onGo={go} />}

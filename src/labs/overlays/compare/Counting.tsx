@@ -4,20 +4,20 @@ import { MANY } from './field.ts'
 import styles from './Settings.module.css'
 
 const MEANINGS = {
-  step: 'A hop, or a try at a failed node. In Kademlia, the questions that the last ones have led to.',
-  hops: 'To the owner, the last one included. In Kademlia the chain of who named whom: each is a round trip.',
-  messages: 'All of them, with acknowledgements and answers.',
-  entries: 'Other nodes in the tables of the node that is asked.',
-  right:
-    'The answer names who is responsible among the live nodes. In CAN the zone of a failed node is nobody’s.',
-  mean: `One lookup ranks nothing: this is over ${MANY}, the same in all five. Hops are of those that were answered.`,
-  from: 'Names are hashed; the nodes are “node 0”, “node 1”, … Where no live node is, the next one is asked.',
+  Step: 'One hop, or one attempt to reach a crashed node. In Kademlia, one round of parallel queries.',
+  Hops: 'The length of the path to the responsible node, including the last hop. In Kademlia, each hop is a round trip that finds the next node.',
+  Messages: 'All messages of the lookup, including acknowledgments and replies.',
+  Entries: 'The number of other nodes in the routing tables of the start node.',
+  Correct:
+    'The lookup returns the live node that is responsible for the key. In CAN, the zone of a crashed node has no owner.',
+  Mean: `The average over ${MANY} lookups, which are the same for all five DHTs. The mean of the hops leaves out lookups that failed.`,
+  From: 'The start node. Names such as “node 0” and “node 1” are hashed to IDs. If no live node has that ID, the next live node starts.',
 }
 
 /** What the figures of the columns mean. */
 export function Counting() {
   return (
-    <Popup trigger={<Button weight="quiet">How it is counted</Button>}>
+    <Popup trigger={<Button weight="quiet">Definitions</Button>}>
       <dl className={styles.meanings}>
         {Object.entries(MEANINGS).map(([name, meaning]) => (
           <div key={name}>

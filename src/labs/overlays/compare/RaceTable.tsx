@@ -20,7 +20,7 @@ export function RaceTable({
   const counts = trips.map((trip, i) => countsOf(trip, means?.[i]))
   return (
     <>
-      <TwinTable caption={`This lookup, and the mean of ${MANY}`} titles={['count', ...titles]}>
+      <TwinTable caption={`This lookup and the mean of ${MANY} lookups`} titles={['Metric', ...titles]}>
         {counts[0]?.map(({ id, label }, row) => (
           <tr key={id} data-count={id}>
             <th scope="row">{label}</th>
@@ -33,8 +33,8 @@ export function RaceTable({
         ))}
       </TwinTable>
       <TwinTable
-        caption="Who is asked at each step so far; × marks a failed node"
-        titles={['step', ...titles]}
+        caption="Nodes contacted at each step so far (× marks a crashed node)"
+        titles={['Step', ...titles]}
       >
         {Array.from({ length: step + 1 }, (_, at) => (
           <tr key={at}>

@@ -34,8 +34,8 @@ export function Settings({
         value={String(nodes)}
         onChange={(chosen) => onPlace(withNodes(place, Number(chosen)))}
       />
-      <div className={styles.failures} role="group" aria-label="Nodes that fail">
-        <span>Fail</span>
+      <div className={styles.failures} role="group" aria-label="Fraction of nodes that crash">
+        <span>Crash</span>
         {Object.entries(FAILURES).map(([percent, words]) => (
           <Button
             key={percent}
@@ -113,12 +113,12 @@ function NameField({
         {need === undefined ? (
           id !== undefined && String(id) !== text && `→ ${id}`
         ) : (
-          <span role="alert">Needs {need}.</span>
+          <span role="alert">Enter {need}.</span>
         )}
       </span>
       {need === undefined && lookalike !== undefined && (
         <div className={styles.question} role="status">
-          “{text}” is hashed as a name.
+          “{text}” is treated as a name and hashed to an ID.
           {intended !== undefined && (
             <Button
               onClick={() => {

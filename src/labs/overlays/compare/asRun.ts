@@ -8,7 +8,7 @@ export function scenarioOf({ name, from, key, testbed, workload }: Trip, percent
   const lookup = { do: 'lookup', from, key }
   return {
     ...testbed.contender.scenario,
-    title: `${titleOf(name)}: key ${key} from ${from}`,
+    title: `${titleOf(name)}: node ${from} looks up key ${key}`,
     actions: percent > 0 ? [failure, lookup] : [lookup],
   }
 }

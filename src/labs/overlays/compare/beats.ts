@@ -26,20 +26,22 @@ export const compareBeats: PageBeats = {
   beats: [
     {
       rest: at({}),
-      claim: 'The same 16 nodes, five times. Key 40 is read as *a number, a point, digits or bits*.',
+      claim:
+        'Five DHTs have the same 16 nodes. They treat key 40 as *a position on a ring, a point, digits or bits*.',
       check: all({ 'chord.key': '40', 'pastry.key': '220', 'kademlia.key': '101000' }),
-      notes: 'The key is the hash of “tulip”. No node knows all others.',
+      notes: 'Key 40 is the hash of “tulip”. In all five DHTs, a node knows only some of the other nodes.',
     },
     {
       rest: at({ step: 1 }),
       claim:
-        'Each asks a node that is *nearer by its own measure*: clockwise, in the plane, by prefix, by XOR.',
+        'Each DHT contacts a node that is *closer by its own metric*: clockwise distance, 2-D distance, shared prefix or XOR.',
       check: all({ 'chord.distance': 15, 'can.distance': 13, 'pastry.distance': 1, 'kademlia.distance': 6 }),
-      question: 'Will all five end at the same node?',
+      question: 'Will all five lookups end at the same node?',
     },
     {
       rest: at({ step: END }),
-      claim: 'Four end at 43, *CAN at 12*, and is right too: each has its own rule for who keeps a key.',
+      claim:
+        'Four lookups end at node 43, but *CAN’s ends at node 12*. All are correct: each DHT has its own rule for assigning keys.',
       check: all({
         'chord.owner': 43,
         'pastry.owner': 43,
@@ -48,11 +50,12 @@ export const compareBeats: PageBeats = {
         'can.owner': 12,
         'can.isRight': true,
       }),
-      question: 'How many hops will it take among 1,000 nodes?',
+      question: 'How many hops will a lookup take with 1,000 nodes?',
     },
     {
       rest: at({ nodes: 1000, key: 'rose', step: END }),
-      claim: '1,000 nodes, on average: CAN knows 5 and takes *13 hops*, Kademlia knows 63 and takes *2*.',
+      claim:
+        'With 1,000 nodes, CAN averages 5 neighbors and *13 hops*, while Kademlia averages 63 contacts and *2 hops*.',
       check: all({
         'can.mean.entries': 5,
         'can.mean.hops': 13,
@@ -60,15 +63,15 @@ export const compareBeats: PageBeats = {
         'kademlia.mean.hops': 2,
       }),
       notes:
-        'Larger tables buy shorter paths. A hop of Kademlia is a round trip, and it asks several nodes: look at its messages.',
+        'Larger routing tables give shorter paths. However, each Kademlia hop is a round trip to several nodes, so compare the message counts too.',
     },
     {
       rest: at({ nodes: 1000, fail: 50, key: 'rose', step: END }),
       claim:
-        'Half fail. Before any repair Chord is right in *98 %* of lookups, CAN with its few neighbours in *3 %*.',
+        'Half of the nodes crash. Before any repair, *98%* of Chord’s lookups are correct, but only *3%* in CAN, which has few neighbors.',
       check: all({ 'chord.mean.right': 98, 'can.mean.right': 3 }),
       notes:
-        'Half of CAN’s space has no node until it is taken over, and greedy ways to the rest run into dead ends. The paper’s remedies, a search around the gap and several realities, are not run here.',
+        'About half of CAN’s space has no owner until a takeover, and greedy routes to the other half run into dead ends. The paper’s remedies (expanding ring search and multiple realities) are not used for these lookups.',
     },
   ],
   async facts(rest) {

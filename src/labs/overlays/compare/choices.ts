@@ -19,7 +19,7 @@ export function choiceOf(trip: Trip, { from, to, step }: Leg): Choice {
     const dead = legs.filter((leg) => leg.isSilent && leg.step < step).map((leg) => leg.to)
     const { by } = pastryHop(n as PastryState, from, key, dead, reachedBy(trip, step - 1).slice(0, -1))
     if (by === 'leaves') return { title: 'leaf set', cells: ascending((n as PastryState).leaves) }
-    if (by === 'rare') return { title: 'nearest', cells: [to] }
+    if (by === 'rare') return { title: 'closer node', cells: [to] }
   }
   const { row } = placeOf(from, to, workload)
   const own = digitAt(from, row, workload)

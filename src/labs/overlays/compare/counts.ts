@@ -10,11 +10,11 @@ export interface Count {
 }
 
 const LABELS = {
-  hops: 'hops',
-  messages: 'messages',
-  entries: 'entries',
-  timeouts: 'timeouts',
-  right: 'right',
+  hops: 'Hops',
+  messages: 'Messages',
+  entries: 'Entries',
+  timeouts: 'Timeouts',
+  right: 'Correct',
 }
 
 const NOT_YET = '…'
@@ -31,7 +31,7 @@ export function countsOf(trip: Trip, means: Means | undefined): Count[] {
     id: 'right',
     label: LABELS.right,
     own: trip.isRight ? 'yes' : 'no',
-    mean: means ? `${percentRight(means)} %` : NOT_YET,
+    mean: means ? `${percentRight(means)}%` : NOT_YET,
   }
   return [
     count('hops', trip.hops),

@@ -23,9 +23,9 @@ export const idOfText = (text: string, bits: number): Id =>
 /** What a key or an origin must be, where it is not. */
 export function needOf(text: string, nodes: number): string | undefined {
   const size = 2 ** workloadFor(nodes).bits
-  if (text.length > LONGEST_NAME) return `at most ${LONGEST_NAME} letters`
+  if (text.length > LONGEST_NAME) return `at most ${LONGEST_NAME} characters`
   const fits = isNumeral(text) ? !/[-+.]/.test(text) && Number(text) < size : text !== ''
-  return fits ? undefined : `a name, or 0 to ${size - 1}`
+  return fits ? undefined : `a name or an ID from 0 to ${size - 1}`
 }
 
 /** Numbers that the smaller circle does not have go round it. */
@@ -42,7 +42,7 @@ export function readPlace(rest: string): { readonly place: Place; readonly fault
   function read(name: keyof Place, needs: (text: string) => string | undefined): string {
     const text = given.get(name)?.trim() ?? String(FIRST[name])
     const need = needs(text)
-    if (need !== undefined) faults.push(`“${name}” needs ${need}, not “${text.slice(0, 30)}”.`)
+    if (need !== undefined) faults.push(`“${name}” must be ${need}, not “${text.slice(0, 30)}”.`)
     return need === undefined ? text : String(FIRST[name])
   }
   const oneOf = (all: readonly string[]) => (text: string) =>
@@ -53,7 +53,7 @@ export function readPlace(rest: string): { readonly place: Place; readonly fault
     fail: Number(read('fail', oneOf(Object.keys(FAILURES)))),
     key: read('key', (text) => needOf(text, nodes)),
     from: read('from', (text) => needOf(text, nodes)),
-    step: Number(read('step', (text) => (/^\d{1,4}$/.test(text) ? undefined : '0 to 9999'))),
+    step: Number(read('step', (text) => (/^\d{1,4}$/.test(text) ? undefined : 'a number from 0 to 9999'))),
   }
   return { place, faults }
 }

@@ -19,15 +19,16 @@ interface Reading {
 const holder = (trip: Trip, step: number): Id => reachedBy(trip, step).at(-1) as Id
 
 const BY_PREFIX: Omit<Reading, 'rule'> = {
-  measure: 'digits shared',
+  measure: 'Shared digits',
   keyText: inDigits,
   distance: (trip, step) => sharedDigits(holder(trip, step), trip.key, trip.workload),
 }
 
 export const READINGS: Readonly<Record<Name, Reading>> = {
   chord: {
-    measure: 'clockwise',
-    rule: ({ successors }) => `The finger, or one of ${successors} successors, that is last before the key.`,
+    measure: 'Ring distance',
+    rule: ({ successors }) =>
+      `Go to the finger or successor (of ${successors}) that most closely precedes the key.`,
     keyText: String,
     distance(trip, step) {
       const size = 2 ** trip.workload.bits
@@ -36,8 +37,8 @@ export const READINGS: Readonly<Record<Name, Reading>> = {
     },
   },
   can: {
-    measure: 'distance',
-    rule: () => 'The neighbour whose zone is nearest to the point.',
+    measure: 'Distance',
+    rule: () => 'Go to the neighbor whose zone is closest to the key.',
     keyText: (key, workload) =>
       `(${pointOf(key, workload)
         .map((at) => Number(at.toFixed(1)))
@@ -49,12 +50,15 @@ export const READINGS: Readonly<Record<Name, Reading>> = {
   },
   pastry: {
     ...BY_PREFIX,
-    rule: ({ leaves }) => `A node that shares one more digit, at the end the nearest of ${leaves} leaves.`,
+    rule: ({ leaves }) => `Match one more digit per hop, then use the leaf set of ${leaves} nodes.`,
   },
-  tapestry: { ...BY_PREFIX, rule: () => 'A node that shares one more digit. None there? The next digit up.' },
+  tapestry: {
+    ...BY_PREFIX,
+    rule: () => 'Match one more digit per hop. If no node fits, try the next digit.',
+  },
   kademlia: {
-    measure: 'least XOR',
-    rule: ({ k, alpha }) => `Ask ${alpha} at once, learn nearer nodes, until the ${k} nearest have answered.`,
+    measure: 'XOR distance',
+    rule: ({ k, alpha }) => `Query ${alpha} nodes at a time until the ${k} closest have replied.`,
     keyText: (key, { bits }) => inDigits(key, { bits, digitBits: 1 }),
     distance: (trip, step) => Math.min(...reachedBy(trip, step).map((id) => xor(id, trip.key))),
   },

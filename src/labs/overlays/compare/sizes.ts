@@ -4,10 +4,10 @@ export const SIZES = [16, 64, 256, 1000, 4096] as const
 
 /** By how many of a hundred nodes fail. */
 export const FAILURES: Readonly<Record<number, string>> = {
-  0: 'none',
-  10: 'a tenth',
-  33: 'a third',
-  50: 'half',
+  0: 'None',
+  10: '10%',
+  33: '33%',
+  50: '50%',
 }
 
 /**

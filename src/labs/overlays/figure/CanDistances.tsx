@@ -35,17 +35,19 @@ export function CanDistances({
       <Words x={x} y={y + 8 + LINE} room={width}>
         {firstFitting(
           width,
-          `is the point ${pointText(point)}`,
+          `maps to ${pointText(point)}`,
           `at ${pointText(point)}`,
           `≈ ${pointText(point.map(Math.round))}`,
         )}
       </Words>
       {shown.length > 0 && (
         <Words x={x} y={y + 16 + 2 * LINE} tone="strong">
-          Distance to it
+          Distance to key
         </Words>
       )}
-      {earlier > 0 && <Words x={x} y={top} tone="faint">{`${earlier} nodes before`}</Words>}
+      {earlier > 0 && (
+        <Words x={x} y={top} tone="faint">{`${earlier} earlier ${earlier === 1 ? 'node' : 'nodes'}`}</Words>
+      )}
       {shown.map((station, i) => {
         const left = distanceLeft(station, errand)
         const line = top + (i + Math.sign(earlier)) * PITCH
@@ -65,7 +67,7 @@ export function CanDistances({
               rx={2}
             />
             <Words x={x + names + left * scale + 7} y={line} tone={tone}>
-              {left === 0 ? firstFitting(width - names, '0, it holds the point', '0') : distanceText(left)}
+              {left === 0 ? firstFitting(width - names, '0 (owns the point)', '0') : distanceText(left)}
             </Words>
           </g>
         )

@@ -53,7 +53,7 @@ export function CanRim({
       ))}
       {slice.length > 0 && (
         <Words x={x + width / 2} y={y - RIM - 13} anchor="middle" tone="strong">
-          {`A slice of ${dimensions} dimensions, at ${slice.map((at, i) => `${AXES[i + 2]} = ${Number(at.toFixed(1))}`).join(', ')}`}
+          {`2-D slice of the ${dimensions}-D space at ${slice.map((at, i) => `${AXES[i + 2]} = ${Number(at.toFixed(1))}`).join(', ')}`}
         </Words>
       )}
     </>
@@ -63,10 +63,10 @@ export function CanRim({
 /** Beside the square: why some nodes stand there, or else what its rim means. */
 export function CanMargin({ plan: { aside, slice }, box }: { plan: CanPlan; box: Box }) {
   const lines = aside
-    ? [slice.length > 0 ? 'Off the slice' : 'No place yet']
+    ? [slice.length > 0 ? 'Not in this slice' : 'No zone yet']
     : box.width > 270
-      ? ['The edges touch', 'The rim shows who lies beyond.']
-      : ['The edges touch', 'The rim shows', 'who lies beyond.']
+      ? ['The space wraps around (a torus)', 'The border shows the zones across each edge.']
+      : ['Edges wrap around', 'The border shows', 'the zones across', 'each edge.']
   return lines.map((line, i) => (
     <Words key={line} x={box.x} y={box.y + 8 + i * LINE} tone={i === 0 ? 'strong' : 'plain'}>
       {line}

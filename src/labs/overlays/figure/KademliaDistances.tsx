@@ -34,7 +34,7 @@ export function KademliaDistances({
   const right = box.x + box.width - 6
   // A long number says less than its leading bits do.
   const sums = bits <= 16 ? Math.max(32, textWidth(String(2 ** bits), SMALL) + 8) : 0
-  const states = box.width > 190 ? 70 : 0
+  const states = box.width > 204 ? 84 : 0
   const room = box.width - 6 - sums - states
   const pitch = Math.max(14, Math.min(25, room / bits))
   const most = Math.floor(room / pitch + 0.01)
@@ -74,7 +74,7 @@ export function KademliaDistances({
               )}
               {states > 0 && (
                 <Words x={right - states + 9} y={y} tone={TONES[one.status]}>
-                  {one.id === origin ? 'asks' : STATUS_WORDS[one.status]}
+                  {one.id === origin ? 'origin' : STATUS_WORDS[one.status]}
                 </Words>
               )}
             </g>

@@ -44,13 +44,13 @@ export function KademliaBands({ bands, bits, room }: { bands: readonly Band[]; b
         <Words {...at} tone="strong">
           {firstFitting(
             room,
-            isHigh ? `${name}, 1/${2 ** (bits - bucket)} of ids` : `${name}: ${count}`,
+            isHigh ? `${name}: 1/${2 ** (bits - bucket)} of IDs` : `${name}: ${count}`,
             name,
           )}
         </Words>
         {isHigh && (
           <Words x={at.x} y={at.y + 17}>
-            {firstFitting(room, `knows ${count} alive`, count)}
+            {firstFitting(room, `knows ${count} live nodes`, `knows ${count} nodes`, count)}
           </Words>
         )}
       </g>

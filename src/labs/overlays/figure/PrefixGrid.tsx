@@ -24,12 +24,17 @@ export function PrefixGrid({ picture, box: { x, y, width, height } }: { picture:
   const shown = rows.slice(first, first + most)
   const pitch = Math.min(38, room / (shown.length + 1))
   const base = baseOf(rules)
-  const name = `Table of ${subject}`
+  const name = `Table of node ${subject}`
   const part = shown.length < rows.length ? `, ${shown.length} of ${rows.length} rows` : ''
   return (
     <g data-table-of={subject}>
       <Words x={x} y={y + 10} tone="strong">
-        {firstFitting(width, `${name} = ${inDigits(subject, rules)}${part}`, name + part)}
+        {firstFitting(
+          width,
+          `Routing table of node ${subject} = ${inDigits(subject, rules)}${part}`,
+          `${name} = ${inDigits(subject, rules)}${part}`,
+          name + part,
+        )}
       </Words>
       <Words x={x} y={top - 10} tone="faint">
         digit

@@ -49,7 +49,13 @@ export function PrefixWay({
       {digits(errand.key, 0)}
       <Words x={reasons} y={yOf(0)} tone="faint">{`in base ${baseOf(rules)}`}</Words>
       <path className={styles.rule} d={`M${x} ${y + line}h${width}`} />
-      {earlier > 0 && <Words x={x} y={yOf(1)} tone="faint">{`${earlier} nodes before`}</Words>}
+      {earlier > 0 && (
+        <Words
+          x={x}
+          y={yOf(1)}
+          tone="faint"
+        >{`${earlier} earlier ${earlier === 1 ? 'node' : 'nodes'}`}</Words>
+      )}
       {shown.map((station, i) => {
         const row = i + 1 + Math.sign(earlier)
         const { words } = reasonOf(station, errand)

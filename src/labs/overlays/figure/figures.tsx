@@ -60,12 +60,10 @@ const tree: Composer = (picture, room, layers) => {
   const [root, , end] = columns
   const plan = kademliaPlan(picture, { ...room, y: room.y + HEAD, height: room.height - HEAD }, columns)
   const y = room.y + HEAD / 2 - 2
-  const name = `Buckets of ${subject}`
-  const part = `${plan.marks.size} of ${cast.length.toLocaleString('en')} nodes drawn`
+  const name = `k-buckets of node ${subject}`
+  const part = `${plan.marks.size} of ${cast.length.toLocaleString('en')} nodes shown`
   const wordings =
-    plan.marks.size < cast.length
-      ? [`${name}; ${part}`, part]
-      : [`${name}; dotted nodes are not in them`, name]
+    plan.marks.size < cast.length ? [`${name}; ${part}`, part] : [`${name} (dotted: not a contact)`, name]
   return {
     plan,
     ground: (

@@ -85,7 +85,7 @@ function Contacts({ before, after, focus }: { before: readonly Id[]; after: read
             ) : (
               <s>
                 {id}
-                <span className="visually-hidden"> goes</span>
+                <span className="visually-hidden"> removed</span>
               </s>
             )}
           </span>

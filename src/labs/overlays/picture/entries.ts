@@ -24,13 +24,13 @@ export function entriesOf(state: Peer): Entry[] {
     pointers = {},
   } = state as Partial<CanState> & Partial<KademliaState> & Partial<PastryState> & Partial<TapestryState>
   return [
-    { id: 'neighbors', label: 'neighbours', nodes: neighbours.map(({ id }) => id) },
+    { id: 'neighbors', label: 'neighbors', nodes: neighbours.map(({ id }) => id) },
     ...buckets.map((nodes, i) => ({ id: `bucket-${i}`, label: `bucket ${i}`, nodes })).reverse(),
     { id: 'leaves', label: 'leaf set', nodes: leavesInOrder(leaves) },
     ...table.map((row, i) => ({ id: `row-${i}`, label: `row ${i}`, nodes: row.flat() })),
     ...Object.entries(pointers).map(([key, nodes]) => ({
       id: `pointer-${key}`,
-      label: `pointer ${key}`,
+      label: `pointer for ${key}`,
       nodes,
     })),
   ].filter(({ nodes }) => nodes.length > 0)
@@ -47,6 +47,6 @@ export function whereabouts(id: Id, state: Peer): { readonly label: string; read
   const { overlay, bits } = state.rules
   if (overlay === 'can')
     return { label: 'zone', text: (state as CanState).zones.map(zoneText).join('; ') || 'none' }
-  if (overlay === 'kademlia') return { label: 'bits', text: inDigits(id, { bits, digitBits: 1 }) }
-  return { label: 'digits', text: inDigits(id, state.rules) }
+  if (overlay === 'kademlia') return { label: 'binary ID', text: inDigits(id, { bits, digitBits: 1 }) }
+  return { label: `base-${2 ** state.rules.digitBits} ID`, text: inDigits(id, state.rules) }
 }

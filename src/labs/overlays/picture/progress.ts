@@ -9,10 +9,10 @@ import type { Quest, Station } from './quest.ts'
 import { reasonOf } from './reason.ts'
 
 export const STATUS_WORDS: Readonly<Record<Candidate['status'], string>> = {
-  heard: 'not asked',
-  asked: 'asked',
-  answered: 'answered',
-  silent: 'silent',
+  heard: 'not queried',
+  asked: 'queried',
+  answered: 'replied',
+  silent: 'timed out',
 }
 
 /** How far the zones of a station are from the point that is sought. */
@@ -29,7 +29,7 @@ export function progressOf(
 ): { titles: string[]; rows: (string | number)[][] } {
   if (rules.overlay === 'kademlia')
     return {
-      titles: ['node', 'XOR distance', 'named by', 'stands'],
+      titles: ['Node', 'XOR distance', 'Learned from', 'Status'],
       rows: candidates.map(({ id, via, status }) => [
         id,
         xor(id, errand.key),
@@ -39,11 +39,11 @@ export function progressOf(
     }
   if (rules.overlay === 'can')
     return {
-      titles: ['node', 'distance', 'passes it to'],
+      titles: ['Node', 'Distance', 'Next hop'],
       rows: stations.map((one) => [one.id, distanceText(distanceLeft(one, errand)), one.passed?.to ?? '']),
     }
   return {
-    titles: ['node', 'digits shared', 'why', 'passes it to'],
+    titles: ['Node', 'Shared digits', 'Reason', 'Next hop'],
     rows: stations.map((one) => [
       one.id,
       sharedDigits(one.id, errand.key, rules),

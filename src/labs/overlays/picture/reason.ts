@@ -17,7 +17,7 @@ export function reasonOf({ id, state, passed }: Station, errand: Errand): Reason
   const { rules } = state
   const isPastry = rules.overlay === 'pastry'
   if (passed === undefined) {
-    if (isPastry) return { words: 'knows none closer' }
+    if (isPastry) return { words: 'closest node' }
     if (errand.do === 'get' && errand.key in state.keys) return { words: 'the server' }
     return { words: errand.do === 'join' ? 'the surrogate' : 'the root' }
   }
@@ -27,7 +27,7 @@ export function reasonOf({ id, state, passed }: Station, errand: Errand): Reason
     const { by } = pastryHop(state as PastryState, id, errand.key, query.dead, query.path)
     if (by === 'table') return { words: `row ${row}`, source: row }
     if (by === 'leaves') return { words: 'leaf set', source: 'leaves' }
-    return { words: 'no entry: closer', source: (state as PastryState).leaves.includes(to) ? 'leaves' : row }
+    return { words: 'closer node', source: (state as PastryState).leaves.includes(to) ? 'leaves' : row }
   }
   if (errand.do === 'get' && (state as TapestryState).pointers[errand.key]?.includes(to))
     return { words: 'pointer', source: 'pointers' }

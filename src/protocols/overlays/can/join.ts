@@ -29,14 +29,14 @@ function split(n: CanState, { origin, request }: Query, ctx: PeerContext): void 
     { id: origin, zones: [zone], version: 0, neighbours: around.map(({ id, zones }) => ({ id, zones })) },
   ])
   ctx.send(origin, { kind: 'zone', zone, neighbours: [...around, { id: idOf(ctx), ...viewOf(n) }], request })
-  const deed = zone === whole ? 'parts with a zone' : 'halves its zone'
+  const deed = zone === whole ? 'gives up one of its zones' : 'splits its zone in half'
   if (zone !== whole)
     ctx.explain?.({ line: 'split.halve', value: AXES[whole.code.length % n.rules.dimensions] })
   ctx.announce?.({
     line: 'split.give',
     value: `${origin}`,
     says: say`It ${change(deed)}`,
-    sends: say`gives ${node(origin)} its part`,
+    sends: say`gives ${zone === whole ? 'that zone' : 'one half'} to node ${node(origin)}`,
     milestone: zone === whole ? milestones.handOverZone(idOf(ctx)) : milestones.splitZone(idOf(ctx)),
   })
   if (runs(n.rules, 'split.update'))
@@ -60,7 +60,7 @@ export function zoneGiven(
   setZones(n, [zone], neighbours)
   ctx.announce?.({
     line: 'join.zone',
-    says: say`${me(ctx)} ${change('takes the zone')} ${zoneText(zone)}`,
+    says: say`${me(ctx)} ${change('now owns the zone')} ${zoneText(zone)}`,
     milestone: milestones.receiveZone(idOf(ctx)),
   })
   if (runs(n.rules, 'join.announce')) sendUpdate(n, [...neighbourIds(n), from], 'join.announce', ctx)

@@ -62,7 +62,7 @@ export function hear(n: CanState, from: Id, view: View, ctx: PeerContext): boole
     const told = neighbourIds(n)
     setZones(n, kept)
     ctx.announce?.({
-      says: say`${me(ctx)} ${change('gives up')} what ${node(from)} holds, too`,
+      says: say`${me(ctx)} ${change('gives up')} the area that node ${node(from)} also owns`,
       milestone: milestones.yieldZone(idOf(ctx), from),
     })
     sendUpdate(n, told, 'update.yield', ctx)
@@ -71,12 +71,14 @@ export function hear(n: CanState, from: Id, view: View, ctx: PeerContext): boole
   const abuts = n.neighbours.includes(latest)
   const isNews = known === undefined ? abuts : !sameZones(known.zones, latest.zones)
   const news =
-    known === undefined ? 'gains the neighbour' : abuts ? 'notes the new zone of' : 'no longer borders on'
+    known === undefined ? 'adds a neighbor:' : abuts ? 'records the new zones of' : 'no longer borders'
   ctx.explain?.({
     line: 'update.neighbour',
     value: `${from}`,
     outcome: abuts,
-    says: say`${me(ctx)} ${isNews ? change(news) : 'hears from'} ${node(from)}`,
+    says: isNews
+      ? say`${me(ctx)} ${change(news)} node ${node(from)}`
+      : say`${me(ctx)} checks the zones of node ${node(from)}: no change`,
   })
   return isNews
 }

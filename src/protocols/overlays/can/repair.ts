@@ -37,7 +37,10 @@ export function beginSurvey(n: CanState, besides: readonly Id[], ctx: PeerContex
     turns,
     vacant: NONE,
   })
-  ctx.explain?.({ line: 'repair.probe', says: say`${me(ctx)} checks its neighbours` })
+  ctx.explain?.({
+    line: 'repair.probe',
+    says: say`${me(ctx)} runs repair() to check that its neighbors are alive`,
+  })
   probe(n, [...neighbourIds(n), ...besides], 'repair.probe', ctx)
   widen(n, ctx)
 }
@@ -57,7 +60,7 @@ function probe(n: CanState, ids: readonly Id[], line: string, ctx: PeerContext):
   ctx.explain?.({
     line,
     value: nodesInShort(ring),
-    sends: say`sends ${call('probe')} to ${nodesInWords(ring)}${line === 'repair.ring' ? ' farther out' : ''}`,
+    sends: say`sends ${call('probe')} to ${nodesInWords(ring)}${line === 'repair.ring' ? ' farther away' : ''}`,
   })
 }
 
@@ -73,7 +76,7 @@ export function surveyed(
 ): void {
   if (!hear(n, from, view, ctx)) ctx.announce?.({ routine: true })
   reply(n, from, request, ctx)
-  ctx.explain?.({ sends: say`answers with its zones and neighbours` })
+  ctx.explain?.({ sends: say`replies with its own zones and neighbors` })
 }
 
 export function surveyAnswered(
@@ -102,7 +105,7 @@ export function surveyTimedOut(n: CanState, waiting: Waiting, ctx: PeerContext):
   const { alive, dead, besides, turns } = surveyOf(n)
   if (waiting.for === 'turn') return beginSurvey(n, besides, ctx, turns + 1)
   note(n, { dead: [...dead, waiting.to], alive: alive.filter(({ id }) => id !== waiting.to) })
-  ctx.explain?.({ line: 'repair.probe', value: `${waiting.to} is silent`, says: silence(waiting.to, ctx) })
+  ctx.explain?.({ line: 'repair.probe', value: `${waiting.to} timed out`, says: silence(waiting.to, ctx) })
   widen(n, ctx)
 }
 
@@ -119,7 +122,10 @@ function widen(n: CanState, ctx: PeerContext): void {
   if (hole.length > 0 && hasRival) {
     // Two that fill one hole would give its zones away twice. Each wait is longer: a large hole takes its time.
     expect(n, idOf(ctx), { for: 'turn' }, ctx, 4 * (turns + 1) ** 2)
-    return ctx.explain?.({ line: 'repair.wait', says: say`It waits: another node repairs there` })
+    return ctx.explain?.({
+      line: 'repair.wait',
+      says: say`It waits, because another node is repairing the same area`,
+    })
   }
   const done = new Set(asked)
   const hearsay = surveyOf(n).hearsay.filter(({ id }) => !done.has(id))
@@ -151,8 +157,8 @@ function fill(n: CanState, ctx: PeerContext): void {
   ctx.explain?.({
     line: 'repair.takeover',
     value: `${heir.id}`,
-    says: say`Nobody answers for ${zoneText(zone)}`,
-    sends: say`sends ${call('takeover')} to ${heir.id === ctx.self ? 'itself' : node(heir.id)}, the smallest beside it`,
+    says: say`It finds no owner for zone ${zoneText(zone)}`,
+    sends: say`sends ${call('takeover')} to ${heir.id === ctx.self ? 'itself' : nodesInWords([heir.id])}, the smallest neighbor`,
   })
 }
 
@@ -167,14 +173,14 @@ export function takeOver(
   if ([n, ...live].some(({ zones }) => anyOverlap(zones, [zone]))) {
     ctx.explain?.({
       line: 'takeover.take',
-      says: say`${me(ctx)} knows that ${zoneText(zone)} has a holder already`,
+      says: say`${me(ctx)} does not take over zone ${zoneText(zone)}, because that zone already has an owner`,
     })
   } else {
     setZones(n, merged(n.zones, zone))
     forgetReplaced(n, dead, [zone])
     ctx.announce?.({
       line: 'takeover.take',
-      says: say`${me(ctx)} ${change('takes over')} ${zoneText(zone)}`,
+      says: say`${me(ctx)} ${change('takes over')} the zone ${zoneText(zone)}`,
       milestone: milestones.takeOverZone(idOf(ctx)),
     })
     sendUpdate(n, [...live.map(({ id }) => id), ...around], 'takeover.update', ctx, { dead })
@@ -195,7 +201,7 @@ function end(n: CanState, ctx: PeerContext): void {
     ctx.explain?.({
       line: 'repair.forget',
       value: nodesInShort(gone),
-      says: say`It ${change('forgets')} ${nodesInWords(gone)}`,
+      says: say`It ${change('removes')} ${nodesInWords(gone)} from its neighbors`,
     })
   }
   handOnKeys(n, ctx)

@@ -37,20 +37,21 @@ export function towardsPoint(n: CanState, { errand, dead, path }: Query, ctx: Pe
   const hop = canHop(n, idOf(ctx), errand.key, dead, path)
   if (ctx.explain === undefined) return hop
   const point = pointOf(errand.key, n.rules)
-  const target = say`the point of ${sought(errand)}`
+  const target = sought(errand)
   ctx.explain({ line: 'route.if', value: pointText(point), outcome: hop?.owner === true })
-  if (hop?.owner) ctx.explain({ line: 'route.deliver', says: say`${me(ctx)} holds ${target}` })
+  if (hop?.owner)
+    ctx.explain({ line: 'route.deliver', says: say`${me(ctx)} owns the zone that contains ${target}` })
   else if (hop === null)
     ctx.explain({
       line: 'route.nearest',
-      value: 'nobody',
-      says: say`${me(ctx)} has no neighbour left that leads to ${target}`,
+      value: 'none',
+      says: say`${me(ctx)} has no neighbor left that leads toward ${target}`,
     })
   else
     ctx.explain({
       line: 'route.nearest',
       value: `${hop.next}`,
-      says: say`${me(ctx)} finds its neighbour ${node(hop.next)} nearest to ${target}`,
+      says: say`${me(ctx)} picks its neighbor ${node(hop.next)}, whose zone is closest to ${target}`,
     })
   return hop
 }

@@ -119,6 +119,6 @@ const rounded = (value: number): number => Number(value.toFixed(2))
 
 export const pointText = (point: Point): string => `(${point.map(rounded).join(', ')})`
 
-/** "x 16 to 32, y 32 to 48". */
+/** "x 16–32, y 32–48". */
 export const zoneText = ({ low, high }: Zone): string =>
-  low.map((from, axis) => `${AXES[axis]} ${rounded(from)} to ${rounded(high[axis] as number)}`).join(', ')
+  low.map((from, axis) => `${AXES[axis]} ${rounded(from)}–${rounded(high[axis] as number)}`).join(', ')

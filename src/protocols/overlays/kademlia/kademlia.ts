@@ -1,8 +1,11 @@
+import { call, say } from '../../../engine/kernel/role.ts'
 import { ascending, type Id } from '../../dht/identifiers.ts'
+import { errandLabel } from '../messages.ts'
 import type { Overlay } from '../overlay.ts'
 import { NONE, newPeer } from '../peer.ts'
 import { countIn, drawnFrom, type IdRange, isIn, nodesIn } from '../ranges.ts'
 import type { Rules } from '../rules.ts'
+import { me } from '../words.ts'
 import {
   bucketRange,
   type KademliaState,
@@ -41,7 +44,10 @@ export const kademlia: Overlay<KademliaState> = {
       yield [id, { ...empty, isMember: true, buckets }]
     }
   },
-  ask: (n, errand, ctx) => void beginSearch(n, errand, undefined, ctx),
+  ask(n, errand, ctx) {
+    ctx.explain?.({ says: say`${me(ctx)} runs ${call(errandLabel(errand))}` })
+    beginSearch(n, errand, undefined, ctx)
+  },
   join: kademliaJoins,
   repair: kademliaRepairs,
   receive: kademliaReceives,

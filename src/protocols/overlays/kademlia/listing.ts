@@ -4,36 +4,36 @@ import { procedure } from '../../listing.ts'
 /** Maymounkov and Mazières 2002, sections 2.2 to 2.5, with the replacement cache of section 4.1. */
 export const kademliaListing: readonly Procedure[] = [
   procedure('lookup', 'n.lookup(key)', {
-    best: 'best = k nearest that n knows',
-    while: 'until all of best have answered',
-    ask: '  ask α of them at once',
-    silent: '  drop who is silent',
-    merge: '  best = k nearest heard of',
-    return: 'return best, or a value found',
+    best: 'best = k closest contacts of n',
+    while: 'until all in best have replied',
+    ask: '  query α of them in parallel',
+    silent: '  drop nodes that time out',
+    merge: '  best = k closest seen so far',
+    return: 'return best, or the value if found',
   }),
-  procedure('find', 'n.find_node / _value(key)', {
-    value: 'find_value: return it, if stored',
-    nodes: 'return k nearest that n knows',
+  procedure('find', 'on FIND_NODE / FIND_VALUE', {
+    value: 'FIND_VALUE: return value if stored',
+    nodes: 'return the k closest contacts',
   }),
   procedure('put', 'n.put(key, value)', {
     send: 'for each x in lookup(key)',
-    store: '  x.store(key, value)',
+    store: '  send STORE(key, value) to x',
   }),
-  procedure('seen', 'n hears from x', {
-    append: 'x to the end of its bucket',
-    relax: 'no limit in the nearest subtree',
-    spare: 'else if it is full: x is its spare',
-    trim: 'trim farther buckets to k',
-    keys: 'give a new x the keys near it',
+  procedure('seen', 'on any message from node x', {
+    append: 'move x to the tail of its k-bucket',
+    relax: 'no size limit in nearest subtree',
+    spare: 'else if full: x is a replacement',
+    trim: 'trim farther buckets to k contacts',
+    keys: 'send a new x the keys close to it',
   }),
   procedure('join', 'n.join(w)', {
-    ask: 'put w in a bucket; lookup(n)',
-    refresh: 'look up an id of each bucket',
+    ask: 'add w to a k-bucket; lookup(n)',
+    refresh: 'look up a random ID in each bucket',
   }),
   procedure('repair', 'n.repair()', {
-    probe: 'ping every contact',
-    forget: 'if silent: its spare moves in',
-    refresh: 'lookup(n); refresh as in join',
-    keys: 'put own keys again',
+    probe: 'send PING to every contact',
+    forget: 'if no reply: evict and replace it',
+    refresh: 'lookup(n); refresh the buckets',
+    keys: 'republish the stored keys',
   }),
 ]

@@ -35,12 +35,12 @@ function explainNewContact(
 ): void {
   const i = bucketOf(idOf(ctx), contact)
   const bucket = `bucket ${i}`
-  const takes = say`${me(ctx)} takes ${node(contact)} ${change(`into ${bucket}`)}`
+  const takes = say`${me(ctx)} ${change('adds')} node ${node(contact)} to ${bucket}`
   const exceedsK = (n.buckets[i] as readonly Id[]).length > n.rules.k
   ctx.explain?.({
     line: 'seen.append',
     value: bucket,
-    says: exceedsK ? say`${takes} beyond k = ${n.rules.k}, to know its whole nearest subtree` : takes,
+    says: exceedsK ? say`${takes} (the nearest subtree may exceed k = ${n.rules.k})` : takes,
   })
   if (exceedsK) ctx.explain?.({ line: 'seen.relax', value: bucket })
   const dropped = before.flatMap((ids, j) => ids.filter((id) => !n.buckets[j]?.includes(id)))
@@ -60,16 +60,23 @@ function handle(n: KademliaState, message: OverlayMessage, from: Id, ctx: PeerCo
       ctx.explain?.({
         line: 'put.store',
         value: message.item.value,
-        says: say`${me(ctx)} ${isNews ? change('stores') : 'already has'} ${key(message.key)}`,
+        says: say`${me(ctx)} ${isNews ? change('stores') : 'already has'} a replica of ${key(message.key)}`,
       })
       return false
     }
     case 'ping':
       ctx.send(from, { kind: 'pong', request: message.request })
-      ctx.explain?.({ line: 'repair.probe', sends: say`answers ${call('pong')} to ${node(from)}` })
+      ctx.explain?.({
+        line: 'repair.probe',
+        says: say`${me(ctx)} receives ${call('PING')}`,
+        sends: say`sends ${call('PONG')} to node ${node(from)} to show that it is alive`,
+      })
       return false
     case 'pong':
-      ctx.explain?.({ line: 'repair.probe', says: say`${me(ctx)} hears that ${node(from)} is alive` })
+      ctx.explain?.({
+        line: 'repair.probe',
+        says: say`${me(ctx)} receives ${call('PONG')}, so node ${node(from)} is alive`,
+      })
       if (endWait(n, message.request, ctx) !== undefined) doChores(n, ctx)
       return false
     case 'nodes':
@@ -93,7 +100,8 @@ function find(
     return ctx.explain?.({
       line: 'find.value',
       value,
-      sends: say`has ${key(target)} and sends its value to ${node(from)}`,
+      says: say`${me(ctx)} has a replica of ${key(target)}`,
+      sends: say`returns the value to node ${node(from)}`,
     })
   }
   const nodes = nearestKnown(n, idOf(ctx), target, [from])
@@ -101,7 +109,7 @@ function find(
   ctx.explain?.({
     line: 'find.nodes',
     value: nodesInShort(nodes),
-    sends: say`tells ${node(from)} of ${nodesInWords(nodes)}, the nearest to ${target} that it knows`,
+    says: say`${me(ctx)} returns its closest contacts to ID ${target}: ${nodes.length === 0 ? 'none' : nodesInWords(nodes)}`,
   })
 }
 
@@ -114,10 +122,13 @@ function answered(
   const waiting = endWait(n, message.request, ctx)
   const search = awaiting(n, waiting)
   if (search === undefined) {
-    const why = waiting?.for === 'find' && waiting.read !== undefined ? `has read ${waiting.read} and ` : ''
+    const why =
+      waiting?.for === 'find' && waiting.read !== undefined
+        ? `it has already read the value ${waiting.read}`
+        : 'it no longer needs it'
     ctx.explain?.({
       line: 'lookup.return',
-      says: say`${me(ctx)} ${why}does not need the answer of ${node(from)} any more`,
+      says: say`${me(ctx)} ignores the reply from node ${node(from)}, because ${why}`,
     })
     return false
   }
@@ -125,7 +136,7 @@ function answered(
   if (message.kind === 'stored')
     ctx.explain?.({
       line: 'put.store',
-      says: say`${me(ctx)} hears that ${node(from)} has ${key(search.errand.key)}`,
+      says: say`${me(ctx)} learns that node ${node(from)} has stored ${key(search.errand.key)}`,
     })
   afterSearch(
     n,
@@ -152,7 +163,11 @@ function shareKeys(n: KademliaState, newcomer: Id, ctx: PeerContext): void {
     return nearest.includes(newcomer) && nearest.find((id) => id !== newcomer) === self
   })
   for (const one of shared) ctx.send(newcomer, { kind: 'store', key: one, item: n.keys[one] as Item })
-  if (shared.length > 0) ctx.explain?.({ line: 'seen.keys', sends: say`gives it ${keysInWords(shared)}` })
+  if (shared.length > 0)
+    ctx.explain?.({
+      line: 'seen.keys',
+      sends: say`replicates ${keysInWords(shared)} to node ${node(newcomer)}`,
+    })
 }
 
 export function kademliaTimedOut(n: KademliaState, waiting: Waiting, ctx: PeerContext): void {
@@ -165,8 +180,8 @@ export function kademliaTimedOut(n: KademliaState, waiting: Waiting, ctx: PeerCo
   if (evicts) evict(n, idOf(ctx), to)
   const deed =
     spare === undefined
-      ? say`${change(`drops it from bucket ${i}`)}`
-      : say`${change('replaces it')} by its spare ${node(spare)}`
+      ? say`${change(`evicts it from bucket ${i}`)}`
+      : say`${change('replaces it')} with node ${node(spare)}`
   ctx.explain?.({
     line: waiting.for === 'probe' ? 'repair.forget' : 'lookup.silent',
     value: `${to}`,

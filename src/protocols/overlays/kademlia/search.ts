@@ -92,12 +92,12 @@ function advance(n: KademliaState, search: Search, ctx: PeerContext): Search | u
       isUpkeep: isUpkeep(search),
       request: expect(n, id, { for: 'find', search: number }, ctx),
     })
-  if (next.length === 0) ctx.explain?.({ line: 'lookup.while', value: 'waits' })
+  if (next.length === 0) ctx.explain?.({ line: 'lookup.while', value: 'waiting' })
   else
     ctx.explain?.({
       line: 'lookup.ask',
       value: nodesInShort(next),
-      sends: say`sends ${call(`${kind}(${errand.key})`)} to ${nodesInWords(next)}, the nearest not asked yet`,
+      sends: say`sends ${call(`${kind.toUpperCase()}(${errand.key})`)} to ${nodesInWords(next)}, the closest not yet queried`,
     })
   return keep(n, number, marked(search, next, 'asked'))
 }
@@ -120,11 +120,11 @@ export function findAnswered(
   if (ctx.explain !== undefined) {
     const best = bestOf(merged, n.rules.k)
     const nearer = idsOf(best.filter(({ via }) => via === from))
-    const news = nearer.length === 0 ? say`nobody nearer` : nodesInWords(nearer)
+    const news = nearer.length === 0 ? say`no closer node` : nodesInWords(nearer)
     ctx.explain({
       line: 'lookup.merge',
       value: nodesInShort(idsOf(best)),
-      says: say`${me(ctx)} hears of ${news} from ${node(from)}`,
+      says: say`${me(ctx)} learns of ${news} from node ${node(from)}`,
     })
   }
   return advance(n, merged, ctx)
@@ -159,7 +159,7 @@ function storeAt(
   const others = nearest.filter((id) => id !== ctx.self)
   const keepsOne = others.length < nearest.length
   if ((keepsOne || errand.key in n.keys) && store(n, errand.key, item))
-    ctx.explain?.({ says: say`${me(ctx)} ${change('stores')} ${key(errand.key)} itself` })
+    ctx.explain?.({ says: say`${me(ctx)} ${change('stores')} a replica of ${key(errand.key)}` })
   for (const id of others)
     ctx.send(id, {
       kind: 'store',
@@ -171,7 +171,7 @@ function storeAt(
     ctx.explain?.({
       line: 'put.send',
       value: nodesInShort(nearest),
-      sends: say`sends ${call(`store(${errand.key})`)} to the nearest, ${nodesInWords(others)}`,
+      sends: say`sends ${call(`STORE(${errand.key})`)} to ${nodesInWords(others)}, the closest that it found`,
     })
   return storeEnded(n, search, keepsOne ? [idOf(ctx)] : NONE, ctx)
 }
@@ -189,7 +189,7 @@ export function storeEnded(
     return keep(n, number, { ...search, stored })
   // In the paper a copy that k nearer nodes have runs out in time.
   const isSurplus = stored.length === n.rules.k && !stored.includes(idOf(ctx))
-  if (isSurplus && release(n, errand)) ctx.explain?.({ says: say`It ${change('drops its own copy')}` })
+  if (isSurplus && release(n, errand)) ctx.explain?.({ says: say`It ${change('deletes its own replica')}` })
   return end(n, search, nearestOf(stored, errand.key, 1)[0], null, ctx)
 }
 
@@ -218,9 +218,10 @@ function end(
 }
 
 function outcome(errand: Errand, { owner, value }: Answer, ctx: PeerContext): Sentence {
-  if (owner === null) return say`${me(ctx)} ${wrong('gives up')} on ${call(errandLabel(errand))}`
-  if (value !== null) return say`${me(ctx)} reads ${value} under ${key(errand.key)} at ${node(owner)}`
-  return say`${errand.do === 'get' ? 'Nobody has a value' : 'The search is over'}: ${node(owner)} is the nearest to ${key(errand.key)}`
+  if (owner === null) return say`${me(ctx)} reports that ${call(errandLabel(errand))} ${wrong('failed')}`
+  if (value !== null)
+    return say`${me(ctx)} receives the value ${value} for ${key(errand.key)} from node ${node(owner)}`
+  return say`${errand.do === 'get' ? 'No value was found' : 'The lookup is complete'}: node ${node(owner)} is closest to ${key(errand.key)}`
 }
 
 /** Who named whom, from the searching node to one that it has heard of. Each hop of it is a round trip. */

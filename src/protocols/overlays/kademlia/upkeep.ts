@@ -23,7 +23,7 @@ export function kademliaJoins(n: KademliaState, via: Id, ctx: PeerContext): void
   ctx.announce?.({
     line: 'join.ask',
     value: `w = ${via}`,
-    says: say`${me(ctx)} knows only ${node(via)} and looks for its own identifier`,
+    says: say`${me(ctx)} joins by looking up its own ID`,
     milestone: milestones.sendJoin(idOf(ctx), via),
   })
   n.upkeep = Object.freeze([{ do: 'findSelf' }])
@@ -36,14 +36,17 @@ export function kademliaRepairs(n: KademliaState, besides: readonly Id[], ctx: P
     { do: 'findSelf' },
     ...storedKeys(n).map((one): Chore => ({ do: 'republish', key: one })),
   ])
-  ctx.explain?.({ line: 'repair.probe', says: say`${me(ctx)} checks its buckets` })
+  ctx.explain?.({
+    line: 'repair.probe',
+    says: say`${me(ctx)} runs repair() to check that its contacts are alive`,
+  })
   ping(n, contacts, ctx)
   doChores(n, ctx)
 }
 
 export function ping(n: KademliaState, ids: readonly Id[], ctx: PeerContext): void {
   for (const id of ids) ctx.send(id, { kind: 'ping', request: expect(n, id, { for: 'probe' }, ctx) })
-  if (ids.length > 0) ctx.explain?.({ sends: say`sends ${call('ping')} to ${nodesInWords(ids)}` })
+  if (ids.length > 0) ctx.explain?.({ sends: say`sends ${call('PING')} to ${nodesInWords(ids)}` })
 }
 
 /** A search has ended, if there is one: where it was a chore, the next one begins. */
@@ -69,20 +72,19 @@ export function doChores(n: KademliaState, ctx: PeerContext): void {
 function errandOf(n: KademliaState, chore: Chore, ctx: PeerContext): Errand {
   switch (chore.do) {
     case 'findSelf':
-      if (n.isMember)
-        ctx.explain?.({ line: 'repair.refresh', sends: say`looks for the nodes nearest to itself` })
+      if (n.isMember) ctx.explain?.({ line: 'repair.refresh', sends: say`looks up its own ID` })
       return { do: n.isMember ? 'refresh' : 'join', key: idOf(ctx) }
     case 'refresh': {
       const id = chore.range.low + ctx.choose(chore.range.size)
       ctx.explain?.({
         line: 'join.refresh',
         value: `${id}`,
-        sends: say`refreshes bucket ${bucketOf(idOf(ctx), id)} by a lookup of ${id}`,
+        sends: say`looks up ID ${id} to refresh bucket ${bucketOf(idOf(ctx), id)}`,
       })
       return { do: 'refresh', key: id }
     }
     case 'republish':
-      ctx.explain?.({ line: 'repair.keys', value: `${chore.key}`, sends: say`puts ${key(chore.key)} again` })
+      ctx.explain?.({ line: 'repair.keys', value: `${chore.key}`, sends: say`republishes ${key(chore.key)}` })
       return { do: 'republish', key: chore.key, item: n.keys[chore.key] }
   }
 }

@@ -6,11 +6,11 @@ import { repairListing } from '../prefix/repair.ts'
 /** Rowstron and Druschel 2001: routing as in table 1, arrival and departure as section 2.4 tells them. */
 export const pastryListing: readonly Procedure[] = [
   procedure('route', 'n.route(key, msg)', {
-    inLeaves: 'if key in range of L',
-    leaves: '  next = closest leaf, or n',
-    shl: 'else l = shl(key, n)',
+    inLeaves: 'if key in range of leaf set L',
+    leaves: '  next = closest of L and n',
+    shl: 'else l = shared prefix length',
     table: '  next = R[l][digit l of key]',
-    rare: '  if nil: a closer node known',
+    rare: '  if nil: next = any closer node',
     deliver: 'if next = n: deliver(key, msg)',
     ...FORWARD_LINES,
   }),
@@ -18,13 +18,13 @@ export const pastryListing: readonly Procedure[] = [
   ANSWERED,
   procedure('join', 'n.join(a)', {
     ask: 'a.route(n, join)',
-    rows: 'R = rows of nodes on the way',
-    leaves: 'L = leaf set of the last one',
-    announce: 'tell all in R and L: arrived',
+    rows: 'R = rows from nodes on the path',
+    leaves: 'L = leaf set of the last node',
+    announce: 'send arrived to all in R and L',
   }),
   procedure('arrived', 'n.arrived(x)', {
-    learn: 'take x into L and R, if it fits',
-    keys: 'hand x the keys closer to it',
+    learn: 'add x to L and R where it fits',
+    keys: 'send x the keys closer to x',
   }),
-  ...repairListing('hand on keys closer to others'),
+  ...repairListing('hand over keys closer to others'),
 ]

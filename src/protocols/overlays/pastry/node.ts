@@ -25,14 +25,14 @@ export const pastryForwarder: Forwarder<PastryState> = {
       // Its rows fit the newcomer as far as their digits agree.
       const rows = n.table.slice(0, sharedDigits(idOf(ctx), origin, n.rules) + 1)
       ctx.send(origin, { kind: 'state', nodes: rows.flat(2) })
-      ctx.explain?.({ sends: say`sends ${node(origin)} its rows` })
+      ctx.explain?.({ sends: say`sends its rows to node ${node(origin)}` })
     }
     return hop
   },
   deliver(n, query, ctx) {
     if (query.errand.do !== 'join') return serve(n, query, ctx)
     ctx.send(query.origin, { kind: 'welcome', nodes: pastryContacts(n), request: query.request })
-    ctx.explain?.({ sends: say`sends ${node(query.origin)} its leaf set and its rows` })
+    ctx.explain?.({ sends: say`sends its leaf set and routing table to node ${node(query.origin)}` })
   },
 }
 
@@ -43,20 +43,20 @@ function explainHop(n: PastryState, errand: Errand, { next, owner, by }: PastryH
   const target = sought(errand)
   ctx.explain?.({
     line: 'route.inLeaves',
-    value: range === undefined ? 'L has all' : `${errand.key} ∈ [${range.join(', ')}]`,
+    value: range === undefined ? 'all nodes in L' : `${errand.key} ∈ [${range.join(', ')}]`,
     outcome: by === 'leaves',
   })
-  if (by !== 'leaves') ctx.explain?.({ line: 'route.shl', value: `${l} in common` })
+  if (by !== 'leaves') ctx.explain?.({ line: 'route.shl', value: `l = ${l}` })
   ctx.explain?.({ line: `route.${by}`, value: `${next}` })
   if (owner)
     return ctx.explain?.({
       line: 'route.deliver',
-      says: say`${me(ctx)} knows no node closer to ${target} than itself`,
+      says: say`${me(ctx)} is the numerically closest node to ${target} that it knows`,
     })
   const says = {
-    leaves: say`${me(ctx)} finds ${target} within its leaf set, closest to ${node(next)}`,
-    table: say`${me(ctx)} finds ${node(next)} in row ${l}: like ${target} it begins with ${prefix}`,
-    rare: say`${me(ctx)} has no entry to use for ${prefix}, but ${node(next)} is closer to ${target}`,
+    leaves: say`${me(ctx)} finds ${target} in the range of its leaf set, where node ${node(next)} is closest`,
+    table: say`${me(ctx)} picks node ${node(next)} from routing table row ${l} to match prefix ${prefix} of ${target}`,
+    rare: say`${me(ctx)} has no usable entry for prefix ${prefix}, but node ${node(next)} is closer to ${target}`,
   }[by]
   ctx.explain?.({ says })
 }

@@ -16,7 +16,7 @@ export const pastry: Overlay<PastryState> = {
   properties: ['LeafSetsRight'],
   router: { nextHop: pastryHop, waits: true, remembersDead: true },
   readsCopies: false,
-  parameters: ({ digitBits, leaves }) => ({ digitBits: `b = ${digitBits}`, leaves: `${leaves} leaves` }),
+  parameters: ({ digitBits, leaves }) => ({ digitBits: `b = ${digitBits}`, leaves: `leaf set of ${leaves}` }),
   empty: (rules) => ({ ...newPeer(rules), table: NONE, leaves: NONE }),
   *computed(ids, rules, random) {
     const sorted = ascending(ids)

@@ -38,15 +38,15 @@ export interface Keeper<S> {
 /** @param keys the last line. */
 export const repairListing = (keys: string): Procedure[] => [
   procedure('repair', 'n.repair()', {
-    probe: 'probe every node that n knows',
-    forget: 'forget those that are silent',
-    more: 'probe those named that fit',
-    learn: 'take in who answers',
+    probe: 'probe every known node',
+    forget: 'remove nodes that time out',
+    more: 'probe useful nodes from replies',
+    learn: 'add the nodes that reply',
     keys,
   }),
-  procedure('probe', 'n.probe(from x)', {
-    learn: 'take in x, if it fits',
-    reply: 'return the nodes that n knows',
+  procedure('probe', 'on probe from node x', {
+    learn: 'add x to the tables if it fits',
+    reply: 'return all known nodes',
   }),
 ]
 
@@ -61,7 +61,10 @@ export function beginProbing<S extends PrefixPeer>(
   ctx: PeerContext,
 ): void {
   n.upkeep = Object.freeze({ asked: NONE, dead: NONE, hasGaps: false })
-  ctx.explain?.({ line: 'repair.probe', says: say`${me(ctx)} checks its tables` })
+  ctx.explain?.({
+    line: 'repair.probe',
+    says: say`${me(ctx)} runs repair() to check that the nodes in its tables are alive`,
+  })
   probe(n, [...by.contacts(n), ...besides], 'repair.probe', ctx)
   goOn(by, n, ctx)
 }
@@ -89,7 +92,7 @@ export function probed<S extends PrefixPeer>(
   // Before it learns: whom the asker pushes out of a table is whom the asker needs.
   ctx.send(from, { kind: 'alive', nodes: by.contacts(n), request })
   if (!meet(by, n, from, 'probe.learn', ctx)) ctx.announce?.({ routine: true })
-  ctx.explain?.({ line: 'probe.reply', sends: say`tells ${node(from)} whom it knows` })
+  ctx.explain?.({ line: 'probe.reply', sends: say`replies with the nodes that it knows` })
 }
 
 export function probeAnswered<S extends PrefixPeer>(
@@ -120,7 +123,9 @@ export function probeTimedOut<S extends PrefixPeer>(by: Keeper<S>, n: S, silent:
   ctx.explain?.({
     line: 'repair.forget',
     value: `${silent}`,
-    says: forgets ? say`${silence(silent, ctx)} and ${change('forgets it')}` : silence(silent, ctx),
+    says: forgets
+      ? say`${silence(silent, ctx)} and ${change('removes it')} from its tables`
+      : silence(silent, ctx),
   })
   goOn(by, n, ctx)
 }
@@ -148,14 +153,13 @@ export function meet<S extends PrefixPeer>(
 ): boolean {
   const { table } = n
   const isNews = by.learn(n, idOf(ctx), other)
-  const place =
-    n.table === table ? 'its leaf set' : `row ${sharedDigits(idOf(ctx), other, n.rules)} of its table`
+  const place = n.table === table ? 'its leaf set' : `table row ${sharedDigits(idOf(ctx), other, n.rules)}`
   ctx.explain?.({
     line,
     value: `${other}`,
     says: isNews
-      ? say`${me(ctx)} takes ${node(other)} ${change(`into ${place}`)}`
-      : say`${me(ctx)} hears that ${node(other)} is there, and changes nothing`,
+      ? say`${me(ctx)} ${change('adds')} node ${node(other)} to ${place}`
+      : say`${me(ctx)} learns that node ${node(other)} is alive; its tables do not change`,
   })
   return isNews
 }
@@ -175,8 +179,8 @@ export function copyFrom<S extends PrefixPeer>(
     value: nodesInShort(taken),
     says:
       taken.length === 0
-        ? say`${me(ctx)} finds nothing new in what ${node(from)} sends`
-        : say`${me(ctx)} ${change('takes in')} ${nodesInWords(taken)} from what ${node(from)} sends`,
+        ? say`${me(ctx)} finds no new entries in the list from node ${node(from)}`
+        : say`${me(ctx)} receives a list from node ${node(from)} and ${change('adds')} ${nodesInWords(taken)} to its tables`,
   })
 }
 
@@ -190,6 +194,6 @@ export function announceArrival<S extends PrefixPeer>(by: Keeper<S>, n: S, ctx: 
   ctx.explain?.({
     line: 'join.announce',
     value: nodesInShort(known),
-    sends: say`sends ${call('arrived')} to ${nodesInWords(known)}`,
+    sends: say`announces its arrival to ${nodesInWords(known)}`,
   })
 }

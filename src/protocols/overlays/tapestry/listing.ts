@@ -6,34 +6,34 @@ import { repairListing } from '../prefix/repair.ts'
 /** Zhao et al. 2004, section III: NextHop, publishing and finding objects, insertion of nodes. */
 export const tapestryListing: readonly Procedure[] = [
   procedure('route', 'n.route(key, msg)', {
-    level: 'for each level l that is left',
+    level: 'for each remaining row l',
     digit: '  d = digit l of key',
     surrogate: '  while R[l][d] = nil: d = d + 1',
-    table: '  next = R[l][d]; stop unless n',
+    table: '  next = R[l][d]; stop if not n',
     deliver: 'if next = n: n is the root',
     ...FORWARD_LINES,
   }),
   procedure('publish', 'n.publish(key, server)', {
-    keep: 'the server keeps the object',
-    pointer: 'on the way: point to server',
+    keep: 'the server stores the object',
+    pointer: 'each hop stores a pointer to it',
   }),
   procedure('locate', 'n.routeToObject(key)', {
-    here: 'if n has it: deliver(key, get)',
-    pointer: 'if n points to it: next = server',
+    here: 'if n stores key: deliver(key, get)',
+    pointer: 'if n has a pointer: next = server',
   }),
   DELIVER,
   ANSWERED,
   procedure('join', 'n.join(a)', {
     ask: 'surrogate = a.route(n, join)',
-    copy: 'R = table of the surrogate',
-    announce: 'tell all in R: arrived',
-    reached: 'take in those of the multicast',
+    copy: 'R = the surrogate’s routing table',
+    announce: 'send arrived to all nodes in R',
+    reached: 'add nodes the multicast reached',
   }),
   procedure('insert', 'n.insert(x, prefix)', {
-    learn: 'take x into R, if it fits',
-    pointers: 'give x pointers that lead to it',
+    learn: 'add x to R if it fits',
+    pointers: 'send x pointers that route via x',
     multicast: 'multicast to each longer prefix',
-    ack: 'when all have answered: answer',
+    ack: 'when all have replied: acknowledge',
   }),
-  ...repairListing('publish own objects again'),
+  ...repairListing('republish the stored objects'),
 ]

@@ -45,7 +45,7 @@ function tell(n: TapestryState, newcomer: Id, entries: readonly (readonly Id[])[
     ctx.explain?.({
       line: 'insert.multicast',
       value: nodesInShort(children),
-      sends: say`tells ${nodesInWords(children)}`,
+      sends: say`multicasts to ${nodesInWords(children)}`,
     })
 }
 
@@ -61,7 +61,7 @@ export function multicastAnswered(
   setPart(n, part.newcomer, { ...part, reached: [...part.reached, ...nodes] })
   ctx.explain?.({
     line: 'insert.ack',
-    says: say`${me(ctx)} hears that the news of ${node(part.newcomer)} has reached ${nodesInWords(nodes)}`,
+    says: say`${me(ctx)} learns that the multicast about node ${node(part.newcomer)} has reached ${nodesInWords(nodes)}`,
   })
   endIfAnswered(n, part.newcomer, ctx)
 }
@@ -81,10 +81,13 @@ function endIfAnswered(n: TapestryState, newcomer: Id, ctx: PeerContext): void {
   setPart(n, newcomer)
   if (parent !== null) {
     ctx.send(parent.id, { kind: 'reached', nodes: reached, request: parent.request })
-    ctx.explain?.({ line: 'insert.ack', sends: say`answers ${node(parent.id)}` })
+    ctx.explain?.({ line: 'insert.ack', sends: say`acknowledges the multicast to node ${node(parent.id)}` })
   } else if (reached.length > 1) {
     ctx.send(newcomer, { kind: 'state', nodes: reached })
-    ctx.explain?.({ line: 'insert.ack', sends: say`names to ${node(newcomer)} all that were reached` })
+    ctx.explain?.({
+      line: 'insert.ack',
+      sends: say`sends the list of reached nodes to node ${node(newcomer)}`,
+    })
   }
 }
 

@@ -19,7 +19,7 @@ export const tapestryForwarder: Forwarder<TapestryState> = {
     if (query.errand.do !== 'join') return serve(n, query, ctx)
     const { origin, request } = query
     ctx.send(origin, { kind: 'welcome', nodes: n.table.flat(2), request })
-    ctx.announce?.({ says: say`It sends its table`, milestone: milestones.reachSurrogate(idOf(ctx)) })
+    ctx.announce?.({ milestone: milestones.reachSurrogate(idOf(ctx)) })
     insert(n, origin, ctx)
     // Those that share as many digits with the newcomer as its surrogate does have a hole where it belongs.
     multicast(n, origin, sharedDigits(idOf(ctx), origin, n.rules), null, ctx)
@@ -44,7 +44,7 @@ export const tapestryKeeper: Keeper<TapestryState> = {
     const objects = storedKeys(n)
     for (const object of objects)
       setOut(tapestryForwarder, n, { do: 'republish', key: object }, inSilence(ctx))
-    if (objects.length > 0) ctx.explain?.({ sends: say`publishes ${keysInWords(objects)} again` })
+    if (objects.length > 0) ctx.explain?.({ sends: say`republishes ${keysInWords(objects)}` })
   },
 }
 
@@ -55,7 +55,7 @@ export function tapestryIsAsked(n: TapestryState, { item, ...errand }: Errand, c
     ctx.explain?.({
       line: 'publish.keep',
       value: item.value,
-      says: say`${me(ctx)} ${change('keeps')} ${key(errand.key)} and publishes it`,
+      says: say`${me(ctx)} ${change('stores')} ${key(errand.key)} and publishes it`,
     })
   }
   setOut(tapestryForwarder, n, errand, ctx)

@@ -19,7 +19,10 @@ export function towardsObject(
   const self = idOf(ctx)
   if (errand.do === 'get') {
     if (n.keys[errand.key] !== undefined) {
-      ctx.explain?.({ line: 'locate.here', says: say`${me(ctx)} is a server of ${key(errand.key)}` })
+      ctx.explain?.({
+        line: 'locate.here',
+        says: say`${me(ctx)} is a server for ${key(errand.key)}: it stores the object`,
+      })
       return { next: self, owner: true }
     }
     const server = n.pointers[errand.key]?.find((id) => !dead.includes(id))
@@ -27,7 +30,7 @@ export function towardsObject(
       ctx.announce?.({
         line: 'locate.pointer',
         value: `${server}`,
-        says: say`${me(ctx)} has a pointer: ${key(errand.key)} lies at ${node(server)}`,
+        says: say`${me(ctx)} has a pointer that says that node ${node(server)} stores ${key(errand.key)}`,
         milestone: milestones.findPointer(self),
       })
       return { next: server, owner: false }
@@ -41,7 +44,7 @@ export function towardsObject(
     ctx.explain?.({
       line: 'publish.pointer',
       value: `${errand.key} → ${origin}`,
-      says: say`It ${change('keeps a pointer')} to ${node(origin)}`,
+      says: say`It ${change('stores a pointer')} to node ${node(origin)}`,
     })
   }
   return hop
@@ -51,7 +54,10 @@ function explainHop({ rules }: TapestryState, errand: Errand, { next, owner }: H
   if (owner)
     return ctx.explain?.({
       line: 'route.deliver',
-      says: say`${me(ctx)} is the ${errand.do === 'join' ? 'surrogate' : 'root'} of ${sought(errand)}`,
+      says:
+        errand.do === 'join'
+          ? say`${me(ctx)}, the surrogate of ${sought(errand)}, sends its table`
+          : say`${me(ctx)} is the root of ${sought(errand)}`,
     })
   const row = sharedDigits(idOf(ctx), next, rules)
   const wanted = inDigits(errand.key, rules).charAt(row)
@@ -64,8 +70,8 @@ function explainHop({ rules }: TapestryState, errand: Errand, { next, owner }: H
     value: `${next}`,
     says:
       found === wanted
-        ? say`${me(ctx)} finds ${node(next)} in row ${row}, under digit ${wanted}`
-        : say`${me(ctx)} has nobody under digit ${wanted} of row ${row} and takes the next digit, ${found}`,
+        ? say`${me(ctx)} finds node ${node(next)} under digit ${wanted} in routing table row ${row}`
+        : say`${me(ctx)} has no usable entry for digit ${wanted} in row ${row}, so it takes the next digit, ${found}`,
   })
 }
 
@@ -87,7 +93,7 @@ export function passPointers(n: TapestryState, newcomer: Id, ctx: PeerContext): 
     kind: 'pointers',
     pointers: Object.fromEntries(objects.map((object) => [object, serversOf(object)])),
   })
-  ctx.explain?.({ line: 'insert.pointers', sends: say`gives it pointers for ${keysInWords(objects)}` })
+  ctx.explain?.({ line: 'insert.pointers', sends: say`hands over pointers for ${keysInWords(objects)}` })
 }
 
 export function takePointers(
@@ -99,6 +105,6 @@ export function takePointers(
   for (const [object, servers] of Object.entries(pointers)) point(n, Number(object), servers)
   ctx.explain?.({
     line: 'insert.pointers',
-    says: say`${me(ctx)} ${change('keeps the pointers')} of ${node(from)} for ${keysInWords(Object.keys(pointers).map(Number))}`,
+    says: say`${me(ctx)} ${change('stores the pointers')} for ${keysInWords(Object.keys(pointers).map(Number))} that node ${node(from)} has sent`,
   })
 }

@@ -20,7 +20,7 @@ export const tapestry: Overlay<TapestryState> = {
   readsCopies: true,
   parameters: ({ digitBits, backups }) => ({
     digitBits: `b = ${digitBits}`,
-    backups: `${backups} ${backups === 1 ? 'backup' : 'backups'} an entry`,
+    backups: `${backups} ${backups === 1 ? 'backup' : 'backups'} per entry`,
   }),
   empty: (rules) => ({ ...newPeer(rules), table: NONE, pointers: Object.freeze({}) }),
   *computed(ids, rules, random) {

@@ -32,7 +32,7 @@ export const prefixSketch: Sketcher = (trip, step, { width, height }) => {
   ]
   if (first > 0)
     parts.push({
-      words: [{ kind: 'plain', text: `${first} earlier`, at: { x: width - 1, y: 8 }, anchor: 'end' }],
+      words: [{ kind: 'plain', text: `+${first} earlier`, at: { x: width - 1, y: 8 }, anchor: 'end' }],
     })
   for (const [line, id] of way.slice(first, first + lines).entries()) {
     const at = { x, y: TOP + line * pitch }
