@@ -8,7 +8,7 @@ import { partitionOf } from '../../protocols/mapreduce/partition.ts'
 import { mapreduce } from '../../protocols/mapreduce/protocol.ts'
 import { clusterOf } from '../../protocols/mapreduce/world.ts'
 import { type Control, type Experiment, numberOf, type Parameter, rests, type Values } from '../experiment.ts'
-import { aboveLimit } from '../parameterFault.ts'
+import { aboveLimit, unmetRequirement } from '../parameterFault.ts'
 import { count, SEED } from '../parameters.ts'
 import { shareWithin } from '../statistics.ts'
 
@@ -68,6 +68,10 @@ export function sortExperiment(
       },
     ],
     faults(values) {
+      if (numberOf(values, 'maps') < MIN_MAPS) {
+        const expected = `at least ${MIN_MAPS}, because fewer map tasks produce too little data to keep a reducer busy for ${REDUCE_s} s`
+        return [unmetRequirement('maps', expected, values.maps)]
+      }
       const most = numberOf(values, 'workers') - numberOf(values, 'slow') - 1
       return numberOf(values, 'killed') > Math.max(0, most)
         ? [aboveLimit('killed', `${Math.max(0, most)} of so many workers`, values.killed)]
@@ -177,6 +181,8 @@ function sortScenario(values: Values): Scenario {
 }
 
 const KEY_LETTERS = 5
+/** With fewer map tasks, `reduce_mb_s` would be below the lowest rate that a scenario allows, 1 byte per second. */
+const MIN_MAPS = Math.ceil((REDUCE_s - MAP_s) / (KEY_LETTERS + 4))
 
 /** A key for each reducer, so that all have the same work. */
 function keysOf(reducers: number): readonly string[] {

@@ -29,6 +29,15 @@ describe('Sort (OSDI 2004, section 5.3 to 5.5: 891 s, 1283 s without backups, 93
     expect(Math.abs(killed.makespan_s / 933 - 1)).toBeLessThan(0.05)
   })
 
+  test('too few map tasks are a validation error of `maps`, and the minimum runs', async () => {
+    const errors = await experimentFaults('mapreduce/stragglers', { maps: 12 })
+    expect(errors).toEqual([expect.stringMatching(/^maps: /)])
+    expect(numbersIn(errors[0])).toEqual([24, 230, 12])
+    expect(await experimentFaults('mapreduce/stragglers', { maps: 23 })).toHaveLength(1)
+    const smallest = await sorted('stragglers', { maps: 24, reducers: 2, workers: 2, slow: 0 })
+    expect(smallest.makespan_s).toBeGreaterThan(230)
+  })
+
   test('a small job is delayed by killed workers, too', async () => {
     const small = { maps: 40, reducers: 4, workers: 4, slow: 0, killedAt_s: 30 }
     const [usual, killed] = [
