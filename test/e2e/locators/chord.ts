@@ -77,7 +77,7 @@ export const variants = {
 export const overlays = {
   overlayField: field('DHT'),
   nodesField: field('Nodes'),
-  repair: button('Repair all nodes'),
+  repair: button('Repair'),
   holdsPointNote: (scope: Scope) => scope.getByText('owns the point'),
   partlyDrawnNote: (scope: Scope, nodes: number) =>
     scope.getByText(new RegExp(`\\d+ of ${nodes} nodes shown`)),

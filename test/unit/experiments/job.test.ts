@@ -49,7 +49,7 @@ describe('a job', () => {
       return reports
     })()
     expect(unknown).toEqual({ kind: 'failed', why: expect.stringContaining('chord/none') })
-    expect(unknown.why).toMatchInlineSnapshot(`"There is no experiment chord/none"`)
+    expect(unknown.why).toMatchInlineSnapshot(`"There is no experiment named chord/none"`)
   })
 })
 

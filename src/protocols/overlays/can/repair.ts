@@ -1,4 +1,4 @@
-import { call, change, node, say } from '../../../engine/kernel/role.ts'
+import { call, change, say } from '../../../engine/kernel/role.ts'
 import type { Id } from '../../dht/identifiers.ts'
 import { endWait, idOf } from '../../dht/requests.ts'
 import type { Message, PeerContext } from '../messages.ts'

@@ -1,4 +1,4 @@
-import { call, key, node, say } from '../../../engine/kernel/role.ts'
+import { call, key, say } from '../../../engine/kernel/role.ts'
 import type { Id } from '../../dht/identifiers.ts'
 import { idOf } from '../../dht/requests.ts'
 import type { PeerContext } from '../messages.ts'

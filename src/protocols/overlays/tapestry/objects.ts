@@ -30,7 +30,7 @@ export function towardsObject(
       ctx.announce?.({
         line: 'locate.pointer',
         value: `${server}`,
-        says: say`${me(ctx)} has a pointer that says that node ${node(server)} stores ${key(errand.key)}`,
+        says: say`${me(ctx)} has a pointer to node ${node(server)}, the server of ${key(errand.key)}`,
         milestone: milestones.findPointer(self),
       })
       return { next: server, owner: false }

@@ -77,8 +77,8 @@ describe('the address of an experiment', () => {
     expect(asked.wrong?.lines).toHaveLength(2)
     expect(asked.wrong?.lines).toMatchInlineSnapshot(`
       [
-        "Color: is no parameter of chord/coin: tosses, side, fairCoin, seed.",
-        "Tosses: needs a whole number from 1 to 1,000.",
+        "Color: is not a parameter of chord/coin; its parameters are tosses, side, fairCoin, seed.",
+        "Tosses: must be a whole number from 1 to 1,000.",
       ]
     `)
   })
@@ -93,9 +93,9 @@ describe('the address of an experiment', () => {
     expect(wrong).toMatchInlineSnapshot(`
       {
         "lines": [
-          "There are coin, other.",
+          "The available experiments are coin, other.",
         ],
-        "title": "There is no experiment dice",
+        "title": "There is no experiment named dice",
       }
     `)
   })
@@ -165,8 +165,8 @@ describe('what was published', () => {
     expect(texts.map((text) => Number.parseFloat(text.replace('−', '-')))).toEqual([-1.1, 25])
     expect(texts).toMatchInlineSnapshot(`
       [
-        "−1.1 %",
-        "+25.0 %",
+        "−1.1%",
+        "+25.0%",
       ]
     `)
     expect([deviation(1, 0), deviation(Number.NaN, 1)]).toEqual([undefined, undefined])
@@ -200,7 +200,7 @@ describe('words', () => {
   test('of an entry: what sets it apart', () => {
     const more = entry(2, { values: { ...COIN_VALUES, tosses: 500 } })
     const standard = entryWords(coin, entry(1), [entry(1)])
-    expect(standard).toMatchInlineSnapshot(`"standard values"`)
+    expect(standard).toMatchInlineSnapshot(`"default values"`)
     expect(entryWords(coin, entry(1), [entry(1), more])).toBe(named('tosses', COIN_VALUES))
     expect(entryWords(coin, { ...more, sweep: 0 }, [entry(1), more])).toBe(standard)
   })
@@ -222,12 +222,12 @@ describe('words', () => {
     ])
     expect(faults.map(faultText)).toMatchInlineSnapshot(`
       [
-        "Needs a whole number from 1 to 1,000.",
-        "Needs one of heads, it's tails.",
-        "Needs true or false.",
-        "Can be at most 500 with 3 replicas.",
-        "Can be at most 45, as stabilize max, s is.",
-        "Needs an even number.",
+        "Must be a whole number from 1 to 1,000.",
+        "Must be one of heads, it's tails.",
+        "Must be true or false.",
+        "Must be at most 500 with 3 replicas.",
+        "Must be at most 45, the value of “stabilize max, s”.",
+        "Must be an even number.",
       ]
     `)
   })
@@ -252,18 +252,18 @@ describe('words', () => {
       startedAt_ms: 1000,
       why,
     })
-    expect(workWords(work(0.349), 3100)).toMatchInlineSnapshot(`"34 %, 2.1 s"`)
+    expect(workWords(work(0.349), 3100)).toMatchInlineSnapshot(`"34%, 2.1 s"`)
     const announced = [0.1, 0.24, 0.26, 0.49, 0.74, 0.99].map((share) => announcement(work(share)))
     expect(announced.map((text) => announced.indexOf(text))).toEqual([0, 0, 2, 2, 4, 5])
     expect([...new Set(announced)]).toMatchInlineSnapshot(`
       [
         "Tosses: running.",
-        "Tosses: 25 % done.",
-        "Tosses: 50 % done.",
-        "Tosses: 75 % done.",
+        "Tosses: 25% done.",
+        "Tosses: 50% done.",
+        "Tosses: 75% done.",
       ]
     `)
-    expect(announcement(work(0.5, 'cancelled'))).toMatchInlineSnapshot(`"Tosses: cancelled."`)
+    expect(announcement(work(0.5, 'cancelled'))).toMatchInlineSnapshot(`"Tosses: canceled."`)
     expect(announcement(work(0.5, 'failed', 'no coin'))).toMatchInlineSnapshot(`"Tosses failed: no coin."`)
   })
 })

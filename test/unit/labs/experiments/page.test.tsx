@@ -101,8 +101,8 @@ describe('the form', () => {
     expect({ title, lines }).toEqual(askedBy('coin/tosses=0', [coin]).wrong)
     expect([title, ...lines]).toMatchInlineSnapshot(`
       [
-        "Values of this link do not fit",
-        "Tosses: needs a whole number from 1 to 1,000.",
+        "This link has invalid parameter values",
+        "Tosses: must be a whole number from 1 to 1,000.",
       ]
     `)
   })

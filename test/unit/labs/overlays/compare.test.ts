@@ -52,14 +52,14 @@ test('the default lookup: Pastry goes from node 46 to node 43, and the five over
   expect(new Set(race.trips.map(({ owner }) => owner)).size).toBe(2)
   expect([0, race.end].map((step) => plain(sentenceAt(race, step)))).toMatchInlineSnapshot(`
     [
-      "8 looks up key 40 in five overlays of the same 16 nodes.",
-      "All five find who is responsible for key 40. Their rules name 2 different nodes.",
+      "Node 8 looks up key 40 in five DHTs with the same 16 nodes.",
+      "All five DHTs find the node responsible for key 40. Their rules differ, so they assign the key to 2 different nodes.",
     ]
   `)
   expect([2, 3].map((step) => deedAt(pastry, step))).toMatchInlineSnapshot(`
     [
-      "46 to 43",
-      "43 is right",
+      "Hop: 46 → 43",
+      "Found node 43",
     ]
   `)
 })

@@ -54,9 +54,9 @@ describe('the way of an errand', () => {
     `)
     expect(textsAt('pastry-failure', 9)).toMatchInlineSnapshot(`
       [
-        "36 0 no entry: closer 12",
+        "36 0 closer node 12",
         "12 0 leaf set 21",
-        "21 2 knows none closer",
+        "21 2 closest node",
       ]
     `)
   })
