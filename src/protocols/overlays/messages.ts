@@ -113,6 +113,7 @@ export function shortLabel(message: OverlayMessage): string {
       return message.kind.toUpperCase()
     case 'multicast':
     case 'value':
+      return message.kind
     case 'nodes':
       return message.nodes.length > MAX_LISTED_NODES ? label(message) : message.kind
     default:
