@@ -37,7 +37,7 @@ test('a short label leaves out the arguments of a message', () => {
       "owner = 16 | owner",
       "value = 16 | value",
       "multicast(16) | multicast",
-      "find_node(16) | find_node",
+      "FIND_NODE(16) | FIND_NODE",
       "nodes(16) | nodes",
       "value = 16 | value",
     ]

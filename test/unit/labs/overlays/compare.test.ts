@@ -71,7 +71,7 @@ test('when 500 of 1,000 nodes fail, Chord still answers 98% of the lookups corre
   const [chordMeans] = await meansOf(field, NO_REST)
   expect([field.live.length, percentRight(chordMeans)]).toEqual([500, 98])
   expect(plain(sentenceAt(raceOf(field, FIRST), 0))).toMatchInlineSnapshot(
-    `"541 looks up key 2587 in five overlays of the same 1,000 nodes. 500 have failed, and no table knows it yet."`,
+    `"Node 541 looks up key 2587 in five DHTs with the same 1,000 nodes. 500 nodes have crashed, and no routing table has been repaired."`,
   )
 })
 
