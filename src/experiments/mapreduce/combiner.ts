@@ -6,7 +6,7 @@ import { runMap } from '../../protocols/mapreduce/wordCount.ts'
 import { type Experiment, numberOf, rests } from '../experiment.ts'
 import { count } from '../parameters.ts'
 
-const [WITH, WITHOUT] = ['with combiner', 'without'] as const
+const [WITH, WITHOUT] = ['With a combiner', 'Without a combiner'] as const
 /** So many lengths of the text make the curve. */
 const POINTS = 12
 
@@ -16,43 +16,43 @@ const POINTS = 12
  */
 export const combiner: Experiment = {
   name: 'mapreduce/combiner',
-  title: 'What a combiner spares',
-  summary: 'How many bytes the reducers fetch in a word count, with a combiner and without.',
+  title: 'How much a combiner saves',
+  summary: 'The number of bytes shuffled in a word count, with and without a combiner.',
   parameters: [
     {
       kind: 'file',
       name: 'file',
-      meaning: 'The text whose words are counted.',
+      meaning: 'The text file whose words are counted.',
       default: 'texts/declaration.txt',
       options: ['texts/declaration.txt', 'texts/sonnets.txt'],
     },
-    count('splits', 'Parts of the text; a map reads each.', 4, 1000),
-    count('reducers', 'Reduce tasks; each fetches from each map.', 3, 100),
+    count('splits', 'Number of input splits. Each has one map task.', 4, 1000),
+    count('reducers', 'Number of reducers. Each fetches from every map task.', 3, 100),
   ],
   figures: {
-    bytesWith: 'Bytes that the reducers fetch where each map adds up its own pairs.',
-    bytesWithout: 'Bytes that they fetch where it does not.',
+    bytesWith: 'Bytes shuffled with a combiner.',
+    bytesWithout: 'Bytes shuffled without a combiner.',
   },
   charts: [
     {
-      title: 'Bytes that the reducers fetch, by length of the text',
-      x: { label: 'bytes of text', scale: 'linear', from: 0 },
-      y: { label: 'bytes fetched', scale: 'linear', from: 0 },
+      title: 'Bytes shuffled vs. input size',
+      x: { label: 'Input size (bytes)', scale: 'linear', from: 0 },
+      y: { label: 'Bytes shuffled', scale: 'linear', from: 0 },
       kind: 'line',
       shows: [WITH, WITHOUT],
     },
   ],
   sweeps: [
     {
-      title: 'Bytes fetched against the number of splits',
+      title: 'Bytes shuffled vs. number of input splits',
       parameter: 'splits',
       values: [1, 2, 5, 10, 20, 50, 100, 200],
       figures: [
         { figure: 'bytesWith', name: WITH },
         { figure: 'bytesWithout', name: WITHOUT },
       ],
-      x: { label: 'splits', scale: 'log10' },
-      y: { label: 'bytes fetched', scale: 'linear', from: 0 },
+      x: { label: 'Input splits', scale: 'log10' },
+      y: { label: 'Bytes shuffled', scale: 'linear', from: 0 },
       reference: [],
     },
   ],

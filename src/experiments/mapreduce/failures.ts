@@ -4,19 +4,19 @@ import { KILLED, SOURCE, sortExperiment } from './sort.ts'
 export const failures = sortExperiment(
   {
     name: 'mapreduce/failures',
-    title: 'Killed workers',
-    summary: 'How much longer a job takes when workers are killed in the middle of it.',
+    title: 'Worker crashes',
+    summary: 'How much longer a job takes when workers crash while it runs.',
     sweeps: [
       {
-        title: 'The job against killed workers',
+        title: 'Job time vs. crashed workers',
         parameter: 'killed',
         values: [0, KILLED, 10, 20, 40],
-        figures: [{ figure: 'makespan_s', name: 'measured' }],
-        x: { label: 'killed workers of 44', scale: 'linear' },
-        y: { label: 's until the job is done', scale: 'linear', from: 0 },
+        figures: [{ figure: 'makespan_s', name: 'Simulated' }],
+        x: { label: 'Crashed workers among 44', scale: 'linear' },
+        y: { label: 'Job time (s)', scale: 'linear', from: 0 },
         reference: [
           {
-            name: 'the paper',
+            name: 'MapReduce paper',
             source: SOURCE,
             points: [
               [0, 891],

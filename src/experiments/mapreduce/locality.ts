@@ -11,13 +11,13 @@ import { type Experiment, numberOf, rests, type Values } from '../experiment.ts'
 import { count, SEED } from '../parameters.ts'
 
 const PLACES: readonly { readonly figure: string; readonly locality: Locality; readonly name: string }[] = [
-  { figure: 'dataLocal', locality: 'node', name: 'on a node with the block' },
-  { figure: 'rackLocal', locality: 'rack', name: 'in a rack with the block' },
-  { figure: 'remote', locality: 'remote', name: 'elsewhere' },
+  { figure: 'dataLocal', locality: 'node', name: 'Block on the same node' },
+  { figure: 'rackLocal', locality: 'rack', name: 'Block in the same rack' },
+  { figure: 'remote', locality: 'remote', name: 'Block in another rack' },
 ]
 /** What the chart draws; all other maps ran on a node with their block. */
 const AWAY = PLACES.slice(1)
-const Y = { label: 'share of the maps', scale: 'linear', from: 0, to: 1 } as const
+const Y = { label: 'Fraction of map tasks', scale: 'linear', from: 0, to: 1 } as const
 /** Steps between two rests. */
 const SLICE = 2000
 /** Of a split and its block, in bytes: a line for each. */
@@ -29,18 +29,19 @@ const LINE = 'a b\n'
  */
 export const locality: Experiment = {
   name: 'mapreduce/locality',
-  title: 'Maps near their data',
-  summary: 'How many maps run where a copy of their block is, in the same rack, and elsewhere.',
+  title: 'Data locality',
+  summary:
+    'How many map tasks read their block from the same node, from the same rack, or from another rack.',
   parameters: [
-    count('workers', 'Workers; each is a datanode, too.', 40, 200),
-    count('racks', 'Racks that they stand in, evenly.', 4, 50),
-    count('replicas', 'Copies of each block.', 3, 10),
-    count('maps', 'Map tasks; each reads a block of its own.', 1000, 2000),
-    count('slots', 'Maps that a worker runs at a time.', 2, 16),
+    count('workers', 'Number of workers. Each is also a datanode.', 40, 200),
+    count('racks', 'Number of racks. The workers are spread evenly over them.', 4, 50),
+    count('replicas', 'Number of replicas of each block.', 3, 10),
+    count('maps', 'Number of map tasks. Each reads a different block.', 1000, 2000),
+    count('slots', 'Number of map tasks that a worker can run at once.', 2, 16),
     {
       kind: 'number',
       name: 'spread',
-      meaning: 'How unequal the workers are: 0.5 is from half as fast to half as fast again.',
+      meaning: 'Variation in worker speed: with 0.5, speeds range from 0.5 to 1.5 times normal.',
       default: 0.5,
       min: 0,
       max: 0.9,
@@ -48,35 +49,35 @@ export const locality: Experiment = {
     SEED,
   ],
   figures: {
-    dataLocal: 'Share of the maps that ran on a node with a copy of their block.',
-    rackLocal: 'Share that ran in the rack of a copy.',
-    remote: 'Share that read their block from another rack.',
+    dataLocal: 'Fraction of map tasks that ran on a node with a replica of their block.',
+    rackLocal: 'Fraction of map tasks that read their block from another node in the same rack.',
+    remote: 'Fraction of map tasks that read their block from another rack.',
   },
   charts: [
     {
-      title: 'Maps that ran away from their blocks, from the first to the last',
-      x: { label: 'maps that have started', scale: 'linear', from: 0 },
-      y: { label: 'of them away from their blocks', scale: 'linear', from: 0 },
+      title: 'Map tasks that read over the network, as the job progresses',
+      x: { label: 'Map tasks started', scale: 'linear', from: 0 },
+      y: { label: 'Non-local map tasks', scale: 'linear', from: 0 },
       kind: 'line',
       shows: AWAY.map(({ name }) => name),
     },
   ],
   sweeps: [
     {
-      title: 'Where maps run, against the copies of each block',
+      title: 'Data locality vs. replication factor',
       parameter: 'replicas',
       values: [1, 2, 3, 4, 5],
       figures: PLACES,
-      x: { label: 'copies of each block', scale: 'linear' },
+      x: { label: 'Replicas per block', scale: 'linear' },
       y: Y,
       reference: [],
     },
     {
-      title: 'Where maps run, against the size of the cluster',
+      title: 'Data locality vs. cluster size',
       parameter: 'workers',
       values: [5, 10, 20, 50, 100, 200],
       figures: PLACES,
-      x: { label: 'workers', scale: 'log10' },
+      x: { label: 'Workers', scale: 'log10' },
       y: Y,
       reference: [],
     },
@@ -89,7 +90,8 @@ export const locality: Experiment = {
       await rest((clusterOf(run.kernel).master.job?.mapsDone ?? 0) / maps)
     }
     const { job } = clusterOf(run.kernel).master
-    if (job?.phase !== 'done') throw new Error(job?.why ? formatFailureCode(job.why) : 'The job did not end')
+    if (job?.phase !== 'done')
+      throw new Error(job?.why ? formatFailureCode(job.why) : 'The job did not finish')
     // Attempts are numbered as they start.
     const first = job.maps.flatMap(({ attempts }) => attempts.slice(0, 1))
     const started = first.sort((a, b) => a.operation - b.operation).map((attempt) => attempt.locality)

@@ -7,19 +7,19 @@ export const scaleOut = sortExperiment(
   {
     name: 'mapreduce/scale-out',
     title: 'Scale out',
-    summary: 'How long the same job takes on more and more workers.',
+    summary: 'How the time for one job falls as workers are added.',
     sweeps: [
       {
-        title: 'The job against the number of workers',
+        title: 'Job time vs. number of workers',
         parameter: 'workers',
         values: WORKERS,
-        figures: [{ figure: 'makespan_s', name: 'measured' }],
-        x: { label: 'workers', scale: 'log10' },
-        y: { label: 's until the job is done', scale: 'log10' },
+        figures: [{ figure: 'makespan_s', name: 'Simulated' }],
+        x: { label: 'Workers', scale: 'log10' },
+        y: { label: 'Job time (s)', scale: 'log10' },
         reference: [
           {
-            name: 'work / workers',
-            source: 'the time of all tasks, divided evenly',
+            name: 'Ideal speedup',
+            source: 'total task time divided by the number of workers',
             points: WORKERS.map((workers) => [workers, WORK_s / workers]),
           },
         ],

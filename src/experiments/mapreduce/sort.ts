@@ -15,24 +15,33 @@ import { shareWithin } from '../statistics.ts'
 export const SOURCE = 'Dean and Ghemawat 2004, sections 5.3 to 5.5'
 /** A fortieth of the paper's 1,746 workers, 15,000 maps and 4,000 reduces. */
 const PARAMETERS: readonly Parameter[] = [
-  count('maps', 'Map tasks; each takes 22 s.', 375, 1000),
-  count('reducers', 'Reduce tasks; each takes 230 s once the maps are done.', 100, 100),
-  count('workers', 'Workers; each runs one map and one reduce at a time.', 44, 200, 2),
-  count('slow', 'Workers among them that take 4.7 times as long for everything.', 1, 200, 0),
-  count('killed', 'Workers whose processes are killed; new ones start in their place at once.', 0, 200, 0),
-  count('killedAt_s', 'Seconds from the start until then.', 180, 10_000),
-  { kind: 'switch', name: 'speculative', meaning: 'Whether tasks that lag get a backup.', default: true },
+  count('maps', 'Number of map tasks. Each takes 22 s.', 375, 1000),
+  count('reducers', 'Number of reducers. Each takes 230 s after the map phase.', 100, 100),
+  count('workers', 'Number of workers. Each runs one map task and one reducer at a time.', 44, 200, 2),
+  count('slow', 'Number of stragglers: workers that take 4.7 times as long as the others.', 1, 200, 0),
+  count('killed', 'Number of workers that crash. Each restarts immediately, without its tasks.', 0, 200, 0),
+  count('killedAt_s', 'Time of the crashes, in seconds after the job starts.', 180, 10_000),
+  {
+    kind: 'switch',
+    name: 'speculative',
+    meaning: 'Whether the master starts backup tasks for stragglers.',
+    default: true,
+  },
   SEED,
 ]
-const DONE = 'reduces done'
+const DONE = 'Reducers finished'
 /** Killed workers here for the paper's 200. */
 export const KILLED = 5
 
 /** What the paper measured, with the values here that stand for its own. */
 const MEASURED = [
-  { name: 'as usual', value: 891, when: { speculative: true, slow: 1, killed: 0 } },
-  { name: 'without backups', value: 1283, when: { speculative: false, slow: 1, killed: 0 } },
-  { name: '200 of 1,746 workers killed', value: 933, when: { speculative: true, slow: 1, killed: KILLED } },
+  { name: 'Paper: normal run', value: 891, when: { speculative: true, slow: 1, killed: 0 } },
+  { name: 'Paper: no backup tasks', value: 1283, when: { speculative: false, slow: 1, killed: 0 } },
+  {
+    name: 'Paper: 200 of 1,746 workers crash',
+    value: 933,
+    when: { speculative: true, slow: 1, killed: KILLED },
+  },
 ] as const
 const LATEST_s = Math.max(...MEASURED.map(({ value }) => value))
 
@@ -47,22 +56,22 @@ export function sortExperiment(
       (one) => ({ ...one, default: standard[one.name] ?? one.default }) as Parameter,
     ),
     figures: {
-      makespan_s: 'Seconds from the submission to the end of the last reduce.',
-      backups: 'Backups that were started.',
-      rerunMaps: 'Maps that ran again because their output was lost.',
+      makespan_s: 'Job time: seconds from submission until the last reducer finishes.',
+      backups: 'Number of backup tasks started.',
+      rerunMaps: 'Number of map tasks re-executed because their output was lost.',
     },
     published: MEASURED.map(({ value, when }) => ({
       figure: 'makespan_s',
       value,
       source: SOURCE,
       when: { maps: 375, reducers: 100, workers: 44, ...when },
-      note: 'The run here is a fortieth of the paper’s, and its tasks take the times that the paper’s figure 3 shows.',
+      note: 'This simulation is 1/40 the size of the paper’s job. Its task durations come from figure 3 of the paper.',
     })),
     charts: [
       {
-        title: 'Reduces done within a time',
-        x: { label: 's since the job was submitted', scale: 'linear', from: 0 },
-        y: { label: 'share of the reduces', scale: 'linear', from: 0, to: 1 },
+        title: 'Reducers finished over time',
+        x: { label: 'Time since submission (s)', scale: 'linear', from: 0 },
+        y: { label: 'Fraction of reducers finished', scale: 'linear', from: 0, to: 1 },
         kind: 'line',
         shows: [DONE, ...MEASURED.map(({ name }) => name)],
       },
@@ -74,7 +83,7 @@ export function sortExperiment(
       }
       const most = numberOf(values, 'workers') - numberOf(values, 'slow') - 1
       return numberOf(values, 'killed') > Math.max(0, most)
-        ? [aboveLimit('killed', `${Math.max(0, most)} of so many workers`, values.killed)]
+        ? [aboveLimit('killed', `${Math.max(0, most)} with this number of workers`, values.killed)]
         : []
     },
     async run(values, control) {
@@ -121,7 +130,7 @@ async function sortRun(values: Values, control: Control): Promise<SortOutcome> {
     await rest(job === null ? 0 : Math.min(1, (job.mapsDone + job.reducesDone) / tasks))
   }
   const { job } = clusterOf(run.kernel).master
-  if (job?.phase !== 'done') throw new Error(job?.why ? formatFailureCode(job.why) : 'The job did not end')
+  if (job?.phase !== 'done') throw new Error(job?.why ? formatFailureCode(job.why) : 'The job did not finish')
   const timesOf = (operation: number) => run.kernel.operations[operation - 1]
   const start_us = timesOf(job.operation)?.invoked_us ?? 0
   const endOf = (operation: number) => ((timesOf(operation)?.returned_us ?? 0) - start_us) / 1e6

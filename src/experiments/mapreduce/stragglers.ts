@@ -6,15 +6,15 @@ const SLOW = [0, 1, 2, 4, 8]
 export const stragglers = sortExperiment({
   name: 'mapreduce/stragglers',
   title: 'Stragglers',
-  summary: 'How long a job takes with slow workers, with backups of its last tasks and without.',
+  summary: 'How much slow workers (stragglers) delay a job, with and without backup tasks.',
   sweeps: [true, false].map((speculative) => ({
-    title: `The job against slow workers, ${speculative ? 'with' : 'without'} backups`,
+    title: `Job time vs. stragglers, ${speculative ? 'with' : 'without'} backup tasks`,
     parameter: 'slow',
     values: SLOW,
-    figures: [{ figure: 'makespan_s', name: 'measured' }],
-    x: { label: 'slow workers of 44', scale: 'linear' },
-    y: { label: 's until the job is done', scale: 'linear', from: 0 },
-    reference: [{ name: 'the paper', source: SOURCE, points: [[1, speculative ? 891 : 1283]] }],
+    figures: [{ figure: 'makespan_s', name: 'Simulated' }],
+    x: { label: 'Stragglers among 44 workers', scale: 'linear' },
+    y: { label: 'Job time (s)', scale: 'linear', from: 0 },
+    reference: [{ name: 'MapReduce paper', source: SOURCE, points: [[1, speculative ? 891 : 1283]] }],
     fixed: { speculative },
   })),
 })

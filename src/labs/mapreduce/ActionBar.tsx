@@ -82,7 +82,7 @@ export function ActionBar({
               { name: 'node', label: 'Worker', kind: 'choice', options: live, initial: first },
               {
                 name: 'factor',
-                label: 'Times slower',
+                label: 'Slowdown factor',
                 kind: 'integer',
                 min: 1,
                 max: 100,
@@ -101,8 +101,22 @@ export function ActionBar({
           label="Read"
           fields={[
             { name: 'file', label: 'File', kind: 'choice', options: files, initial: files[0] as string },
-            { name: 'offset', label: 'First byte', kind: 'integer', min: 0, max: 20_000_000, initial: '0' },
-            { name: 'length', label: 'Bytes', kind: 'integer', min: 1, max: 20_000_000, initial: '16' },
+            {
+              name: 'offset',
+              label: 'Offset (bytes)',
+              kind: 'integer',
+              min: 0,
+              max: 20_000_000,
+              initial: '0',
+            },
+            {
+              name: 'length',
+              label: 'Length (bytes)',
+              kind: 'integer',
+              min: 1,
+              max: 20_000_000,
+              initial: '16',
+            },
           ]}
           onSubmit={({ file, offset, length }) =>
             perform({ do: 'read', client: CLIENT, file, offset: Number(offset), length: Number(length) })

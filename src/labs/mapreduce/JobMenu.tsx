@@ -10,18 +10,18 @@ import { WorkersStepper } from './WorkersStepper.tsx'
 const PARTITIONERS: readonly { value: Partitioner; words: string; hint: string }[] = [
   {
     value: 'hash',
-    words: 'hash of the string',
-    hint: 'String.hashCode of Java, modulo the reducers: spreads the words evenly.',
+    words: 'String hash',
+    hint: 'Java’s String.hashCode modulo the number of reducers. This spreads the keys evenly.',
   },
   {
     value: 'text',
-    words: 'hash of Hadoop Text',
-    hint: 'The hash of the bytes, as Hadoop takes it for keys of type Text.',
+    words: 'Hadoop Text hash',
+    hint: 'The hash of the key’s bytes modulo the number of reducers, as Hadoop does for Text keys.',
   },
   {
     value: 'firstLetter',
-    words: 'first letter',
-    hint: 'Ranges of a to z, upper or lower case; all else goes to r0. The files follow the alphabet.',
+    words: 'First letter',
+    hint: 'Each reducer gets a range of a to z, ignoring case. All other keys go to reducer 0.',
   },
 ]
 
@@ -32,7 +32,7 @@ export function JobMenu() {
   const edit = (what: string, change: Partial<MapReduceConfig>) =>
     editScenario(what, (old) => ({ ...old, config: { ...(old.config as MapReduceConfig), ...change } }))
   return (
-    <Popup trigger={<Button>Job…</Button>} aria-label="How the job runs">
+    <Popup trigger={<Button>Job…</Button>} aria-label="Job settings">
       <div className={styles.form}>
         <label>
           <span>Partition by</span>
@@ -54,7 +54,7 @@ export function JobMenu() {
             checked={config.combiner}
             onChange={(event) => edit('combiner', { combiner: event.target.checked })}
           />
-          Maps combine their own pairs
+          Use a combiner
         </label>
         <label className={styles.check}>
           <input
@@ -62,11 +62,11 @@ export function JobMenu() {
             checked={config.speculative}
             onChange={(event) => edit('backups', { speculative: event.target.checked })}
           />
-          Slow tasks get a backup
+          Start backup tasks for stragglers
         </label>
         <Stepper
-          label="% of maps done before reduces start"
-          title="Reduces start when so many percent of the maps are done; 100 is the barrier"
+          label="Start reducers at (% of maps done)"
+          title="The percentage of map tasks that must finish before the reducers start to fetch"
           value={Math.round(config.slowstart * 100)}
           min={0}
           max={100}
@@ -75,16 +75,16 @@ export function JobMenu() {
         />
         <WorkersStepper />
         <Stepper
-          label="replicas of a block"
-          title="How many datanodes store each block"
+          label="Replicas per block"
+          title="The number of datanodes that store each block"
           value={config.replication}
           min={1}
           max={10}
           onChange={(replication) => edit('replicas', { replication })}
         />
         <Stepper
-          label="heartbeat, s"
-          title="How often the master asks the workers"
+          label="Heartbeat interval (s)"
+          title="The time between the master’s pings to each worker"
           value={config.heartbeat_s}
           min={1}
           max={60}

@@ -83,7 +83,7 @@ export function JobStage() {
       box={box}
       size={size}
       figureClass={styles.figure}
-      label={`Job of ${maps} maps and ${reducers} reduces`}
+      label={`MapReduce job with ${maps} map ${maps === 1 ? 'task' : 'tasks'} and ${reducers} ${reducers === 1 ? 'reducer' : 'reducers'}`}
       ids={ids}
       selected={selected}
       menuTitle={String}
@@ -96,7 +96,7 @@ export function JobStage() {
       actions={<ActionBar world={world} selected={selected} />}
     >
       {size !== undefined && size.width < NARROW && !asTable && (
-        <div className={styles.parts} role="group" aria-label="Columns on the figure">
+        <div className={styles.parts} role="group" aria-label="Phase to show">
           {PARTS.map(({ part: name, words }) => (
             <button
               key={name}

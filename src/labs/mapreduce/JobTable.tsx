@@ -1,5 +1,6 @@
 import { Fragment, type ReactNode } from 'react'
 import type { Pair } from '../../protocols/mapreduce/state.ts'
+import { formatPair } from '../../protocols/mapreduce/words.ts'
 import { TwinTable, TwinTables } from '../../ui/TwinTable.tsx'
 import type { MapPicture } from './picture/maps.ts'
 import type { JobPicture } from './picture/picture.ts'
@@ -16,8 +17,8 @@ export function JobTable({ picture }: { picture: JobPicture }) {
   return (
     <TwinTables>
       <TwinTable
-        caption={<>Maps{rest(maps.length)}</>}
-        titles={['map', 'split on', 'stands', 'worker', 'pairs', 'for the reducers']}
+        caption={<>Map tasks{rest(maps.length)}</>}
+        titles={['Map task', 'Split stored on', 'Status', 'Worker', 'Pairs emitted', 'Partitions']}
       >
         {maps.slice(0, MOST_ROWS).map((map) => (
           <tr key={map.index} data-row={`m${map.index}`}>
@@ -25,14 +26,14 @@ export function JobTable({ picture }: { picture: JobPicture }) {
             <td>{splits[map.index] && formatHosts(splits[map.index] as SplitPicture)}</td>
             <td>{map.doing ?? map.standing}</td>
             <td>{workerOf(map)}</td>
-            <td>{map.lineOf === undefined ? map.pairs : `0, line of m${map.lineOf}`}</td>
+            <td>{map.lineOf === undefined ? map.pairs : `0 (map task ${map.lineOf} reads this line)`}</td>
             <td>{partitionsOf(map)}</td>
           </tr>
         ))}
       </TwinTable>
       <TwinTable
-        caption={<>Reduces{rest(reduces.length)}</>}
-        titles={['reduce', 'keys', 'stands', 'worker', 'has', 'output']}
+        caption={<>Reducers{rest(reduces.length)}</>}
+        titles={['Reducer', 'Keys', 'Status', 'Worker', 'Values received', 'Output']}
       >
         {reduces.slice(0, MOST_ROWS).map((reduce) => (
           <tr key={reduce.index} data-row={`r${reduce.index}`}>
@@ -52,14 +53,14 @@ export function JobTable({ picture }: { picture: JobPicture }) {
 }
 
 function rest(count: number): string {
-  return count > MOST_ROWS ? `, the first ${MOST_ROWS} of ${count.toLocaleString('en')}` : ''
+  return count > MOST_ROWS ? ` (first ${MOST_ROWS} of ${count.toLocaleString('en')})` : ''
 }
 
-/** "w5, after w3 failed, backup on w6". */
+/** "w5, after a failed attempt on w3, backup on w6". */
 function workerOf({ worker, lost, backup }: Pick<MapPicture, 'worker' | 'lost' | 'backup'>): string {
   const parts = [
     worker,
-    lost.length > 0 && `after ${lost.join(', ')} failed`,
+    lost.length > 0 && `after a failed attempt on ${lost.join(', ')}`,
     backup && `backup on ${backup}`,
   ]
   return parts.filter(Boolean).join(', ')
@@ -74,14 +75,12 @@ function partitionsOf({ partitions = [] }: MapPicture): ReactNode {
   ))
 }
 
-/** "be 2, it 2": each word can be followed. */
+/** `("be", 2), ("it", 2)`: each word can be followed. */
 function Pairs({ pairs }: { pairs: readonly Pair[] }) {
   return pairs.map(([word, value], i) => (
     <Fragment key={i}>
       {i > 0 && ', '}
-      <WordButton word={word}>
-        {word} {value}
-      </WordButton>
+      <WordButton word={word}>{formatPair(word, value)}</WordButton>
     </Fragment>
   ))
 }

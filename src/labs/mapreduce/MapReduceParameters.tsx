@@ -25,8 +25,8 @@ export function MapReduceParameters() {
     <>
       <Mappers scenario={scenario} />
       <Stepper
-        label="reducers"
-        title="Reduce tasks, and so many output files"
+        label="Reducers"
+        title="The number of reducers. Each writes one output file."
         value={config.reducers}
         min={1}
         max={LIMITS.reducers}
@@ -58,11 +58,11 @@ function Mappers({ scenario }: { scenario: Scenario }) {
   const fewer = fixed ? undefined : splitBytesFor(files, mappers - 1, 'fewer')
   return (
     <Stepper
-      label="mappers"
+      label="Mappers"
       title={
         fixed
-          ? 'Map tasks: one for each list of pairs'
-          : `Map tasks: one for each split of ${bytes.toLocaleString('en')} bytes at most. Offered are the numbers that give each a line`
+          ? 'The number of map tasks: one for each list of pairs'
+          : `The number of map tasks: one for each input split of up to ${bytes.toLocaleString('en')} bytes. Each task needs at least one line.`
       }
       value={mappers}
       min={fewer === undefined ? mappers : 1}

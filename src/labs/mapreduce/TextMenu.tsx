@@ -14,10 +14,10 @@ import { BUILT_IN_TEXTS, type BuiltInText, scenarioOfText } from './ownText.ts'
 import { addressOfFile, countsWords } from './result/brought.ts'
 
 const WORDS = {
-  asTheyStand: { title: 'as they stand', hint: '“It”, “it” and “it,” are three words.' },
+  asTheyStand: { title: 'Keep', hint: '“It”, “it” and “it,” count as three different words.' },
   plain: {
-    title: 'ignore case and punctuation',
-    hint: '“It”, “it” and “it,” are one word, “e-mail” is two.',
+    title: 'Ignore',
+    hint: '“It”, “it” and “it,” count as the same word. “e-mail” counts as two words.',
   },
 } as const satisfies Record<NonNullable<MapReduceConfig['words']>, unknown>
 
@@ -38,7 +38,7 @@ export function TextMenu() {
   }
   const paste = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
-    run('Own text', typed)
+    run('Your text', typed)
   }
   const openFile = (event: ChangeEvent<HTMLInputElement>) => {
     const file = event.target.files?.[0]
@@ -60,10 +60,10 @@ export function TextMenu() {
     )
   }
   return (
-    <Popup trigger={<Button>Text…</Button>} open={open} onOpenChange={setOpen} aria-label="The text to count">
+    <Popup trigger={<Button>Text…</Button>} open={open} onOpenChange={setOpen} aria-label="Input text">
       <form className={`${styles.form} ${styles.text}`} onSubmit={paste}>
         <label>
-          <span>{hasOwnFunctions ? 'Run your functions on' : 'Count the words of'}</span>
+          <span>{hasOwnFunctions ? 'Input text for your functions' : 'Text to count'}</span>
           <textarea
             name="text"
             rows={6}
@@ -74,12 +74,12 @@ export function TextMenu() {
           />
         </label>
         {hasOwnFunctions && mapOf(config) === 'pairs' && (
-          <p className={styles.hint}>On a text, map receives (file, line) instead of (key, value).</p>
+          <p className={styles.hint}>With text input, map receives (file, line) instead of (key, value).</p>
         )}
         {config && countsWords(config) && (
           <>
             <label>
-              <span>Words count</span>
+              <span>Case and punctuation</span>
               <select
                 value={words}
                 onChange={(event) => {
@@ -104,10 +104,10 @@ export function TextMenu() {
           Run on this text
         </Button>
         <label>
-          <span>{hasOwnFunctions ? 'or on a text file' : 'or of a text file'}</span>
+          <span>Or open a text file</span>
           <input type="file" accept=".txt,text/plain" onChange={openFile} />
         </label>
-        <div className={styles.choices} role="group" aria-label="Texts that come with the page">
+        <div className={styles.choices} role="group" aria-label="Built-in texts">
           {BUILT_IN_TEXTS.map((one) => (
             <Button key={one.path} onClick={() => openBuiltIn(one)}>
               {one.title}
@@ -131,7 +131,7 @@ function refuseLargeFile({ name }: File): void {
     ofPlace: true,
     title: `${name} is too large for your functions`,
     lines: [
-      `The page runs functions on up to ${LIMITS.bytes / 1e6} MB. For a larger text, choose “Functions…”, then “Download for Hadoop”.`,
+      `In the browser, your functions can process up to ${LIMITS.bytes / 1e6} MB. For a larger text, choose “Functions…”, then “Download for Hadoop”.`,
     ],
   })
 }
@@ -140,7 +140,7 @@ function refuse(name: string, error: unknown): void {
   useNotices.getState().show({
     kind: 'error',
     ofPlace: true,
-    title: `${name} cannot be counted`,
+    title: `Cannot count the words in ${name}`,
     lines: [error instanceof Error ? error.message : String(error)],
   })
 }

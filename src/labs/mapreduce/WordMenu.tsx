@@ -14,7 +14,12 @@ export function WordMenu() {
     setOpen(false)
   }
   return (
-    <Popup open={open} onOpenChange={setOpen} aria-label="Word" trigger={<Button>Word…</Button>}>
+    <Popup
+      open={open}
+      onOpenChange={setOpen}
+      aria-label="Choose a word to follow"
+      trigger={<Button>Word…</Button>}
+    >
       <WordSearch />
     </Popup>
   )

@@ -10,8 +10,8 @@ export function WorkersStepper() {
   if (scenario === undefined) return null
   return (
     <Stepper
-      label="workers"
-      title="Nodes that run a tasktracker and a datanode"
+      label="Workers"
+      title="The number of worker machines. Each runs tasks and stores HDFS blocks."
       value={workersOf(scenario.config as MapReduceConfig).length}
       min={fewestWorkers(scenario)}
       max={LIMITS.workers}

@@ -1,2 +1,2 @@
 /** What the figure can show otherwise. */
-export const LAYERS = [{ name: 'table', label: 'as a table', on: false }] as const
+export const LAYERS = [{ name: 'table', label: 'Table view', on: false }] as const

@@ -11,25 +11,26 @@ export function nodeActions(node: string, world: World<MapReduceState>, { hasJob
   const state = world.state(node)
   if (state === undefined) return []
   if (world.status(node) !== 'up') {
-    const hint = state.role === 'worker' ? 'Its blocks are on its disk; its tasks are gone' : 'It goes on'
+    const hint =
+      state.role === 'worker' ? 'Restart with its HDFS blocks but without its tasks' : 'Restart this node'
     return [{ label: 'Recover', hint, run: () => perform({ do: 'recover', node }) }]
   }
   const crash: MenuItem = {
     label: 'Crash',
-    hint: 'Stop answering without a word',
+    hint: 'Stop this node without warning',
     run: () => perform({ do: 'crash', node }),
   }
   if (state.role !== 'worker' || !hasJob) return [crash]
   const slow: MenuItem =
     state.slow > 1
       ? {
-          label: 'Full speed',
-          hint: 'What it begins from now on takes its usual time',
+          label: 'Normal speed',
+          hint: 'New work takes the normal time again',
           run: () => perform({ do: 'slow', node, factor: 1 }),
         }
       : {
           label: 'Slow down',
-          hint: `What it begins from now on takes ${SLOWER} times as long`,
+          hint: `New work takes ${SLOWER} times as long`,
           run: () => perform({ do: 'slow', node, factor: SLOWER }),
         }
   return [slow, crash]

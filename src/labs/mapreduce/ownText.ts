@@ -14,7 +14,7 @@ export interface BuiltInText {
 
 export const BUILT_IN_TEXTS: readonly BuiltInText[] = [
   { path: 'texts/declaration.txt', title: 'The Declaration of Independence' },
-  { path: 'texts/sonnets.txt', title: 'Sonnets by Shakespeare' },
+  { path: 'texts/sonnets.txt', title: 'Shakespeare’s sonnets' },
 ]
 
 /** At most so many mappers for a text that somebody opens: as many as the figure draws with their texts. */
@@ -68,11 +68,13 @@ export function scenarioOfText(name: string, text: string, open: Scenario | unde
     lab: 'mapreduce',
     title: name,
     summary:
-      config.job === 'wordcount' ? `The words of ${name}, counted.` : `Your functions, run on ${name}.`,
+      config.job === 'wordcount'
+        ? `Word count on “${name}”.`
+        : `Your map and reduce functions, run on “${name}”.`,
     seed: current?.seed ?? 1,
     network: current?.network ?? { latency_ms: 10, loss: 0, duplication: 0 },
     config,
-    actions: (current?.actions ?? [{ do: 'submit', mark: 'submit' }]).filter(
+    actions: (current?.actions ?? [{ do: 'submit', mark: 'Start', mark_id: 'submit' }]).filter(
       // What was done by hand belongs to a step of the other run.
       ({ at_step }) => at_step === undefined,
     ),
@@ -107,7 +109,7 @@ function sizeOf(text: string): number {
   const bytes = toBytes(text).length
   if (bytes <= LIMITS.bytes) return bytes
   throw new RangeError(
-    `The text has ${(bytes / 1e6).toFixed(1)} MB; a job reads up to ${LIMITS.bytes / 1e6} MB. “The words of a text” counts longer ones.`,
+    `The text is ${(bytes / 1e6).toFixed(1)} MB, but a simulated job can read at most ${LIMITS.bytes / 1e6} MB. For a longer text, use the page “Word counts for a whole text”.`,
   )
 }
 

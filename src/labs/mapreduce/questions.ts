@@ -36,14 +36,14 @@ function ruleOf(key: Bytes, reducer: number, { partitioner, reducers }: JobShape
   const word = toText(key)
   if (partitioner === 'firstLetter')
     return [
-      `The ${reducers} reducers share the alphabet by first letter.`,
+      `The partitioner divides the alphabet into ${reducers} equal ranges and uses the key’s first letter.`,
       letterOf(key) === undefined
-        ? 'What begins with no letter from a to z goes to the first'
-        : `“${word}” begins with ${word[0]}, and r${reducer} gets ${lettersOf(reducer, reducers)}`,
+        ? 'Keys that do not start with a letter from a to z go to reducer 0'
+        : `“${word}” starts with ${word[0]}, and reducer ${reducer} gets the letters ${lettersOf(reducer, reducers)}`,
     ]
   const hash = (partitioner === 'hash' ? stringHash(word) : textHash(key)) & 0x7fffffff
   return [
-    `A key goes to its hash mod ${reducers}. The hash of “${word}” is ${hash}.`,
+    `The partitioner computes hash(key) mod ${reducers}. The hash of “${word}” is ${hash}.`,
     `${hash} mod ${reducers} = ${reducer}`,
   ]
 }
@@ -64,10 +64,10 @@ const askReducer: Asker = (step, { recording, config }) => {
   const [given, why] = ruleOf(key, has.indexOf(true), settingsOf(config as MapReduceConfig).shape)
   return {
     kind: 'reducer',
-    asks: say`${node(step.node)} divides the pairs of m${map.task} among the reducers. Which one gets “${toText(key)}”?`,
+    asks: say`Worker ${node(step.node)} partitions the output of map task ${map.task}. Which reducer gets the key “${toText(key)}”?`,
     given,
-    choices: has.map((isRight, i) => ({ label: `r${i}`, isRight, marks: `[data-task=r${i}]` })),
-    reason: `${why}. Every map uses this rule, so all pairs of a key meet.`,
+    choices: has.map((isRight, i) => ({ label: `Reducer ${i}`, isRight, marks: `[data-task=r${i}]` })),
+    reason: `${why}. Every map task uses the same partitioner, so all pairs with this key reach the same reducer.`,
   }
 }
 

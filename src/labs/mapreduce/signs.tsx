@@ -11,7 +11,8 @@ export const mapReduceSigns: readonly Sign[] = [
       </>
     ),
     name: 'Solid, stripes, dots',
-    means: 'a reducer, and the part of the keys that is its own',
+    means:
+      'Each pattern marks one reducer (r0, r1, …) and its partition in the output of every map task (m0, m1, …)',
   },
   {
     drawing: (
@@ -27,8 +28,8 @@ export const mapReduceSigns: readonly Sign[] = [
         strokeDasharray="5 3"
       />
     ),
-    name: 'Green dashes',
-    means: 'a task that runs again, or a backup of a slow one',
+    name: 'Green dashed box',
+    means: 'A re-executed task, or a backup task for a straggler',
   },
   {
     drawing: (
@@ -38,7 +39,7 @@ export const mapReduceSigns: readonly Sign[] = [
       </>
     ),
     name: 'Curves',
-    means: 'a piece of a map’s output that a reducer has fetched; dashed, one that it has not',
+    means: 'The shuffle: solid if the reducer has fetched this partition, dashed if it has not',
   },
   {
     drawing: (
@@ -53,7 +54,7 @@ export const mapReduceSigns: readonly Sign[] = [
         />
       </>
     ),
-    name: 'Sheets',
-    means: 'a block of HDFS on a disk; in green dashes, one that is on its way there',
+    name: 'Page icons',
+    means: 'Replicas of an HDFS block; green and dashed while the replica is being written',
   },
 ]

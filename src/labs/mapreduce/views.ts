@@ -39,10 +39,10 @@ export const mapReduceViews: LabViews = {
       kind: 'state',
       isFor: (scenario) => !hasJob(scenario),
     },
-    { id: 'Checks', label: 'Checks', Content: JobChecks, kind: 'state', projected: true, isFor: hasJob },
+    { id: 'Checks', label: 'Invariants', Content: JobChecks, kind: 'state', projected: true, isFor: hasJob },
     {
       id: 'Checks',
-      label: 'Checks',
+      label: 'Invariants',
       Content: HdfsChecks,
       kind: 'state',
       projected: true,

@@ -48,19 +48,19 @@ export const whyWords: NonNullable<Explaining['words']> = {
       .reverse()
     const first = trail.find(({ kind }) => kind === 'combine')
     if (first?.reducer === undefined) return way
-    const rule = `Reducer r${first.reducer} gets “${word}”: ${reasonOf(word, first.reducer, shape)}. Every map uses this rule, so all its pairs meet there.`
-    return [{ step: first.step, kind: 'state', how: 'chose its reducer', sentence: [rule] }, ...way]
+    const rule = `The key “${word}” goes to reducer ${first.reducer}, because ${reasonOf(word, first.reducer, shape)}. Every map task uses the same partitioner.`
+    return [{ step: first.step, kind: 'state', how: 'partitioner', sentence: [rule] }, ...way]
   },
 }
 
 function reasonOf(word: string, reducer: number, { partitioner, reducers }: JobShape): string {
   const key = toBytes(word)
-  if (reducers === 1) return 'it is the only one'
+  if (reducers === 1) return 'there is only one reducer'
   if (partitioner === 'firstLetter') {
     return letterOf(key) === undefined
-      ? 'it begins with no letter from a to z'
-      : `it begins with ${word[0]}, and r${reducer} has ${lettersOf(reducer, reducers)}`
+      ? 'it does not start with a letter from a to z'
+      : `it starts with ${word[0]} and this reducer gets the letters ${lettersOf(reducer, reducers)}`
   }
   const hash = (partitioner === 'hash' ? stringHash(word) : textHash(key)) & 0x7fffffff
-  return `its hash is ${hash}, there are ${reducers} reducers, and ${hash} mod ${reducers} = ${reducer}`
+  return `its hash is ${hash} and ${hash} mod ${reducers} reducers = ${reducer}`
 }

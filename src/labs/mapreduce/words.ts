@@ -23,12 +23,12 @@ const DOING = {
   writing: 'writing',
 } as const
 
-/** "r1 fetching", "m0 mapping, m4 reading", "r0 done", "idle"; "failed" once the master has given it up. */
+/** "r1 fetching", "m0 mapping, m4 reading", "r0 done", "idle", "crashed" or "marked dead". */
 export function workerWords(world: World<MapReduceState>, worker: string): WorkerWords {
   const master = world.state(MASTER) as MasterState | undefined
   if (world.status(worker) !== 'up') {
     const known = master?.workers[worker]?.alive === false
-    return { text: known ? 'failed' : 'crashed', standing: 'failed' }
+    return { text: known ? 'marked dead' : 'crashed', standing: 'failed' }
   }
   const state = world.state(worker) as WorkerState
   const slow = state.slow > 1 ? ', slow' : ''
@@ -71,28 +71,28 @@ export function nodeWords(world: World<MapReduceState>, address: string): string
       const { job } = state
       if (job === null) return 'no job yet'
       if (job.phase === 'failed') return `the job has failed: ${formatFailureCode(job.why)}`
-      if (job.phase === 'splitting') return 'asks where the blocks of the input are'
-      return `${job.mapsDone} of ${counted(job.maps.length, 'map')} and ${job.reducesDone} of ${counted(job.reduces.length, 'reduce')} done`
+      if (job.phase === 'splitting') return 'looking up the input blocks'
+      return `${job.mapsDone} of ${counted(job.maps.length, 'map task')} and ${job.reducesDone} of ${counted(job.reduces.length, 'reducer')} done`
     }
     case 'namenode': {
       const files = Object.values(state.files)
       const blocks = files.reduce((sum, list) => sum + list.length, 0)
-      return `${counted(files.length, 'file')} in ${counted(blocks, 'block')}; no data`
+      return `metadata for ${counted(files.length, 'file')} and ${counted(blocks, 'block')}`
     }
     case 'client':
-      return state.input.length === 0 ? 'uses files of HDFS' : CLIENT_WORDS[state.phase]
+      return state.input.length === 0 ? 'reads and writes HDFS files' : CLIENT_WORDS[state.phase]
     default:
       return ''
   }
 }
 
 const CLIENT_WORDS = {
-  idle: 'has a job to submit',
-  writing: 'writes its input to HDFS',
-  submitting: 'submits the job',
-  waiting: 'waits for the job',
-  done: 'has its result',
-  failed: 'has given the job up',
+  idle: 'ready to submit the job',
+  writing: 'writing the input to HDFS',
+  submitting: 'submitting the job',
+  waiting: 'waiting for the job',
+  done: 'the job is done',
+  failed: 'the job has failed',
 } as const
 
 /** Seconds with one digit: "0.3 s". */

@@ -17,6 +17,7 @@ import {
   type TaskKind,
   taskOf,
 } from './state.ts'
+import { formatTask } from './words.ts'
 
 /** A task that was given to a worker. */
 export interface Assigned {
@@ -36,9 +37,9 @@ interface Plan {
 
 /** Where a map runs, seen from its split. */
 const WHERE: Readonly<Record<Locality, string>> = {
-  node: 'on the node of its split',
-  rack: 'in the rack of its split',
-  remote: 'far from its split',
+  node: 'data-local',
+  rack: 'same rack',
+  remote: 'other rack',
 }
 
 /** Gives a map to a worker. */
@@ -92,8 +93,8 @@ export function assignAgain(job: Job, id: AttemptId, worker: string, ctx: MapRed
     ctx.send(worker, { kind: 'assignMap', task, attempt, split: copyOf(split) })
   }
   ctx.explain?.({
-    says: say`${node(worker)} does not know of ${id}`,
-    sends: say`gives ${change(id)} to ${node(worker)} again`,
+    says: say`The ${node(ctx.self)} learns that worker ${node(worker)} never received ${formatTask(id)}`,
+    sends: say`${change('resends the task')}`,
   })
 }
 

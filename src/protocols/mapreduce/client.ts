@@ -64,13 +64,13 @@ export function client(
 
 function run(c: ClientState, settings: Settings, ctx: MapReduceContext): void {
   if (c.phase !== 'idle') {
-    ctx.explain?.({ says: say`${node(ctx.self)} has submitted its job already` })
+    ctx.explain?.({ says: say`The ${node(ctx.self)} has already submitted its job` })
     return
   }
   ctx.explain?.({
     line: 'submit.write',
     value: counted(c.input.length, 'file'),
-    says: say`${node(ctx.self)} starts to ${change('write its input to HDFS')}`,
+    says: say`The ${node(ctx.self)} starts to ${change('write the input to HDFS')}`,
   })
   c.phase = 'writing'
   writeNext(c, settings, ctx)
@@ -88,18 +88,18 @@ function runAgain(c: ClientState, settings: Settings, ctx: MapReduceContext): vo
   if (c.phase === 'idle') return run(c, settings, ctx)
   c.tries = 0
   if (c.phase === 'waiting') {
-    ctx.explain?.({ says: say`${node(ctx.self)} asks how its job stands` })
+    ctx.explain?.({ says: say`The ${node(ctx.self)} has not heard how its job ended` })
     return submit(c, settings, ctx)
   }
   if (c.phase !== 'failed') {
-    ctx.explain?.({ says: say`${node(ctx.self)} has no job that failed` })
+    ctx.explain?.({ says: say`The ${node(ctx.self)} has no failed job to run again` })
     return
   }
   c.run++
   if (isInputGone(c)) c.written = 0
   c.why = null
   ctx.announce?.({
-    says: say`${node(ctx.self)} ${change('runs its job again')}`,
+    says: say`The ${node(ctx.self)} ${change('runs the failed job again')}`,
     milestone: milestones.rerunJob(),
   })
   if (c.written === c.input.length) return submit(c, settings, ctx)
@@ -121,11 +121,11 @@ function writeGoesOn(c: ClientState, settings: Settings, ctx: MapReduceContext):
   c.written++
   c.write = null
   if (c.written < c.input.length) {
-    ctx.explain?.({ says: say`${node(ctx.self)} has ${change(`written ${write.file}`)}` })
+    ctx.explain?.({ says: say`The ${node(ctx.self)} has ${change(`written file ${write.file}`)}` })
     return writeNext(c, settings, ctx)
   }
   ctx.announce?.({
-    says: say`${node(ctx.self)} has ${change('written its input')} to HDFS`,
+    says: say`The ${node(ctx.self)} has ${change('written all the input')} to HDFS`,
     milestone: milestones.inputWritten(),
   })
   c.tries = 0
@@ -137,21 +137,24 @@ function submit(c: ClientState, settings: Settings, ctx: MapReduceContext): void
   c.phase = 'submitting'
   ctx.send(MASTER, { kind: 'submit', run: c.run, files: c.input.map(({ name }) => name) })
   c.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.wait(0), 'foreground')
-  ctx.explain?.({ line: 'submit.job', value: 'job', sends: say`submits the job to ${node(MASTER)}` })
+  ctx.explain?.({ line: 'submit.job', value: 'job', sends: say`submits the job to the ${node(MASTER)}` })
 }
 
 function submitted(c: ClientState, run: number, ctx: MapReduceContext): void {
   if (c.phase !== 'submitting' || run !== c.run) return
   stopWaiting(c, ctx)
   c.phase = 'waiting'
-  ctx.explain?.({ line: 'submit.wait', says: say`${node(ctx.self)} waits for the job` })
+  ctx.explain?.({
+    line: 'submit.wait',
+    says: say`The ${node(ctx.self)} learns that the master has accepted the job, and waits for the job to finish`,
+  })
 }
 
 function notSubmitted(c: ClientState, settings: Settings, ctx: MapReduceContext): void {
   c.timer = null
   c.tries++
   if (c.phase !== 'submitting') return
-  ctx.explain?.({ says: say`${node(ctx.self)} has no answer from ${node(MASTER)}` })
+  ctx.explain?.({ says: say`The ${node(ctx.self)} times out waiting for the ${node(MASTER)}` })
   if (c.tries >= MAX_TRIES) return fail(c, { kind: 'noAnswer', node: MASTER }, ctx)
   submit(c, settings, ctx)
 }
@@ -171,8 +174,8 @@ function jobEnded(
     value: why === null ? 'done' : 'failed',
     says:
       why === null
-        ? say`${node(ctx.self)} learns that ${change('the job is done')}`
-        : say`${node(ctx.self)} learns that ${change('the job has failed')}: ${formatFailureCode(why)}`,
+        ? say`The ${node(ctx.self)} learns that ${change('the job is done')}. The output files are in HDFS`
+        : say`The ${node(ctx.self)} learns that ${change('the job has failed')}: ${formatFailureCode(why)}`,
   })
 }
 
@@ -183,7 +186,7 @@ function fail(c: ClientState, failure: Failure, ctx: MapReduceContext): void {
   c.phase = 'failed'
   c.why = encodeFailure(failure)
   ctx.announce?.({
-    says: say`${node(ctx.self)} ${change('gives up the job')}: ${formatFailure(failure)}`,
+    says: say`The ${node(ctx.self)} ${change('aborts the job')}: ${formatFailure(failure)}`,
     milestone: milestones.jobFailed(),
   })
 }

@@ -28,16 +28,22 @@ const isTaken = (name: string) => [CLIENT, MASTER, NAMENODE].includes(name) || n
 
 const name = v.pipe(
   v.string('a name'),
-  v.regex(/^[A-Za-z][\w.-]{0,23}$/, 'a name: a letter, then up to 23 letters, digits, and . _ -'),
-  v.check((text) => !(text in {}), 'another name'),
+  v.regex(
+    /^[A-Za-z][\w.-]{0,23}$/,
+    'a name that starts with a letter and has at most 24 letters, digits, periods, underscores or hyphens',
+  ),
+  v.check((text) => !(text in {}), 'a name that is not reserved'),
 )
 const workerName = v.pipe(
   name,
-  v.check((text) => !isTaken(text), 'another name'),
+  v.check((text) => !isTaken(text), 'a name that is not reserved'),
 )
 const fileName = v.pipe(
   name,
-  v.check((text) => !text.startsWith('part-r-'), 'a name that no output has'),
+  v.check(
+    (text) => !text.startsWith('part-r-'),
+    'a name that does not start with part-r-, which is reserved for output files',
+  ),
 )
 const text = v.pipe(
   v.string('text'),
@@ -45,7 +51,7 @@ const text = v.pipe(
 )
 const publicFile = v.pipe(
   v.string('a path'),
-  v.regex(/^texts\/[a-z0-9-]{1,60}\.txt$/, 'a text that comes with the page: texts/NAME.txt'),
+  v.regex(/^texts\/[a-z0-9-]{1,60}\.txt$/, 'the path of a built-in text, in the form texts/NAME.txt'),
 )
 
 const pair = v.strictTuple(
@@ -54,7 +60,7 @@ const pair = v.strictTuple(
       v.string('a key'),
       v.minLength(1, 'a key of at least one character'),
       v.maxLength(200, 'at most 200 characters'),
-      v.regex(/^[^\t\n]*$/, 'a key without tabs and line breaks'),
+      v.regex(/^[^\t\n]*$/, 'a key without tabs or line breaks'),
     ),
     integer(-1_000_000, 1_000_000),
   ],
@@ -63,30 +69,35 @@ const pair = v.strictTuple(
 
 const input = choice(
   [
-    about('One file with this text.', fields({ text: about('The text.', text) })),
+    about('A single input file, given as text.', fields({ text: about('The contents of the file.', text) })),
     about(
-      'A text that comes with the page.',
-      fields({ file: about('Its path, such as texts/words.txt.', publicFile) }),
+      'A built-in text file.',
+      fields({ file: about('The path of the file, such as texts/sonnets.txt.', publicFile) }),
     ),
     about(
-      'Several files.',
+      'Several input files.',
       fields({
         files: v.pipe(
-          v.array(fields({ name: about('The name in HDFS.', fileName), text: about('The text.', text) })),
+          v.array(
+            fields({
+              name: about('The file name in HDFS.', fileName),
+              text: about('The contents of the file.', text),
+            }),
+          ),
           v.minLength(1, 'at least one file'),
           v.maxLength(LIMITS.files, `at most ${LIMITS.files} files`),
-          v.description('The files of the input, in order.'),
+          v.description('The input files, in order.'),
         ),
       }),
     ),
     about(
-      'Pairs that the mappers emit: one list for each mapper.',
+      'Key-value pairs for the map tasks to emit.',
       fields({
         pairs: v.pipe(
           v.array(v.pipe(v.array(pair), v.maxLength(LIMITS.pairs, `at most ${LIMITS.pairs} pairs`))),
           v.minLength(1, 'at least one list'),
           v.maxLength(LIMITS.files, `at most ${LIMITS.files} lists`),
-          v.description('One list for each mapper.'),
+          v.description('One list of pairs for each map task.'),
         ),
       }),
     ),
@@ -107,21 +118,24 @@ const source = v.pipe(
 
 const job = choice(
   [
-    about('Counts words, or adds up the values of pairs.', v.literal('wordcount')),
     about(
-      'Functions in JavaScript. They run in an interpreter of their own, which has no clock, no dice and no network.',
+      'The built-in job. It counts words or, if the input is pairs, sums the values of each key.',
+      v.literal('wordcount'),
+    ),
+    about(
+      'Your own functions, in JavaScript. They run in a sandbox without a clock, random numbers or network access.',
       fields({
         map: about(
-          '(file, line) → [[key, value], …]; where the input is pairs, (key, value) → [[key, value], …].',
+          'The map function: (file, line) → [[key, value], …]. If the input is pairs: (key, value) → [[key, value], …].',
           source,
         ),
         combine: v.optional(
           about(
-            '(key, values) → value, of one map task. Without it, a combiner does what reduce does.',
+            'The combine function: (key, values) → value. It runs on the output of one map task. Defaults to the reduce function.',
             source,
           ),
         ),
-        reduce: about('(key, values) → value.', source),
+        reduce: about('The reduce function: (key, values) → value.', source),
       }),
     ),
   ],
@@ -130,21 +144,27 @@ const job = choice(
 )
 
 const worker = fields({
-  name: about('Its name.', workerName),
-  rack: v.optional(about('The rack that it stands in.', name), 'rack1'),
+  name: about('The name of the worker.', workerName),
+  rack: v.optional(about('The rack that contains the worker.', name), 'rack1'),
   slots: v.optional(
-    about('How many maps it runs at once, and how many reduces.', integer(1, LIMITS.slots)),
+    about(
+      'The number of map tasks that the worker can run at once. It can also run this many reduce tasks.',
+      integer(1, LIMITS.slots),
+    ),
     2,
   ),
-  speed: v.optional(about('How fast it computes: 2 is twice as fast.', atLeast(0.01, 100)), 1),
-  disk_mb: v.optional(about('How much fits on its disk. Without it: everything.', atLeast(0.000_001, 1e6))),
+  speed: v.optional(
+    about('The relative speed of the worker: 2 is twice as fast as normal.', atLeast(0.01, 100)),
+    1,
+  ),
+  disk_mb: v.optional(about('The disk capacity in MB. Unlimited by default.', atLeast(0.000_001, 1e6))),
 })
 
 const workers = choice(
   [
-    about('So many workers, named w1, w2, …', integer(1, LIMITS.workers)),
+    about('The number of workers. They are named w1, w2, …', integer(1, LIMITS.workers)),
     about(
-      'The workers.',
+      'A list of workers, each with its own settings.',
       v.pipe(
         v.array(worker),
         v.minLength(1, 'at least one worker'),
@@ -152,7 +172,7 @@ const workers = choice(
       ),
     ),
   ],
-  'a number of workers, or a list of them',
+  'a number of workers or a list of workers',
   (value) => (typeof value === 'number' ? 0 : Array.isArray(value) ? 1 : undefined),
 )
 
@@ -160,49 +180,79 @@ const workers = choice(
 const rate = atLeast(0.000_001, 1e6)
 
 const costs = fields({
-  read_mb_s: v.optional(about('How fast a disk is read.', rate), 100),
-  map_mb_s: v.optional(about('How fast a map goes through its input.', rate), 50),
-  reduce_mb_s: v.optional(about('How fast a reduce sorts and adds up what it fetched.', rate), 50),
-  net_mb_s: v.optional(about('How fast data crosses the network.', rate), 100),
-  task_start_s: v.optional(about('How long it takes to start a task.', atLeast(0, 1000)), 1),
+  read_mb_s: v.optional(about('The disk read rate, in MB/s.', rate), 100),
+  map_mb_s: v.optional(about('The rate at which a map task processes its input, in MB/s.', rate), 50),
+  reduce_mb_s: v.optional(
+    about('The rate at which a reducer sorts and reduces its input, in MB/s.', rate),
+    50,
+  ),
+  net_mb_s: v.optional(about('The network transfer rate, in MB/s.', rate), 100),
+  task_start_s: v.optional(about('The time to start a task, in seconds.', atLeast(0, 1000)), 1),
 })
 
 const bytes = integer(1, 1e9)
 
 export const mapReduceConfigSchema = fields({
-  input: v.optional(about('What the job reads. Without it HDFS runs alone, and there is no job.', input)),
-  job: v.optional(about('What the job does.', job), 'wordcount'),
+  input: v.optional(about('The input of the job. If it is omitted, the scenario runs only HDFS.', input)),
+  job: v.optional(about('The job to run: word count, or your own functions.', job), 'wordcount'),
   words: v.optional(
     about(
-      'What word count takes for a word. asTheyStand: all between two spaces, so that "It" and "it," are two words. plain: words without case and punctuation, in languages without spaces, too. Those are parted by the tables of the browser or of Node, whose versions may differ.',
+      'How word count splits text into words. asTheyStand: split at whitespace, so "It" and "it," are different words. plain: ignore case and punctuation. plain also splits languages that are written without spaces; that result can depend on the browser or Node.js version.',
       v.picklist(['asTheyStand', 'plain']),
     ),
   ),
-  reducers: v.optional(about('How many reduce tasks, so many output files.', integer(1, LIMITS.reducers)), 1),
-  combiner: v.optional(about('Whether maps add up their own pairs before the shuffle.', v.boolean()), false),
+  reducers: v.optional(
+    about('The number of reducers. Each writes one output file.', integer(1, LIMITS.reducers)),
+    1,
+  ),
+  combiner: v.optional(
+    about('Whether each map task runs a combiner on its output before the shuffle.', v.boolean()),
+    false,
+  ),
   partitioner: v.optional(
     about(
-      'Which reducer gets a key: by Java String.hashCode, by the hash of Hadoop Text, or by its first letter: a to z in equal ranges, upper case with lower case, keys that begin with no letter to the first reducer.',
+      'How keys are assigned to reducers. hash: by Java’s String.hashCode. text: by Hadoop’s Text.hashCode. firstLetter: by equal ranges of a to z, ignoring case; all other keys go to reducer 0.',
       v.picklist(['hash', 'text', 'firstLetter']),
     ),
     'hash',
   ),
-  split_bytes: v.optional(about('Bytes of a split. Without it: a block.', bytes)),
-  block_bytes: v.optional(about('Bytes of a block in HDFS.', bytes), 64 * 2 ** 20),
-  replication: v.optional(about('How many datanodes store each block.', integer(1, 10)), 3),
-  workers: about('The nodes that run a tasktracker and a datanode.', workers),
+  split_bytes: v.optional(about('The size of an input split, in bytes. Defaults to the block size.', bytes)),
+  block_bytes: v.optional(about('The size of an HDFS block, in bytes.', bytes), 64 * 2 ** 20),
+  replication: v.optional(
+    about('The replication factor: the number of datanodes that store each block.', integer(1, 10)),
+    3,
+  ),
+  workers: about('The worker machines. Each runs a tasktracker and a datanode.', workers),
   slowstart: v.optional(
-    about('Which fraction of the maps is done before reduces start; 1 is the barrier.', atLeast(0, 1)),
+    about(
+      'The fraction of map tasks that must finish before the reducers start to fetch. With 1, they wait for all map tasks.',
+      atLeast(0, 1),
+    ),
     1,
   ),
-  speculative: v.optional(about('Whether slow tasks get a backup.', v.boolean()), false),
-  heartbeat_s: v.optional(about('How often the master asks the workers.', atLeast(0.1, 1000)), 3),
-  timeout_s: v.optional(about('How long a node is waited for.', atLeast(0.1, 10_000)), 10),
-  costs: v.optional(about('How long the work takes.', costs), {}),
+  speculative: v.optional(
+    about('Whether the master starts backup tasks for stragglers (speculative execution).', v.boolean()),
+    false,
+  ),
+  heartbeat_s: v.optional(about('The interval between heartbeats, in seconds.', atLeast(0.1, 1000)), 3),
+  timeout_s: v.optional(
+    about(
+      'The time without a reply, in seconds, after which a request fails or a node is marked dead.',
+      atLeast(0.1, 10_000),
+    ),
+    10,
+  ),
+  costs: v.optional(
+    about('The processing and transfer rates that determine how long tasks take.', costs),
+    {},
+  ),
 })
 
-const node = about('The worker.', name)
-const user = v.optional(about('Who asks: the client, or a worker that is up.', name), CLIENT)
+const node = about('The name of the worker.', name)
+const user = v.optional(
+  about('The node that makes the request: the client or a running worker.', name),
+  CLIENT,
+)
 const anyFile = about(
   'The name of the file.',
   v.pipe(v.string('a name'), v.maxLength(60, 'at most 60 characters')),
@@ -212,42 +262,46 @@ const ownActions = [
   action('submit', 'The client writes the input to HDFS and submits the job.', {}),
   action(
     'resubmit',
-    'The client runs its job again after a failure, or asks again how it ended; the first time, if it was down when the job was submitted.',
+    'The client runs a failed job again, or asks the master how the job ended. If the client was down at the submit action, it submits the job now.',
     {},
   ),
-  action('slow', 'The worker computes slower from now on; work that it has begun keeps its time.', {
+  action('slow', 'Changes the speed of a worker. Work that has already started is not affected.', {
     node,
-    factor: about('So many times slower; 1 is as before.', atLeast(0.01, 100)),
+    factor: about('The slowdown factor: 2 takes twice as long, and 1 is normal speed.', atLeast(0.01, 100)),
   }),
-  action('read', 'A user reads bytes of a file in HDFS.', {
+  action('read', 'Reads a range of bytes from an HDFS file.', {
     client: user,
     file: anyFile,
-    offset: v.optional(about('The first byte.', integer(0, LIMITS.bytes * 10)), 0),
-    length: about('How many bytes.', integer(1, LIMITS.bytes * 10)),
+    offset: v.optional(about('The offset of the first byte to read.', integer(0, LIMITS.bytes * 10)), 0),
+    length: about('The number of bytes to read.', integer(1, LIMITS.bytes * 10)),
   }),
-  action('write', 'A user writes a new file to HDFS; each line of it says where it stands.', {
+  action('write', 'Writes a new HDFS file. Its contents are generated: each line states its own position.', {
     client: user,
     file: about('The name of the file.', fileName),
-    bytes: about('How many bytes.', integer(1, LIMITS.bytes)),
+    bytes: about('The size of the file, in bytes.', integer(1, LIMITS.bytes)),
   }),
   action(
     'append',
-    'A user appends a record to a file, at least once; a record is at most a quarter of a block. HDFS runs alone.',
+    'Appends a record to a file, at least once. The record can fill at most a quarter of a block. Only for scenarios without a job.',
     {
       client: user,
       file: anyFile,
-      bytes: about('How many bytes.', integer(1, LIMITS.bytes)),
+      bytes: about('The size of the record, in bytes.', integer(1, LIMITS.bytes)),
     },
   ),
   action(
     'rebalance',
-    'The balancer moves blocks until each disk is about as full as the others. HDFS runs alone.',
+    'Runs the balancer, which moves blocks until all disks are about equally full. Only for scenarios without a job.',
     {},
   ),
-  action('delete', 'A user deletes a file. Its name goes at once, its blocks are collected later.', {
-    client: user,
-    file: anyFile,
-  }),
+  action(
+    'delete',
+    'Deletes a file. The name is removed immediately, and the blocks are garbage-collected later.',
+    {
+      client: user,
+      file: anyFile,
+    },
+  ),
 ] as const
 
 export const mapReduceActionSchema = v.variant('do', [...ownActions, ...commonActions(name)])

@@ -38,11 +38,11 @@ export function exploring({ config }: Scenario): Exploring<MapReduceState, MapRe
     essence: (state) => essence(state, settings),
     allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'worker',
     rules: [
-      'Of the nodes only workers crash. Workers answer pings, and who is silent is missed, as often as it takes.',
+      'Only workers can crash. Heartbeats and failure detection run as often as needed.',
       ...(settings.hdfsAlone
         ? []
         : [
-            'The search does not start re-replication, so it does not check that lost replicas are re-created.',
+            'The model checker does not start re-replication, so it does not check that lost replicas are re-created.',
           ]),
     ],
   }

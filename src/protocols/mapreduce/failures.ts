@@ -1,4 +1,5 @@
 import { formatHdfsFailure, type HdfsFailure } from './hdfs/failures.ts'
+import { formatTask } from './words.ts'
 
 /** The functions of a job, by the names that its scenario gives them. */
 export type FunctionName = 'map' | 'combine' | 'reduce'
@@ -20,13 +21,13 @@ export type Failure =
   | { readonly kind: 'taskFailed'; readonly task: string; readonly times: number; readonly cause: Failure }
 
 const LIMIT_TEXTS: Readonly<Record<SandboxLimit, string>> = {
-  steps: 'stopped, because it does not come to an end',
+  steps: 'stopped after too many steps, probably in an infinite loop',
   work: 'stopped, because it exceeds the limit on computation',
   memory: 'stopped, because it exceeds the memory limit',
   nesting: 'stopped, because a value is nested too deeply',
   output: 'stopped, because it exceeds the limit on output size',
-  stack: 'stopped, because it calls itself without end',
-  time: 'stopped, because it takes too long',
+  stack: 'stopped, because its recursion is too deep',
+  time: 'stopped, because it exceeds the time limit',
 }
 
 export function formatFailure(failure: Failure): string {
@@ -34,11 +35,11 @@ export function formatFailure(failure: Failure): string {
     case 'inputMissing':
       return 'the input is not in HDFS'
     case 'noWorkers':
-      return 'no worker is left'
+      return 'all workers are marked dead'
     case 'outputUnavailable':
-      return 'its output cannot be fetched'
+      return 'the reducers cannot fetch its output'
     case 'taskFailed':
-      return `${failure.task} failed ${failure.times} times: ${formatFailure(failure.cause)}`
+      return `${formatTask(failure.task)} failed ${failure.times} times: ${formatFailure(failure.cause)}`
     case 'functionThrew':
       return `${formatLocation(failure)}: ${failure.message}`
     case 'functionStopped':
@@ -53,7 +54,7 @@ function formatLocation(failure: FunctionFailure): string {
   if (line === null) return name
   // An empty loop has no line of its own: the interpreter names the line before it.
   const isLoop = failure.kind === 'functionStopped' && failure.limit === 'steps'
-  return isLoop ? `${name}, from line ${line} on` : `${name}, line ${line}`
+  return isLoop ? `${name}, at or after line ${line}` : `${name}, line ${line}`
 }
 
 /** For a job that gave up on a task, the failure of the task's last attempt. */

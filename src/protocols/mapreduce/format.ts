@@ -67,7 +67,8 @@ function nameFaults({ workers, input }: MapReduceConfig): Fault[] {
   const once = (names: readonly string[], path: readonly (string | number)[]) => {
     const seen = new Set<string>()
     names.forEach((name, i) => {
-      if (seen.has(name)) faults.push(fault(pathText([...path, i, 'name']), 'each name once', name))
+      if (seen.has(name))
+        faults.push(fault(pathText([...path, i, 'name']), 'a name that is not already used', name))
       seen.add(name)
     })
   }
@@ -96,7 +97,7 @@ function sizeFaults(config: MapReduceConfig, document: Fields): Fault[] {
   const faults: Fault[] = []
   const most = (limit: number, what: string) => `at most ${limit} ${what}`
   if (blocks > LIMITS.blocks) {
-    faults.push(fault('config.block_bytes', most(LIMITS.blocks, 'blocks of the input'), blocks))
+    faults.push(fault('config.block_bytes', most(LIMITS.blocks, 'input blocks'), blocks))
   }
   if (maps > LIMITS.splits) {
     const path = config.split_bytes === undefined ? 'config.block_bytes' : 'config.split_bytes'
@@ -104,17 +105,21 @@ function sizeFaults(config: MapReduceConfig, document: Fields): Fault[] {
   }
   if (maps * reducers > LIMITS.fetches) {
     faults.push(
-      fault('config.reducers', most(LIMITS.fetches, 'pairs of a map and a reduce'), maps * reducers),
+      fault(
+        'config.reducers',
+        most(LIMITS.fetches, 'shuffle fetches (map tasks × reducers)'),
+        maps * reducers,
+      ),
     )
   }
   // The output of a reduce is written in blocks, too: a word takes up to its bytes, and a count.
   const outputBlocks = Math.ceil((4 * bytes) / block_bytes) + reducers
   if (faults.length === 0 && outputBlocks > 4 * LIMITS.blocks + LIMITS.reducers) {
-    faults.push(fault('config.block_bytes', most(LIMITS.blocks, 'blocks of the output'), outputBlocks))
+    faults.push(fault('config.block_bytes', most(LIMITS.blocks, 'output blocks'), outputBlocks))
   }
   const beats = heartbeats(config, bytes, maps, document)
   if (beats > LIMITS.heartbeats) {
-    const words = `work that takes at most ${LIMITS.heartbeats} heartbeats of the workers`
+    const words = `a job that needs at most ${LIMITS.heartbeats} worker heartbeats`
     faults.push(fault('config.heartbeat_s', words, Math.round(beats)))
   }
   return faults
@@ -128,9 +133,9 @@ function writeFaults({ block_bytes }: MapReduceConfig, { actions }: Fields): Fau
   const sizes = writes.flatMap(({ bytes }) => (typeof bytes === 'number' ? [bytes] : []))
   const bytes = sizes.reduce((sum, size) => sum + size, 0)
   const blocks = sizes.reduce((sum, size) => sum + Math.ceil(size / block_bytes), 0)
-  if (bytes > LIMITS.bytes) return [fault('actions', `at most ${LIMITS.bytes} bytes that are written`, bytes)]
+  if (bytes > LIMITS.bytes) return [fault('actions', `at most ${LIMITS.bytes} written bytes in total`, bytes)]
   if (blocks <= LIMITS.blocks) return []
-  return [fault('config.block_bytes', `at most ${LIMITS.blocks} blocks that are written`, blocks)]
+  return [fault('config.block_bytes', `at most ${LIMITS.blocks} written blocks in total`, blocks)]
 }
 
 /** How often a task may wait for an answer that does not come before somebody gives it up. */
@@ -184,7 +189,7 @@ function actionFaults(document: Fields, config: Sizes, sound: Sound): Fault[] {
     const faults: Fault[] = []
     const path = (...rest: (string | number)[]) => pathText(['actions', i, ...rest])
     if (action.do === 'submit') {
-      if (submitted) faults.push(fault(path('do'), 'one submit', 'submit'))
+      if (submitted) faults.push(fault(path('do'), 'at most one submit action', 'submit'))
       submitted = true
     }
     const hasInput = isObject(document.config) && document.config.input !== undefined
@@ -192,13 +197,13 @@ function actionFaults(document: Fields, config: Sizes, sound: Sound): Fault[] {
       faults.push(fault('config.input', 'an input for the job', undefined))
     }
     if (hasInput && (action.do === 'append' || action.do === 'rebalance')) {
-      faults.push(fault(path('do'), 'a scenario without config.input, where HDFS runs alone', action.do))
+      faults.push(fault(path('do'), 'a scenario without config.input (HDFS without a job)', action.do))
     }
     const { block_bytes } = config
     if (action.do === 'append' && block_bytes !== undefined && (action.bytes as number) > block_bytes / 4) {
       const most = Math.floor(block_bytes / 4)
       faults.push(
-        fault(path('bytes'), `a record of at most a quarter of a block, ${most} bytes`, action.bytes),
+        fault(path('bytes'), `a record of at most ${most} bytes (a quarter of a block)`, action.bytes),
       )
     }
     const client = action.client as string | undefined
@@ -207,13 +212,14 @@ function actionFaults(document: Fields, config: Sizes, sound: Sound): Fault[] {
     }
     const node = action.node as string | undefined
     if (action.do === 'slow' && !workers.includes(node ?? '')) {
-      faults.push(fault(path('node'), 'a worker', node, workers))
+      faults.push(fault(path('node'), 'the name of a worker', node, workers))
     } else if (node !== undefined && !nodes.includes(node)) {
       faults.push(fault(path('node'), `${CLIENT}, ${MASTER}, ${NAMENODE} or a worker`, node, nodes))
     }
     if (action.do === 'partition') {
       const groups = action.groups as readonly (readonly string[])[]
-      const expected = (name: string) => (nodes.includes(name) ? undefined : 'a node of the cluster')
+      const expected = (name: string) =>
+        nodes.includes(name) ? undefined : 'the name of a node in the cluster'
       faults.push(...groupFaults(groups, ['actions', i, 'groups'], expected, nodes))
     }
     return faults

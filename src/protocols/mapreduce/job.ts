@@ -33,8 +33,10 @@ export function startJob(
     const isOver = before.phase === 'done' || before.phase === 'failed'
     if (isOver) ctx.send(CLIENT, { kind: 'jobEnded', run: before.run, why: before.why })
     ctx.explain?.({
-      says: say`${node(ctx.self)} has the job already`,
-      sends: isOver ? say`tells ${node(CLIENT)} how it ended` : say`says so to ${node(CLIENT)}`,
+      says: say`The ${node(ctx.self)} has already accepted this job`,
+      sends: isOver
+        ? say`tells the ${node(CLIENT)} how the job ended`
+        : say`confirms this to the ${node(CLIENT)} again`,
     })
     return
   }
@@ -63,8 +65,8 @@ export function startJob(
   ctx.explain?.({
     line: 'run.splits',
     value: counted(files.length, 'file'),
-    says: say`${node(ctx.self)} ${change('accepts the job')}`,
-    sends: say`asks ${node(NAMENODE)} for the blocks of its input`,
+    says: say`The ${node(ctx.self)} ${change('accepts the job')}`,
+    sends: say`asks the ${node(NAMENODE)} where the input blocks are stored`,
   })
 }
 
@@ -100,8 +102,8 @@ export function makeTasks(
   ctx.setTimer({ kind: 'tick' }, settings.heartbeat_us, 'background')
   ctx.explain?.({
     line: 'run.tasks',
-    value: `${counted(job.maps.length, 'map')}, ${counted(reducers, 'reduce')}`,
-    says: say`${node(ctx.self)} ${change(`makes ${counted(job.maps.length, 'map')} and ${counted(reducers, 'reduce')}`)}`,
+    value: `M = ${job.maps.length}, R = ${reducers}`,
+    says: say`The ${node(ctx.self)} ${change(`creates ${counted(job.maps.length, 'map task')}`)}, one per input split, and ${counted(reducers, 'reducer')}`,
   })
 }
 
@@ -159,8 +161,8 @@ export function endJob(
     value: job.phase,
     ...(why === null
       ? {}
-      : { says: say`${node(ctx.self)} ${change('gives up the job')}: ${formatFailureCode(why)}` }),
-    sends: say`tells ${node(CLIENT)} that the job ${why === null ? 'is done' : 'has failed'}`,
+      : { says: say`The ${node(ctx.self)} ${change('aborts the job')}: ${formatFailureCode(why)}` }),
+    sends: say`tells the ${node(CLIENT)} that the job ${why === null ? 'is done' : 'has failed'}`,
     milestone: failure === null ? milestones.jobDone() : milestones.jobFailed(),
   })
 }
@@ -177,8 +179,8 @@ export function closeJob(job: Job, ctx: MapReduceContext): void {
     ...(isLate ? { routine: true } : {}),
     says:
       job.why === null
-        ? say`${node(ctx.self)} closes the job: ${counted(REDUCE_OUTPUT_RECORDS, 'key')} in the output, ${SHUFFLED_BYTES} B shuffled`
-        : say`${node(ctx.self)} closes the job, which has failed: ${formatFailureCode(job.why)}`,
+        ? say`The ${node(ctx.self)} closes the finished job. The shuffle moved ${counted(SHUFFLED_BYTES, 'byte')}, and the output has ${counted(REDUCE_OUTPUT_RECORDS, 'key')}`
+        : say`The ${node(ctx.self)} closes the failed job: ${formatFailureCode(job.why)}`,
   })
 }
 

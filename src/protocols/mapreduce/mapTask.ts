@@ -26,13 +26,16 @@ export function startMap(
   const { task, attempt, split } = message
   const id = attemptId('map', task, attempt)
   if (Object.hasOwn(w.maps, id)) {
-    ctx.announce?.({ routine: true, says: say`${node(ctx.self)} knows of ${id} already` })
+    ctx.announce?.({
+      routine: true,
+      says: say`Worker ${node(ctx.self)} ignores the assignment, because it has already started map task ${task}`,
+    })
     return
   }
   ctx.explain?.({
     line: 'map.read',
     value: `${split.length} B of ${split.file}`,
-    says: say`${node(ctx.self)} ${change(`starts m${task}`)}, bytes ${split.offset} to ${split.offset + split.length} of ${split.file}`,
+    says: say`Worker ${node(ctx.self)} ${change(`starts map task ${task}`)} on a ${split.length}-byte input split`,
   })
   const read = startRead(id, split.file, split.offset, split.offset + split.length, settings, ctx)
   const started: MapAttempt = {
@@ -62,9 +65,9 @@ export function mapGoesOn(w: WorkerState, a: MapAttempt, settings: Settings, ctx
   if (goesOn) {
     ctx.explain?.({
       line: 'map.finish',
-      value: 'the last line goes on',
+      value: 'the line continues',
       outcome: true,
-      says: say`Its last line goes on after byte ${end}`,
+      says: say`It must read on to finish the last line`,
     })
     const blockEnd = (Math.floor(end / settings.blockBytes) + 1) * settings.blockBytes
     readOn(a.read, Math.min(end + BUFFER_BYTES, blockEnd, split.fileBytes), settings, ctx)
@@ -75,7 +78,7 @@ export function mapGoesOn(w: WorkerState, a: MapAttempt, settings: Settings, ctx
   a.timers = (['mapped', 'worked'] as const).map((kind) =>
     ctx.setTimer({ kind, attempt: a.id }, duration_us, 'background'),
   )
-  ctx.explain?.({ line: 'map.map', value: `${a.read.data.length} B`, sends: say`begins to map` })
+  ctx.explain?.({ line: 'map.map', value: `${a.read.data.length} B`, sends: say`starts running map()` })
 }
 
 /**
@@ -93,7 +96,10 @@ function emitted(a: MapAttempt, { shape }: Settings, ctx: MapReduceContext): Exp
     emittedOf(records.slice(0, PREVIEW_LINES.counted), shape, a.split.file).flat(),
   )
   if (pairs instanceof FunctionError) {
-    return { line: 'map.map', says: say`${node(ctx.self)} ${change(`cannot map its split`)}` }
+    return {
+      line: 'map.map',
+      says: say`Worker ${node(ctx.self)} runs map task ${a.task}, but ${change('map() fails')}`,
+    }
   }
   if (records.length > PREVIEW_LINES.counted) {
     const lines = counted(records.length, 'line')
@@ -101,13 +107,13 @@ function emitted(a: MapAttempt, { shape }: Settings, ctx: MapReduceContext): Exp
     return {
       line: 'map.map',
       value: lines,
-      says: say`${node(ctx.self)} ${change(`maps its ${lines}`)}: ${first} …`,
+      says: say`Worker ${node(ctx.self)} ${change(`runs map() on ${lines}`)} for map task ${a.task} and emits ${first} …`,
     }
   }
   const says =
     pairs.length === 0
-      ? say`${node(ctx.self)} maps its split, in which ${change('no record begins')}`
-      : say`${node(ctx.self)} maps its split to ${change(counted(pairs.length, 'pair'))}: ${emittedText(pairs)}`
+      ? say`Worker ${node(ctx.self)} runs map task ${a.task}, which ${change('emits no pairs')}${records.length === 0 ? ', because it has no input line of its own' : ''}`
+      : say`Map task ${a.task} on worker ${node(ctx.self)} ${change(`emits ${counted(pairs.length, 'pair')}`)}: ${emittedText(pairs)}`
   return { line: 'map.map', value: counted(pairs.length, 'pair'), says }
 }
 
@@ -123,7 +129,8 @@ export function finishMap(a: MapAttempt, settings: Settings, ctx: MapReduceConte
   a.output = output
   a.report = report
   const written = output.reduce((sum, partition) => sum + partition.records, 0)
-  if (settings.shape.combiner) ctx.explain?.({ line: 'map.combine', value: `${written} are left` })
+  if (settings.shape.combiner)
+    ctx.explain?.({ line: 'map.combine', value: `${report.outputRecords} → ${counted(written, 'pair')}` })
   ctx.explain?.({
     line: 'map.write',
     value: counted(written, 'pair'),
@@ -132,14 +139,16 @@ export function finishMap(a: MapAttempt, settings: Settings, ctx: MapReduceConte
   reportMap(a, ctx)
 }
 
-/** "w1 combines its 8 pairs to 3 and writes them to its disk". */
+/** "Worker w1 combines 8 pairs into 3 and writes them to its local disk". */
 function wrote(emitted: number, written: number, settings: Settings, ctx: MapReduceContext): Sentence {
-  if (emitted === 0) return say`${node(ctx.self)} ${change('writes empty parts')} to its disk`
+  if (emitted === 0)
+    return say`Worker ${node(ctx.self)} has no pairs, so it ${change('writes empty partitions')} to its local disk`
   if (!settings.shape.combiner) {
-    return say`${node(ctx.self)} partitions its pairs and ${change(`writes ${counted(written, 'pair')}`)} to its disk`
+    return say`Worker ${node(ctx.self)} partitions ${counted(written, 'pair')} by key and ${change('writes the partitions')} to its local disk`
   }
-  const combined = change(`writes ${counted(written, 'combined pair')}`)
-  return say`${node(ctx.self)} combines its ${counted(emitted, 'pair')} and ${combined} to its disk`
+  const result =
+    written === emitted ? 'finds nothing to combine' : `combines ${counted(emitted, 'pair')} into ${written}`
+  return say`Worker ${node(ctx.self)} ${change(result)} and writes ${counted(written, 'pair')} to its local disk`
 }
 
 /** Tells the master that the map is done; told again when the master asks. */
@@ -149,7 +158,7 @@ export function reportMap(a: MapAttempt, ctx: MapReduceContext): void {
   ctx.explain?.({
     line: 'map.done',
     value: `m${task}`,
-    sends: say`tells ${node(MASTER)} that m${task} is done`,
+    sends: say`tells the ${node(MASTER)} that map task ${task} is done`,
   })
 }
 

@@ -69,7 +69,7 @@ export function master(
       else
         ctx.announce?.({
           routine: true,
-          says: say`${node(ctx.self)} stops pinging the workers, because the job is over`,
+          says: say`The ${node(ctx.self)} stops pinging the workers, because the job is over`,
         })
     },
 
@@ -105,8 +105,13 @@ function tick(m: MasterState, job: Job, settings: Settings, ctx: MapReduceContex
   }
   ctx.setTimer({ kind: 'tick' }, settings.heartbeat_us, 'background')
   if (silent.length + backups > 0) return
-  ctx.explain?.({ line: 'tick.lost', value: 'w is silent', outcome: false })
-  ctx.announce?.({ line: 'tick.ping', routine: true, sends: say`pings ${counted(live.length, 'worker')}` })
+  ctx.explain?.({ line: 'tick.lost', value: 'no timeout', outcome: false })
+  ctx.announce?.({
+    line: 'tick.ping',
+    routine: true,
+    says: say`The ${node(ctx.self)} checks that its workers are alive`,
+    sends: say`pings ${counted(live.length, 'worker')}`,
+  })
 }
 
 /** A worker's heartbeat. What it does not know of was lost on its way, and is sent again. */
@@ -132,7 +137,9 @@ function pong(
   }
   ctx.announce?.({
     line: 'tick.ping',
-    ...(lost.length > 0 ? {} : { routine: true, says: say`${node(ctx.self)} hears from ${node(from)}` }),
+    ...(lost.length > 0
+      ? {}
+      : { routine: true, says: say`The ${node(ctx.self)} receives a heartbeat from worker ${node(from)}` }),
   })
 }
 
@@ -140,7 +147,7 @@ function pong(
 function tellAgain(job: Job, attempt: AttemptId, worker: string, ctx: MapReduceContext): void {
   const sources = sourcesOf(job, taskOf(attempt).task).filter((source) => source !== null)
   ctx.send(worker, { kind: 'outputs', attempt, version: job.version, complete: true, sources })
-  ctx.explain?.({ sends: say`tells ${node(worker)} again where the outputs of the maps are` })
+  ctx.explain?.({ sends: say`resends the map output locations to worker ${node(worker)}` })
 }
 
 /** A worker is back. What ran there before is gone. */
@@ -163,8 +170,8 @@ function register(
   ctx.explain?.({
     line: 'tick.ping',
     value: from,
-    says: say`${node(ctx.self)} ${change(`counts on ${from}`)} again`,
-    sends: say`tells ${node(from)}`,
+    says: say`The ${node(ctx.self)} ${change(`registers worker ${from}`)} as alive`,
+    sends: say`confirms the registration`,
   })
   if (job?.phase === 'running') schedule(m, job, settings, ctx)
 }
@@ -175,7 +182,9 @@ function hasCopied(job: Job, id: string, ctx: MapReduceContext): void {
   const record = job.reduces[task]?.attempts[attempt]
   if (record === undefined || record.copied) return
   record.copied = true
-  ctx.explain?.({ says: say`${node(ctx.self)} learns that r${task} has every piece` })
+  ctx.explain?.({
+    says: say`The ${node(ctx.self)} learns that reducer ${task} has fetched all its input${mayForgetOutputs(job) ? ', which ends the shuffle' : ''}`,
+  })
   if (mayForgetOutputs(job)) ctx.announce?.({ milestone: milestones.shuffleDone() })
 }
 
@@ -184,15 +193,17 @@ function noAnswer(m: MasterState, job: Job, settings: Settings, ctx: MapReduceCo
   job.timer = null
   job.tries++
   const asked = job.phase === 'splitting' ? NAMENODE : CLIENT
-  ctx.explain?.({ says: say`${node(ctx.self)} has no answer from ${node(asked)}` })
+  ctx.explain?.({ says: say`The ${node(ctx.self)} times out waiting for the ${node(asked)}` })
   if (job.phase === 'splitting') {
     if (job.tries >= MAX_TRIES) return endJob(m, job, { kind: 'noAnswer', node: NAMENODE }, settings, ctx)
     ctx.send(NAMENODE, { kind: 'listBlocks', files: [...job.files] })
-    ctx.explain?.({ sends: say`asks ${node(NAMENODE)} again for ${listed([...job.files])}` })
+    ctx.explain?.({
+      sends: say`asks the ${node(NAMENODE)} again for the blocks of ${listed([...job.files])}`,
+    })
   } else {
     if (job.tries >= MAX_TRIES) return
     ctx.send(CLIENT, { kind: 'jobEnded', run: job.run, why: job.why })
-    ctx.explain?.({ sends: say`tells ${node(CLIENT)} again that the job is over` })
+    ctx.explain?.({ sends: say`tells the ${node(CLIENT)} again that the job has ended` })
   }
   job.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.wait(0), 'foreground')
 }

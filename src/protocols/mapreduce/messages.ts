@@ -165,13 +165,13 @@ export type Described =
 export function label(message: MapReduceMessage): string {
   switch (message.kind) {
     case 'submit':
-      return 'job'
+      return 'submit job'
     case 'submitted':
-      return 'accepted'
+      return 'job accepted'
     case 'listBlocks':
-      return 'blocks?'
+      return 'list blocks'
     case 'blocks':
-      return 'blocks'
+      return 'block list'
     case 'ping':
       return 'ping'
     case 'pong':
@@ -185,7 +185,9 @@ export function label(message: MapReduceMessage): string {
     case 'assignReduce':
       return `run r${message.task}`
     case 'outputs':
-      return message.sources.map(({ map, worker }) => `m${map} ${worker ?? 'lost'}`).join(', ')
+      return message.sources
+        .map(({ map, worker }) => (worker === null ? `m${map} output lost` : `m${map} output on ${worker}`))
+        .join(', ')
     case 'mapDone':
       return `m${message.task} done`
     case 'reduceDone':
@@ -195,17 +197,17 @@ export function label(message: MapReduceMessage): string {
     case 'kill':
       return `kill ${message.attempt}`
     case 'fetch':
-      return `m${message.map}?`
+      return `fetch m${message.map}`
     case 'piece':
-      return message.piece === null ? `no m${message.map}` : pairsText(message.piece)
+      return message.piece === null ? `m${message.map} not found` : pairsText(message.piece)
     case 'fetchFailed':
-      return `no m${message.map}`
+      return `cannot fetch m${message.map}`
     case 'copied':
-      return `${message.attempt} has every piece`
+      return `${message.attempt} has all input`
     case 'jobEnded':
       return message.why === null ? 'job done' : 'job failed'
     case 'noted':
-      return 'noted'
+      return 'result received'
     default:
       return hdfsLabel(message)
   }

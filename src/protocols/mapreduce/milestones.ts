@@ -1,22 +1,23 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import { RELEASED_LABELS } from './releasedLabels.ts'
+import { formatTask } from './words.ts'
 
 /** The milestones of MapReduce and HDFS. */
 export const milestones = defineMilestones(
   {
-    inputWritten: () => 'written to HDFS',
-    backupTask: (task: string) => `backup of ${task}`,
-    rerunTask: (task: string) => `${task} runs again`,
-    mapsDone: () => 'maps done',
-    mapsDoneAgain: () => 'maps done again',
-    shuffleDone: () => 'shuffle done',
-    reduceDone: (reducer: number) => `r${reducer} done`,
-    jobDone: () => 'job done',
-    jobFailed: () => 'job failed',
-    rerunJob: () => 'job runs again',
-    slowDown: (worker: string) => `${worker} is slow`,
-    speedUp: (worker: string) => `${worker} is fast again`,
-    workerFailed: (worker: string) => `${worker} fails`,
+    inputWritten: () => 'Input in HDFS',
+    backupTask: (task: string) => `Backup of ${formatTask(task)}`,
+    rerunTask: (task: string) => `Re-execute ${formatTask(task)}`,
+    mapsDone: () => 'Maps done',
+    mapsDoneAgain: () => 'Maps done again',
+    shuffleDone: () => 'Shuffle done',
+    reduceDone: (reducer: number) => `Reducer ${reducer} done`,
+    jobDone: () => 'Job done',
+    jobFailed: () => 'Job failed',
+    rerunJob: () => 'Job restarted',
+    slowDown: (worker: string) => `${worker} slows down`,
+    speedUp: (worker: string) => `${worker} speeds up`,
+    workerFailed: (worker: string) => `${worker} marked dead`,
     fileWritten: (file: string) => `${file} written`,
     leaseRecovered: (file: string) => `lease on ${file} expired`,
     recordAppended: (file: string) => `appended to ${file}`,

@@ -11,10 +11,11 @@ export function objections(action: Action, world: World<MapReduceState>): Fault[
   if (action.do === 'submit' || action.do === 'resubmit') {
     if (world.status(CLIENT) !== 'up') return because('The client is down.')
     const { client } = clusterOf(world)
-    if (client.input.length === 0) return because('There is no job: the scenario has no input.')
-    if (action.do === 'submit' && client.phase !== 'idle') return because('The job was submitted already.')
+    if (client.input.length === 0) return because('This scenario has no job, because it has no input.')
+    if (action.do === 'submit' && client.phase !== 'idle')
+      return because('The job has already been submitted.')
     if (action.do === 'resubmit' && !['idle', 'failed', 'waiting'].includes(client.phase)) {
-      return because('The job has not failed.')
+      return because('Only a failed job can be run again.')
     }
     return []
   }
@@ -28,14 +29,14 @@ export function objections(action: Action, world: World<MapReduceState>): Fault[
     const isThere = fileNames(namenode).includes(file)
     // A second writer of an open file is let through, so that the user sees the namenode refuse it.
     if (action.do === 'write' && Object.hasOwn(namenode.files, file))
-      return because(`There is a file ${file} in HDFS already.`)
-    if (action.do !== 'write' && !isThere) return because(`There is no file ${file} in HDFS.`)
+      return because(`A file named ${file} already exists in HDFS.`)
+    if (action.do !== 'write' && !isThere) return because(`HDFS has no file named ${file}.`)
     return []
   }
   const { node } = action
   if (node === undefined) return []
   const status = world.status(node)
-  if (status === undefined) return because(`There is no node ${node}.`)
-  if (action.do === 'recover') return status === 'up' ? because(`${node} is not down.`) : []
-  return status === 'up' ? [] : because(`${node} is down.`)
+  if (status === undefined) return because(`There is no node named ${node}.`)
+  if (action.do === 'recover') return status === 'up' ? because(`Node ${node} is already running.`) : []
+  return status === 'up' ? [] : because(`Node ${node} is down.`)
 }

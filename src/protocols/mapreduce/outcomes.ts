@@ -16,7 +16,7 @@ import type {
   TrackedWorker,
 } from './state.ts'
 import { attemptId, taskOf } from './state.ts'
-import { listed } from './words.ts'
+import { formatTask, formatTasks } from './words.ts'
 
 type Received<K extends JobMessage['kind']> = Extract<JobMessage, { kind: K }>
 
@@ -47,8 +47,8 @@ export function mapDone(m: MasterState, job: Job, message: Received<'mapDone'>, 
     line: 'done.keep',
     value: `m${task} on ${record.worker}`,
     says: isLast
-      ? say`${node(ctx.self)} notes that m${task} is done, and with it ${change('every map')}`
-      : say`${node(ctx.self)} ${change(`notes that m${task} is done`)}, on ${node(record.worker)}`,
+      ? say`The ${node(ctx.self)} learns that map task ${task} is done, which ${change('ends the map phase')}`
+      : say`The ${node(ctx.self)} records that ${change(`map task ${task} is done`)} and that its output is on worker ${node(record.worker)}`,
     ...(isLast ? { milestone: job.barriers > 1 ? milestones.mapsDoneAgain() : milestones.mapsDone() } : {}),
   })
   killOthers(m, found, 'map', task, ctx)
@@ -79,8 +79,8 @@ export function reduceDone(
     line: 'done.keep',
     value: `r${task}`,
     says: isLast
-      ? say`${node(ctx.self)} notes that r${task} is done, and with it ${change('every reduce')}`
-      : say`${node(ctx.self)} ${change(`notes that r${task} is done`)}`,
+      ? say`The ${node(ctx.self)} learns that reducer ${task} is done, which ${change('ends the reduce phase')}`
+      : say`The ${node(ctx.self)} records that ${change(`reducer ${task} is done`)}`,
     ...(isLast ? {} : { milestone: milestones.reduceDone(task) }),
   })
   killOthers(m, found, 'reduce', task, ctx)
@@ -104,7 +104,7 @@ export function attemptFailed(
   ctx.explain?.({
     line: 'tick.rerun',
     value: message.attempt,
-    says: say`${node(ctx.self)} learns that ${change(`${message.attempt} has failed`)}: ${formatFailureCode(message.why)}`,
+    says: say`The ${node(ctx.self)} learns that ${change(`an attempt at ${formatTask(message.attempt)} has failed`)}: ${formatFailureCode(message.why)}`,
   })
   if (failures(found) >= MAX_FAILURES) {
     const cause = decodeFailure(message.why)
@@ -128,7 +128,7 @@ export function fetchFailed(
     return notCounted(ctx)
   found.fetchFailures++
   ctx.explain?.({
-    says: say`${node(ctx.self)} learns that m${map} cannot be fetched from ${node(found.output.worker)}`,
+    says: say`The ${node(ctx.self)} learns that the output of map task ${map} cannot be fetched from worker ${node(found.output.worker)}`,
   })
   if (!gone && found.fetchFailures < MAX_FETCH_FAILURES) return
   const record = found.attempts[attempt] as AttemptRecord
@@ -139,7 +139,7 @@ export function fetchFailed(
     return endJob(m, job, { kind: 'taskFailed', task: found.id, times: MAX_FAILURES, cause }, settings, ctx)
   }
   loseOutput(job, map)
-  ctx.explain?.({ line: 'tick.rerun', value: `m${map}`, says: say`It lets m${map} ${change('run again')}` })
+  ctx.explain?.({ line: 'tick.rerun', value: `m${map}`, says: say`It must ${change('re-execute')} the task` })
   announce(job, [map], ctx)
 }
 
@@ -148,11 +148,12 @@ export function workerLost(
   m: MasterState,
   job: Job,
   name: string,
-  { lines }: Settings,
+  { lines, patience }: Settings,
   ctx: MapReduceContext,
 ): void {
   const w = m.workers[name] as TrackedWorker
   w.alive = false
+  const hasTimedOut = job.tick - w.heard - 1 >= patience
   const again: string[] = []
   for (const id of [...w.maps, ...w.reduces]) {
     const { kind, task, attempt } = taskOf(id)
@@ -166,7 +167,9 @@ export function workerLost(
     line: 'tick.lost',
     value: name,
     outcome: true,
-    says: say`${node(ctx.self)} ${change(`gives up ${name}`)}, which does not answer`,
+    says: hasTimedOut
+      ? say`The ${node(ctx.self)} ${change(`marks worker ${name} dead`)} after missed heartbeats`
+      : say`The ${node(ctx.self)} learns that ${change(`worker ${name} has restarted`)}`,
     milestone: milestones.workerFailed(name),
   })
   if (lines.runsAgain) again.push(...runLostMapsAgain(m, job, ctx))
@@ -174,7 +177,7 @@ export function workerLost(
   ctx.explain?.({
     line: 'tick.rerun',
     value: again.join(', '),
-    says: say`It lets ${listed(again)} ${change('run again')}`,
+    says: say`It must ${change('re-execute')} ${formatTasks(again)}`,
   })
 }
 
@@ -235,7 +238,7 @@ function announce(job: Job, maps: readonly number[], ctx: MapReduceContext): voi
     return copying.length > 0 ? [id] : []
   })
   if (told.length > 0) {
-    ctx.explain?.({ line: 'done.tell', value: told.join(', '), sends: say`tells ${listed(told)}` })
+    ctx.explain?.({ line: 'done.tell', value: told.join(', '), sends: say`notifies ${formatTasks(told)}` })
   }
 }
 
@@ -264,7 +267,7 @@ function killOthers(
     ctx.explain?.({
       line: 'done.kill',
       value: attempt,
-      sends: say`stops ${attempt} on ${node(record.worker)}`,
+      sends: say`kills the slower attempt on ${node(record.worker)}`,
     })
   }
 }
@@ -295,6 +298,6 @@ function notCounted(ctx: MapReduceContext): void {
     outcome: false,
     value: 'first',
     routine: true,
-    says: say`${node(ctx.self)} has settled that already`,
+    says: say`The ${node(ctx.self)} ignores this task report, because it is a duplicate or out of date`,
   })
 }

@@ -4,9 +4,9 @@ import { inputFiles } from './input.ts'
 import { splitCount } from './splits.ts'
 
 const PARTITIONERS = {
-  hash: 'keys by the hash of the string',
-  text: 'keys by the hash of Hadoop Text',
-  firstLetter: 'keys by their first letter',
+  hash: 'partitioning by String hash',
+  text: 'partitioning by Hadoop Text hash',
+  firstLetter: 'partitioning by first letter',
 } as const
 
 const counted = (count: number, thing: string) => `${count} ${thing}${count === 1 ? '' : 's'}`
@@ -17,17 +17,17 @@ export function parameters({ config, files }: Scenario): Record<string, string> 
   const bytes = job.split_bytes ?? job.block_bytes
   const mappers = inputFiles(job, files).reduce((sum, { data }) => sum + splitCount(data.length, bytes), 0)
   return {
-    functions: job.job === 'wordcount' ? 'built-in functions' : 'own functions',
-    words: job.words === 'plain' ? 'words without case and punctuation' : 'words as they stand',
+    functions: job.job === 'wordcount' ? 'built-in functions' : 'custom functions',
+    words: job.words === 'plain' ? 'case and punctuation ignored' : 'case and punctuation kept',
     mappers: counted(mappers, 'mapper'),
     reducers: counted(job.reducers, 'reducer'),
     workers: counted(workersOf(job).length, 'worker'),
     racks: counted(new Set(workersOf(job).map(({ rack }) => rack)).size, 'rack'),
     combiner: job.combiner ? 'a combiner' : 'no combiner',
     partitioner: PARTITIONERS[job.partitioner],
-    speculative: job.speculative ? 'backups of slow tasks' : 'no backups',
-    slowstart: `reduces from ${Math.round(job.slowstart * 100)}% of the maps on`,
-    replication: `${counted(job.replication, 'replica')} a block`,
+    speculative: job.speculative ? 'backup tasks' : 'no backup tasks',
+    slowstart: `reducers starting after ${Math.round(job.slowstart * 100)}% of the map tasks`,
+    replication: `${counted(job.replication, 'replica')} per block`,
     heartbeat: `a heartbeat every ${job.heartbeat_s} s`,
   }
 }

@@ -192,7 +192,7 @@ export function copiedTwice({ copied, id }: ReduceAttempt): readonly string[] {
 const NO_JOB = undecided('no job yet')
 const FAILED = vacuous('the job has failed')
 
-const NO_DIRECT_COUNT = undecided('the functions fail when they run on the whole input at once')
+const NO_DIRECT_COUNT = undecided('the functions fail in a sequential run')
 
 function whenComplete({ files, reducers, wrong, expected }: Output, holds: boolean): Verdict {
   if (reducers === 0) return NO_JOB
@@ -205,8 +205,9 @@ function whenComplete({ files, reducers, wrong, expected }: Output, holds: boole
 export const mapReduceProperties = propertySuite<MapReduceState, Survey>(survey, [
   {
     name: 'EachSplitCountedOnce',
-    label: 'Each split counted once',
-    meaning: 'No reduce takes the output of a map twice, however often the map ran (OSDI 2004, section 3.3).',
+    label: 'Each input split is counted once',
+    meaning:
+      'No reducer uses the output of a map task twice, even if the task was re-executed (MapReduce, OSDI 2004, section 3.3).',
     kind: 'always',
     check({ cluster }) {
       const { job } = cluster.master
@@ -217,15 +218,16 @@ export const mapReduceProperties = propertySuite<MapReduceState, Survey>(survey,
   },
   {
     name: 'CountsAddUp',
-    label: 'Counts add up',
-    meaning: 'The sum of the output is the sum of what a direct count of the input finds.',
+    label: 'The output has the correct total',
+    meaning: 'The values in the output files add up to the same total as in a sequential run on one machine.',
     kind: 'eventually',
     check: ({ output }) => whenComplete(output, hasExpectedSum(output)),
   },
   {
     name: 'OutputIsDirectCount',
-    label: 'Output is the direct count',
-    meaning: 'Every word of the input is in the output once, with its count, and nothing else is (R3).',
+    label: 'Output matches a sequential run',
+    meaning:
+      'The output files contain exactly the key-value pairs that a sequential run on one machine produces, each key once.',
     kind: 'eventually',
     check: ({ output }) =>
       whenComplete(output, output.wrong.length === 0 && output.words === output.expected.counts.size),

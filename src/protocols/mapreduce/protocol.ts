@@ -5,6 +5,7 @@ import { codeOf } from '../../engine/scenario/bends.ts'
 import { client } from './client.ts'
 import { type MapReduceAction, type MapReduceConfig, workersOf } from './config.ts'
 import { exploring } from './exploring.ts'
+import { fieldLabels } from './fieldLabels.ts'
 import { mapReduceFormat } from './format.ts'
 import { namenode } from './hdfs/namenode.ts'
 import { isMaintenancePending, isRepairBlocked, startMaintenanceOnDemand } from './hdfs/onDemand.ts'
@@ -53,6 +54,7 @@ export const mapreduce: MapReduceProtocol = {
   lab: 'mapreduce',
   format: mapReduceFormat,
   suite: mapReduceProperties,
+  fieldLabels,
   skipsAction,
   monitors,
   exploring,

@@ -21,7 +21,7 @@ import {
   type WorkerState,
 } from './state.ts'
 import { runReduce } from './wordCount.ts'
-import { briefly, counted, pairsText } from './words.ts'
+import { briefly, counted, formatTasks, pairsText } from './words.ts'
 
 type Received<K extends JobMessage['kind']> = Extract<JobMessage, { kind: K }>
 
@@ -35,13 +35,16 @@ export function startReduce(
   const { task, attempt, version, sources } = message
   const id = attemptId('reduce', task, attempt)
   if (Object.hasOwn(w.reduces, id)) {
-    ctx.announce?.({ routine: true, says: say`${node(ctx.self)} knows of ${id} already` })
+    ctx.announce?.({
+      routine: true,
+      says: say`Worker ${node(ctx.self)} ignores the assignment, because it has already started reducer ${task}`,
+    })
     return
   }
   ctx.explain?.({
     line: 'reduce.for',
-    value: counted(sources.length, 'map'),
-    says: say`${node(ctx.self)} ${change(`starts r${task}`)}`,
+    value: counted(sources.length, 'map task'),
+    says: say`Worker ${node(ctx.self)} ${change(`starts reducer ${task}`)}`,
   })
   const started: ReduceAttempt = {
     id,
@@ -77,7 +80,10 @@ export function hearOfOutputs(
 ): void {
   if (message.version <= a.version) {
     // What has been overtaken would hide an output that is there, and nobody would tell of it again.
-    ctx.announce?.({ routine: true, says: say`${node(ctx.self)} has newer word of the outputs` })
+    ctx.announce?.({
+      routine: true,
+      says: say`Reducer ${a.task} on ${node(ctx.self)} ignores these map output locations, because it already has newer ones`,
+    })
     return
   }
   if (message.complete) a.version = message.version
@@ -88,11 +94,13 @@ export function hearOfOutputs(
   const there = message.sources.filter(({ worker }) => worker !== null).map(({ map }) => `m${map}`)
   ctx.explain?.({
     line: 'reduce.for',
-    value: message.sources.map(({ map, worker }) => `m${map} on ${worker ?? 'none'}`).join(', '),
+    value: message.sources
+      .map(({ map, worker }) => (worker === null ? `m${map} lost` : `m${map} on ${worker}`))
+      .join(', '),
     says:
       there.length > 0
-        ? say`${node(ctx.self)} learns for r${a.task} where ${there.join(', ')} can be fetched`
-        : say`${node(ctx.self)} learns for r${a.task} that the output of ${lost.join(', ')} is lost`,
+        ? say`Reducer ${a.task} on ${node(ctx.self)} learns where to fetch the output of ${formatTasks(there)}`
+        : say`Reducer ${a.task} on ${node(ctx.self)} learns that the output of ${formatTasks(lost)} is lost`,
   })
   copyNext(w, a, settings, ctx)
 }
@@ -121,8 +129,8 @@ function copyNext(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: Map
       take(a, map, attempt, worker, piece)
       ctx.explain?.({
         line: 'reduce.fetch',
-        value: pairsText(piece),
-        says: say`It takes ${change(briefly(piece))} of m${map} from its own disk`,
+        value: briefly(piece),
+        says: say`It reads ${change(briefly(piece))} from its local disk`,
       })
     } else if (worker === ctx.self) {
       a.stalled.push(map)
@@ -135,7 +143,7 @@ function copyNext(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: Map
       ctx.explain?.({
         line: 'reduce.fetch',
         value: `m${map} on ${worker}`,
-        sends: say`asks ${node(worker)} for its part of m${map}, for r${a.task}`,
+        sends: say`asks ${node(worker)} for its partition from map task ${map}`,
       })
     }
   }
@@ -149,8 +157,7 @@ function copyNext(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: Map
   ctx.explain?.({
     line: 'reduce.sort',
     value: counted(bytes, 'byte'),
-    says: say`r${a.task} ${change('has every piece')}, so ${node(ctx.self)} can sort`,
-    sends: say`tells ${node(MASTER)}`,
+    says: say`It ${change('has all its input')} and starts to sort`,
   })
 }
 
@@ -181,10 +188,12 @@ export function serveFetch(
     value: piece === null ? 'none' : counted(piece.records, 'pair'),
     says:
       piece === null
-        ? say`${node(ctx.self)} does not have the output of m${map}`
-        : say`${node(ctx.self)} reads part ${partition} of m${map} from its local disk`,
+        ? say`Worker ${node(ctx.self)} no longer has the output of map task ${map}`
+        : say`Worker ${node(ctx.self)} reads partition ${partition} of map task ${map}’s output from its local disk`,
     sends:
-      piece === null ? say`says so to ${node(from)}` : say`sends ${call(briefly(piece))} to ${node(from)}`,
+      piece === null
+        ? say`reports this to reducer ${partition} on ${node(from)}`
+        : say`sends ${call(briefly(piece))} to reducer ${partition} on ${node(from)}`,
   })
 }
 
@@ -198,20 +207,25 @@ export function receivePiece(
   const { map, attempt, piece } = message
   const { fetching } = a
   if (fetching?.map !== map || fetching.attempt !== attempt) {
-    ctx.explain?.({ says: say`${node(ctx.self)} does not wait for m${map} and leaves it` })
+    ctx.explain?.({
+      says: say`Reducer ${a.task} on ${node(ctx.self)} ignores this reply, because it is no longer waiting for this output of map task ${map}`,
+    })
     return
   }
   const { worker } = fetching
   stopFetching(a, ctx)
   if (piece === null) {
     a.stalled.push(map)
+    ctx.explain?.({
+      says: say`Reducer ${a.task} on ${node(ctx.self)} learns that worker ${node(worker)} has lost its map output`,
+    })
     reportLoss(a, map, attempt, true, ctx)
   } else {
     take(a, map, attempt, worker, piece)
     ctx.explain?.({
       line: 'reduce.fetch',
       value: counted(piece.records, 'pair'),
-      says: say`${node(ctx.self)} adds ${change(briefly(piece))} of m${map} to r${a.task}`,
+      says: say`Reducer ${a.task} on ${node(ctx.self)} receives ${change(briefly(piece))} from map task ${map}`,
     })
   }
   copyNext(w, a, settings, ctx)
@@ -224,7 +238,7 @@ export function noPiece(w: WorkerState, a: ReduceAttempt, settings: Settings, ct
   a.fetching = null
   a.timer = null
   a.stalled.push(map)
-  ctx.explain?.({ says: say`${node(ctx.self)} has no answer from ${node(worker)}` })
+  ctx.explain?.({ says: say`Reducer ${a.task} on ${node(ctx.self)} times out waiting for ${node(worker)}` })
   reportLoss(a, map, attempt, false, ctx)
   copyNext(w, a, settings, ctx)
 }
@@ -252,8 +266,8 @@ function reportLoss(
   ctx.send(MASTER, { kind: 'fetchFailed', map, attempt, reducer: a.id, gone })
   ctx.explain?.({
     line: 'reduce.wait',
-    value: `no m${map}`,
-    sends: say`tells ${node(MASTER)} that r${a.task} cannot get m${map}`,
+    value: `m${map} failed`,
+    sends: say`reports to the ${node(MASTER)} that the fetch from map task ${map} failed`,
   })
 }
 
@@ -286,8 +300,8 @@ export function finishSort(a: ReduceAttempt, settings: Settings, ctx: MapReduceC
   ctx.explain?.({ line: 'reduce.sort', value: counted(groups.length, 'key') })
   ctx.explain?.({
     line: 'reduce.emit',
-    value: pairsText({ data: a.output, records: output.length }),
-    says: say`${node(ctx.self)} sorts and reduces ${counted(report.inputRecords, 'pair')} of r${a.task} ${change(`to ${output.length}`)}`,
+    value: briefly({ data: a.output, records: output.length }),
+    says: say`Reducer ${a.task} on ${node(ctx.self)} groups ${counted(report.inputRecords, 'pair')} by key and ${change(`reduces them to ${counted(output.length, 'pair')}`)}`,
   })
   a.write = startWrite(a.id, partName(a.task), formatOutputFile(output), settings, ctx)
 }
@@ -299,7 +313,7 @@ export function reduceGoesOn(a: ReduceAttempt, ctx: MapReduceContext): void {
   if (a.write.phase !== 'done') return
   a.phase = 'done'
   ctx.explain?.({
-    says: say`${node(ctx.self)} has ${change(`written ${partName(a.task)}`)} to HDFS`,
+    says: say`Worker ${node(ctx.self)} has ${change(`written output file ${partName(a.task)}`)} to HDFS`,
   })
   reportReduce(a, ctx)
 }
@@ -311,7 +325,7 @@ export function reportReduce(a: ReduceAttempt, ctx: MapReduceContext): void {
   ctx.explain?.({
     line: 'reduce.done',
     value: `r${task}`,
-    sends: say`tells ${node(MASTER)} that r${task} is done`,
+    sends: say`tells the ${node(MASTER)} that reducer ${task} is done`,
   })
 }
 

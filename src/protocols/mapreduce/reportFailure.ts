@@ -2,12 +2,13 @@ import { change, node, say } from '../../engine/kernel/role.ts'
 import { type FailureCode, formatFailureCode } from './failureCodes.ts'
 import type { MapReduceContext } from './settings.ts'
 import { type AttemptId, MASTER } from './state.ts'
+import { formatTask } from './words.ts'
 
 /** Tells the master that an attempt has failed. */
 export function reportFailure(attempt: AttemptId, why: FailureCode, ctx: MapReduceContext): void {
   ctx.send(MASTER, { kind: 'attemptFailed', attempt, why })
   ctx.explain?.({
-    says: say`${node(ctx.self)} ${change(`gives up ${attempt}`)}: ${formatFailureCode(why)}`,
-    sends: say`tells ${node(MASTER)}`,
+    says: say`Worker ${node(ctx.self)} ${change(`cannot finish ${formatTask(attempt)}`)}: ${formatFailureCode(why)}`,
+    sends: say`reports the failure to the ${node(MASTER)}`,
   })
 }

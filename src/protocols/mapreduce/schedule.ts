@@ -3,6 +3,7 @@ import { type Assigned, assignMap, assignReduce } from './assign.ts'
 import { attemptsAt, freeWorkers, occupy, workerForMap, workerForReduce } from './candidates.ts'
 import type { MapReduceContext, Settings } from './settings.ts'
 import { type Job, type Locality, type MasterState, type TaskKind, taskOf } from './state.ts'
+import { formatTasks } from './words.ts'
 
 /** The nearest first: "moves processes to data" (R4). */
 const LOCALITIES: readonly Locality[] = ['node', 'rack', 'remote']
@@ -17,7 +18,7 @@ const SHOWN = 4
 export function schedule(m: MasterState, job: Job, settings: Settings, ctx: MapReduceContext): void {
   if (!settings.placesTasks) return
   const given = [...giveMaps(m, job, ctx), ...giveReduces(m, job, settings, ctx)]
-  if (given.length > 0) ctx.explain?.({ sends: say`gives ${assignments(given)}` })
+  if (given.length > 0) ctx.explain?.({ sends: say`assigns ${assignments(given)}` })
 }
 
 function giveMaps(m: MasterState, job: Job, ctx: MapReduceContext): Assigned[] {
@@ -68,7 +69,12 @@ export function startBackups(m: MasterState, job: Job, ctx: MapReduceContext): n
   const given = (['map', 'reduce'] as const).flatMap((kind) =>
     laggingTasks(m, job, kind).flatMap((task) => backUp(m, job, kind, task, ctx) ?? []),
   )
-  if (given.length > 0) ctx.explain?.({ sends: say`gives a backup of ${assignments(given)}` })
+  if (given.length > 0) {
+    ctx.explain?.({
+      says: say`The ${node(ctx.self)} detects ${change(given.length === 1 ? 'a straggler' : 'stragglers')}`,
+      sends: say`assigns ${given.length === 1 ? 'a backup' : 'backups'} of ${assignments(given)}`,
+    })
+  }
   return given.length
 }
 
@@ -107,10 +113,16 @@ function backUp(
   return undefined
 }
 
-/** "m0 to w1, m1 to w2", cut after the fourth. */
+/** "map tasks 0 and 1 to workers w1 and w2", or only their number if there are many. */
 function assignments(given: readonly Assigned[]): Sentence {
-  const words = given.slice(0, SHOWN).map(({ task, worker }, i) => {
-    return say`${i === 0 ? '' : ', '}${task} to ${node(worker)}`
+  if (given.length > SHOWN) return say`${given.length} tasks to idle workers`
+  const workers = given.flatMap(({ worker }, i) => {
+    const separator = i === 0 ? '' : i === given.length - 1 ? ' and ' : ', '
+    return say`${separator}${node(worker)}`
   })
-  return given.length > SHOWN ? [...words.flat(), ` and ${given.length - SHOWN} more`] : words.flat()
+  const tasks = formatTasks(
+    given.map(({ task }) => task),
+    SHOWN,
+  )
+  return say`${tasks} to ${given.length === 1 ? 'worker' : 'workers'} ${workers}`
 }

@@ -40,7 +40,7 @@ export function stuck(world: World<MapReduceState>, { actions, until_ms }: Scena
   if (isDown(MASTER)) return [waitsForMaster]
   return [
     {
-      says: say`The job is over, but ${node(CLIENT)} has not heard of it`,
+      says: say`The job has ended, but the ${node(CLIENT)} never received the master’s notification`,
       remedy: { label: 'Ask the master again', actions: [...healing(world), { do: 'resubmit' }] },
     },
   ]
@@ -52,30 +52,30 @@ export function ownFault(end: World<MapReduceState>): Stuck | undefined {
   if (job?.phase !== 'failed' || job.why === null) return undefined
   const { kind } = rootCause(decodeFailure(job.why))
   if (kind !== 'functionThrew' && kind !== 'functionStopped') return undefined
-  return { says: say`The job fails: ${formatFailureCode(job.why)}` }
+  return { says: say`The job has failed: ${formatFailureCode(job.why)}` }
 }
 
 /** The user asked for the job while its client was down. */
 const unheard = (isDown: boolean): Stuck => ({
   says: isDown
-    ? say`The job has not begun: its ${node(CLIENT)} is down`
-    : say`The job has not begun: its ${node(CLIENT)} was down`,
+    ? say`The job has not started, because the ${node(CLIENT)} is down`
+    : say`The job has not started, because the ${node(CLIENT)} was down when it was due to submit the job`,
   remedy: {
-    label: isDown ? 'Recover the client, run the job' : 'Run the job',
+    label: isDown ? 'Recover the client and run the job' : 'Run the job',
     actions: [...(isDown ? [{ do: 'recover', node: CLIENT }] : []), { do: 'resubmit' }],
   },
 })
 
 const waitsForClient: Stuck = {
-  says: say`The job waits: its ${node(CLIENT)} is down`,
+  says: say`The job cannot finish, because the ${node(CLIENT)} is down`,
   remedy: { label: 'Recover the client', actions: [{ do: 'recover', node: CLIENT }] },
 }
 
 /** A master that comes back knows of the job only that it has failed (Dean and Ghemawat, OSDI 2004). */
 const waitsForMaster: Stuck = {
-  says: say`The job waits: its ${node(MASTER)} is down`,
+  says: say`The job cannot finish, because the ${node(MASTER)} is down`,
   remedy: {
-    label: 'Recover the master, run the job again',
+    label: 'Recover the master and rerun the job',
     actions: [{ do: 'recover', node: MASTER }, { do: 'resubmit' }],
   },
 }
@@ -87,7 +87,7 @@ function failed(why: string, world: World<MapReduceState>): Stuck {
   const steps = [
     ...(heal.length > 0 ? ['heal the network'] : []),
     ...(down.length > 0 ? [`recover ${listed(down)}`] : []),
-    'run the job again',
+    'rerun the job',
   ].join(', ')
   const recover = down.map((address) => ({ do: 'recover', node: address }))
   return {

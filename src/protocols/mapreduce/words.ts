@@ -5,23 +5,48 @@ import { shownValue, toText } from './text.ts'
 /** How many pairs a capsule or a sentence shows. */
 const SHOWN = 3
 
-/** The pairs of a partition in words: "a 3, is 2", cut after the third. */
+/** A pair as the page writes it: `("rose", 1)`. */
+export const formatPair = (key: string, value: string | number) => `("${key}", ${value})`
+
+/** The longest list of pairs, in characters, that a sentence spells out beside other clauses. */
+const MAX_BRIEF_LENGTH = 26
+
+/** The first three pairs of a partition: `("a", 3), ("is", 2)`. */
 export function pairsText({ data, records }: Pick<Partition, 'data' | 'records'>): string {
-  if (records === 0) return 'nothing'
+  if (records === 0) return 'no pairs'
   const lines = data.split('\n', SHOWN).filter((line) => line !== '')
-  const shown = pairsIn(`${lines.join('\n')}\n`).map(([key, value]) => `${toText(key)} ${shownValue(value)}`)
+  const shown = pairsIn(`${lines.join('\n')}\n`).map(([key, value]) =>
+    formatPair(toText(key), shownValue(value)),
+  )
   return records > SHOWN ? `${shown.join(', ')} and ${records - SHOWN} more` : shown.join(', ')
 }
 
-/** Pairs as map emits them: "(a, 1) (rose, 1) (is, 1) and 5 more". */
+/** Pairs as map emits them: `("a", 1), ("rose", 1), ("is", 1) and 5 more`. */
 export function emittedText(pairs: readonly Pair[]): string {
-  const shown = pairs.slice(0, SHOWN).map(([key, value]) => `(${toText(key)}, ${shownValue(value)})`)
-  return `${shown.join(' ')}${pairs.length > SHOWN ? ` and ${pairs.length - SHOWN} more` : ''}`
+  const shown = pairs.slice(0, SHOWN).map(([key, value]) => formatPair(toText(key), shownValue(value)))
+  return `${shown.join(', ')}${pairs.length > SHOWN ? ` and ${pairs.length - SHOWN} more` : ''}`
 }
 
 /** The pairs themselves where they are few, else how many: for a sentence that says more. */
 export function briefly(piece: Pick<Partition, 'data' | 'records'>): string {
-  return piece.records > SHOWN ? counted(piece.records, 'pair') : pairsText(piece)
+  const text = pairsText(piece)
+  return text.length > MAX_BRIEF_LENGTH ? counted(piece.records, 'pair') : text
+}
+
+const taskNoun = (id: string) => (id.startsWith('m') ? 'map task' : 'reducer')
+const taskNumber = (id: string) => String(Number.parseInt(id.slice(1), 10))
+
+/** The task of a task id or an attempt id: "map task 2" for `m2` and `m2.1`, "reducer 0" for `r0`. */
+export const formatTask = (id: string) => `${taskNoun(id)} ${taskNumber(id)}`
+
+/** "map tasks 0 and 2", "map task 1 and reducer 0". */
+export function formatTasks(ids: readonly string[], shown = 3): string {
+  return [...new Set(ids.map(taskNoun))]
+    .map((noun) => {
+      const numbers = ids.filter((id) => taskNoun(id) === noun).map(taskNumber)
+      return `${noun}${numbers.length === 1 ? '' : 's'} ${listed(numbers, shown)}`
+    })
+    .join(' and ')
 }
 
 /** "1 pair", "3 pairs". */

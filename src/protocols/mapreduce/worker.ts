@@ -41,6 +41,7 @@ import {
   type ReduceAttempt,
   type WorkerState,
 } from './state.ts'
+import { formatTask } from './words.ts'
 
 /** So often a worker tries to make itself known to a master that does not answer. */
 const MAX_REGISTRATIONS = 10
@@ -130,7 +131,9 @@ export function worker(
           return beat(w, false, settings, ctx)
         case 'silence':
           w.watchdog = null
-          ctx.explain?.({ says: say`${node(ctx.self)} has not heard from ${node(MASTER)} for long` })
+          ctx.explain?.({
+            says: say`Worker ${node(ctx.self)} times out waiting for a ping from the ${node(MASTER)}`,
+          })
           return register(w, settings, ctx)
       }
     },
@@ -145,7 +148,10 @@ export function worker(
       const before = w.slow
       w.slow = command.factor
       ctx.announce?.({
-        says: say`${node(ctx.self)} ${change(`goes from ${before} to ${w.slow} times`)} the usual time for what it begins`,
+        says:
+          w.slow === 1
+            ? say`Worker ${node(ctx.self)} ${change('runs at normal speed')} from now on`
+            : say`Worker ${node(ctx.self)} changes speed: any work that it starts from now on ${change(`takes ${w.slow} times as long`)} as normal`,
         milestone:
           w.slow > before ? milestones.slowDown(String(ctx.self)) : milestones.speedUp(String(ctx.self)),
       })
@@ -159,7 +165,9 @@ export function worker(
       w.registrations = 0
       forgetTasks(w)
       ctx.explain?.({
-        says: say`${node(ctx.self)} is back, with its blocks of HDFS and ${change('without tasks')}`,
+        says: settings.hdfsAlone
+          ? say`Datanode ${node(ctx.self)} ${change('recovers')}, and its blocks are still on its disk`
+          : say`Worker ${node(ctx.self)} recovers with its HDFS blocks, but ${change('has lost its tasks and map output')}`,
       })
       forgetUsers(w, ctx)
       if (settings.keepsBlocks || w.reportsBlocks) beat(w, true, settings, ctx)
@@ -180,7 +188,7 @@ function register(w: WorkerState, settings: Settings, ctx: MapReduceContext): vo
   w.registrations++
   watch(w, settings, ctx)
   ctx.send(MASTER, { kind: 'register', epoch: w.epoch })
-  ctx.explain?.({ line: 'ping.register', sends: say`registers with ${node(MASTER)}` })
+  ctx.explain?.({ line: 'ping.register', sends: say`registers with the ${node(MASTER)}` })
 }
 
 /** Waits for the master's next word. */
@@ -207,8 +215,8 @@ function registered(
   }
   ctx.explain?.({
     says: forget
-      ? say`${node(ctx.self)} was given up and ${change('drops its tasks')}`
-      : say`${node(ctx.self)} is known to ${node(MASTER)} again`,
+      ? say`Worker ${node(ctx.self)} learns that the master had marked it dead, so it ${change('discards its tasks')}`
+      : say`Worker ${node(ctx.self)} learns that it is registered with the ${node(MASTER)} again`,
   })
 }
 
@@ -224,7 +232,7 @@ function answerPing(
   ctx.announce?.({
     line: 'ping.answer',
     routine: true,
-    says: say`${node(ctx.self)} answers the ping`,
+    says: say`Worker ${node(ctx.self)} answers the master’s ping with a heartbeat`,
   })
   const unknown: AttemptId[] = []
   const versions: { attempt: AttemptId; version: number; copied: boolean }[] = []
@@ -250,7 +258,9 @@ function kill(w: WorkerState, id: AttemptId, ctx: MapReduceContext): void {
   const reduce = reduceOf(w, id)
   if (map !== undefined) killMap(map, ctx)
   if (reduce !== undefined) killReduce(reduce, ctx)
-  ctx.explain?.({ says: say`${node(ctx.self)} ${change(`stops ${id}`)}: it is not needed any more` })
+  ctx.explain?.({
+    says: say`Worker ${node(ctx.self)} ${change(`kills its attempt at ${formatTask(id)}`)}, because the master no longer needs it`,
+  })
 }
 
 function worked(w: WorkerState, id: AttemptId, settings: Settings, ctx: MapReduceContext): void {

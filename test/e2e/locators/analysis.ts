@@ -31,7 +31,8 @@ export const why = {
 }
 
 export const whyAnswers = {
-  reducerOfRose: 'Reducer r2 gets “rose”: it begins with r, and r2 has r to z',
+  reducerOfRose:
+    'The key “rose” goes to reducer 2, because it starts with r and this reducer gets the letters r to z',
   staleTerm: 'stale',
 }
 

@@ -8,7 +8,7 @@ export const labPages = {
   experimentDone: byText('Done in'),
   inProgress: byText(/being (computed|recorded)/),
   resultPairs: (scope: Scope) => byLabel('Pairs')(scope).locator('li'),
-  combinerWarning: byText(/berlin comes to 5.667, without it to 5/),
+  combinerWarning: byText(/"berlin" gets 5.667 with the combiner and 5 without it/),
 }
 
 /** The notes beside a ring in which nodes have failed. */

@@ -3,6 +3,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { label, type MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { pairsIn } from '../../../protocols/mapreduce/pairs.ts'
 import { shownValue, toBytes, toText } from '../../../protocols/mapreduce/text.ts'
+import { counted, formatPair } from '../../../protocols/mapreduce/words.ts'
 import { type Curve, pointAt } from '../../../scene/geometry.ts'
 import { byImportance, type MessageLook, shownMessages } from '../../../scene/messages.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
@@ -94,9 +95,11 @@ function pieceWith(message: MapReduceMessage, word: string): string | undefined 
 function wordsOf(message: MapReduceMessage): string {
   if (message.kind !== 'piece' || message.piece === null) return capsuleText(message, label(message))
   if (message.piece.records > 3) return `${message.piece.records.toLocaleString('en')} pairs`
-  const words = pairsIn(message.piece.data).map(([word, value]) => `${toText(word)} ${shownValue(value)}`)
+  const words = pairsIn(message.piece.data).map(([word, value]) =>
+    formatPair(toText(word), shownValue(value)),
+  )
   const all = words.join(', ')
-  return all.length <= MOST_CHARACTERS ? all : `${message.piece.records} pairs`
+  return all.length <= MOST_CHARACTERS ? all : counted(message.piece.records, 'pair')
 }
 
 /** Boxes with words in them, which a capsule should leave free where it can. */

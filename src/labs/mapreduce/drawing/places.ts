@@ -165,7 +165,7 @@ export function capsuleText(message: MapReduceMessage, fallback: string): string
     case 'complete':
       return 'close'
     case 'copied':
-      return 'all pieces'
+      return 'has all input'
     case 'attemptFailed':
       return 'failed'
     default:

@@ -16,7 +16,7 @@ export function titlesOf(layout: JobLayout, combiner: boolean, isWriting: boolea
   const letter = titleSize(layout)
   const partitionEnd = columns.partition.x + columns.partition.width
   const combined = combiner && columns.partition.width > 136 * zoom
-  const copies = [['copies', columns.map.x]] as const
+  const copies = [['replicas', columns.map.x]] as const
   const phases = [
     ['map', columns.map.x],
     [withPairs && combiner ? 'combine' : combined ? 'combine, partition' : 'partition', columns.partition.x],
@@ -38,14 +38,14 @@ export function titlesOf(layout: JobLayout, combiner: boolean, isWriting: boolea
         ]
       : [
           [
-            withPairs && hasJob ? 'text in splits' : part === undefined ? `HDFS ${piece}` : piece,
+            withPairs && hasJob ? 'input splits' : part === undefined ? `HDFS ${piece}` : piece,
             columns.split.x,
           ],
           ...(isWriting || !hasJob ? copies : phases),
           ...(hasJob ? results : []),
         ]
   return titles.map(([name, x]) => ({
-    name,
+    name: name.charAt(0).toUpperCase() + name.slice(1),
     x,
     y: titleY - letter * 0.75,
     width: name.length * letter * 0.52,

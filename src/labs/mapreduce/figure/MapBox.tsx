@@ -173,7 +173,7 @@ function linesOf({
   if (byBackup) lines.push({ text: 'backup', tone: 'greenInk' })
   else if (backup !== undefined) lines.push({ text: `backup ${backup}`, tone: 'greenInk' })
   else if (doing !== undefined && pairs === undefined) lines.push({ text: doing, tone: 'plain' })
-  else if (lineOf !== undefined) lines.push({ text: `line of m${lineOf}`, tone: 'faint' })
+  else if (lineOf !== undefined) lines.push({ text: `read by m${lineOf}`, tone: 'faint' })
   else if (pairs !== undefined) lines.push({ text: counted(pairs, 'pair'), tone: 'plain' })
   return lines
 }

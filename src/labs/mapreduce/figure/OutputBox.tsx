@@ -11,7 +11,7 @@ import { Lines } from './Lines.tsx'
 import { CutCorner } from './shapes.tsx'
 import { Followable, Followed, litRow } from './Words.tsx'
 
-const WORDS = { none: 'not yet', writing: 'being written', gone: 'no copy is live' } as const
+const WORDS = { none: 'empty', writing: 'writing', gone: 'no live replica' } as const
 
 /** An output file in HDFS: words and counts, once it is complete. */
 export function OutputBox({
@@ -35,7 +35,7 @@ export function OutputBox({
     <g data-output={index} data-standing={standing}>
       <CutCorner box={box} zoom={zoom} className={`${look} ${active ? styles.activeBox : ''}`} />
       <text className={stored ? ink.strong : ink.faint} x={box.x + pad} y={head} fontSize={letters.text}>
-        part {index}
+        File {index}
       </text>
       {standing !== 'stored' && box.height > 46 * zoom && (
         <text className={ink.faint} x={box.x + pad} y={head + letters.text * 1.6} fontSize={letters.text}>

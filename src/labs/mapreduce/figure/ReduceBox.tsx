@@ -98,7 +98,7 @@ function summaryOf({ standing, pieces, rows }: ReducePicture): string {
   if (standing === 'planned' || standing === 'waiting') return ''
   if (standing === 'copying') {
     const wanted = pieces.filter((piece) => piece !== 'none').length
-    return `${pieces.filter((piece) => piece === 'here').length} of ${counted(wanted, 'piece')}`
+    return `fetched ${pieces.filter((piece) => piece === 'here').length} of ${wanted}`
   }
   const sums = rows.filter(({ sum }) => sum !== undefined)
   if (sums.length === 0 || sums.length > 12) return counted(rows.length, 'word')

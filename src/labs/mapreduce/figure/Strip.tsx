@@ -51,7 +51,7 @@ function Chip({ chip, zoom }: { chip: ChipMark; zoom: number }) {
       )}
       {slow !== 1 && label !== undefined && (
         <text className={styles.slow} x={width / 2} y={height + 12 * zoom} fontSize={13 * Math.max(1, zoom)}>
-          {slow}× slow
+          {slow}× slower
         </text>
       )}
     </g>

@@ -52,7 +52,7 @@ export function TilesFigure({ drawing: { tiles, layout, picture } }: { drawing: 
         >
           <tspan className={ink.strong}>{fetched.toLocaleString('en')}</tspan>
           <tspan x={(maps.area.x + maps.area.width + reduces.area.x) / 2} dy="1.4em">
-            pieces fetched
+            fetches done
           </tspan>
         </text>
       )}
@@ -102,6 +102,6 @@ function wordsOf({ counts }: TileGrid): string {
   const number = (count: number) => count.toLocaleString('en')
   const parts = [`${number(counts.done)} of ${number(total)} done`]
   if (counts.running > 0) parts.push(`${number(counts.running)} running`)
-  if (counts.again > 0) parts.push(`${number(counts.again)} again`)
+  if (counts.again > 0) parts.push(`${number(counts.again)} rerunning`)
   return parts.join(', ')
 }

@@ -54,7 +54,9 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
     try {
       await loadSandbox(() => performance.now())
     } catch {
-      return setFaults(['The interpreter cannot be loaded. Check the connection, then try again.'])
+      return setFaults([
+        'The JavaScript interpreter could not be loaded. Check your connection and try again.',
+      ])
     }
     const found = faultsOf(job)
     setFaults(found)
@@ -72,14 +74,14 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
   return (
     <div className={`${menu.form} ${styles.form}`}>
       <label>
-        <span>Begin with</span>
+        <span>Start from an example</span>
         <select value={ready?.id ?? 'own'} onChange={({ target }) => choose(target.value)}>
           {READY_JOBS.map(({ id, title }) => (
             <option key={id} value={id}>
               {title}
             </option>
           ))}
-          {(ready === undefined || replaced !== undefined) && <option value="own">Own functions</option>}
+          {(ready === undefined || replaced !== undefined) && <option value="own">Your functions</option>}
         </select>
       </label>
       {NAMES.map((name) => (
@@ -97,7 +99,7 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
       ))}
       <label className={menu.check}>
         <input type="checkbox" checked={combiner} onChange={({ target }) => setCombiner(target.checked)} />
-        Maps combine their own pairs
+        Use a combiner
       </label>
       {faults.length > 0 && (
         <ul className={styles.faults} role="alert">
@@ -111,9 +113,12 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
           Run these functions
         </Button>
         {config.job !== 'wordcount' && (
-          <Button onClick={() => edit('wordcount')}>Back to the built-in job</Button>
+          <Button onClick={() => edit('wordcount')}>Use the built-in job</Button>
         )}
-        <Button onClick={takeAway} title="The job of this run for Hadoop Streaming, and as one pipe of sort">
+        <Button
+          onClick={takeAway}
+          title="Download this job as scripts for Hadoop Streaming or for a local shell"
+        >
           Download for Hadoop
         </Button>
       </div>
@@ -140,7 +145,7 @@ function takeAway(): void {
 }
 
 const FOLD = {
-  combine: '(key, values) → value, on the map’s worker',
+  combine: '(key, values) → value, for each map task',
   reduce: '(key, values) → value',
 } as const
 const TAKES = {

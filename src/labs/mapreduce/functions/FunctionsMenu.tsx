@@ -13,9 +13,9 @@ export function FunctionsMenu() {
       trigger={<Button>Functions…</Button>}
       open={open}
       onOpenChange={setOpen}
-      aria-label="What map, combine and reduce do"
+      aria-label="Map, combine and reduce functions"
     >
-      <Suspense fallback="The editor is loading…">
+      <Suspense fallback="Loading the editor…">
         <FunctionsForm onDone={() => setOpen(false)} />
       </Suspense>
     </Popup>

@@ -34,8 +34,8 @@ export function BytesPane() {
         {!use(InLayer) && <CombinerSwitch on={config.combiner} />}
       </header>
       <div className={styles.bars}>
-        <Bar name="with" amount={bytes.with} bytes={bytes} counted={bytes.combiner} />
-        <Bar name="without" amount={bytes.without} bytes={bytes} counted={!bytes.combiner} />
+        <Bar name="With" amount={bytes.with} bytes={bytes} counted={bytes.combiner} />
+        <Bar name="Without" amount={bytes.without} bytes={bytes} counted={!bytes.combiner} />
       </div>
       <p className={styles.note}>
         <span>{combinerFault(clusterOf(world))?.reason ?? noteOf(bytes)}</span>
@@ -59,7 +59,7 @@ function CombinerSwitch({ on }: { on: boolean }) {
         }))
       }
     >
-      combiner
+      Combiner
       <svg width="36" height="22" viewBox="0 0 36 22" aria-hidden="true">
         <rect x="1" y="1" width="34" height="20" rx="10" />
         <circle cx={on ? 25 : 11} cy="11" r="7" />
@@ -102,15 +102,15 @@ function Bar({
   )
 }
 
-/** "25 pairs become 13 before the network." */
+/** "The combiner shrinks 25 pairs to 13 before the shuffle." */
 function noteOf({ with: combined, without, combiner, fetched }: ShuffledBytes): string {
-  if (without.pairs === 0) return 'No map is done yet.'
+  if (without.pairs === 0) return 'No map task has finished yet.'
   const number = (value: number) => value.toLocaleString('en')
   const counted = combiner ? combined : without
   if (fetched < counted.bytes && fetched > 0) {
-    return `${number(without.pairs)} pairs${combiner ? ` become ${number(combined.pairs)}` : ''}; ${number(fetched)} B fetched so far.`
+    return `${number(fetched)} B fetched so far, from ${number(counted.pairs)} ${combiner ? 'combined pairs' : 'pairs'}.`
   }
   return combiner
-    ? `${number(without.pairs)} pairs become ${number(combined.pairs)} before the network.`
-    : `A combiner would make ${number(combined.pairs)} of the ${number(without.pairs)} pairs.`
+    ? `The combiner shrinks ${number(without.pairs)} pairs to ${number(combined.pairs)}.`
+    : `A combiner would shrink ${number(without.pairs)} pairs to ${number(combined.pairs)}.`
 }

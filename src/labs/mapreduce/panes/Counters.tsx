@@ -5,22 +5,22 @@ import styles from './Counters.module.css'
 
 /** What the counters count. They have Hadoop's names and numbers, but for `SHUFFLED_BYTES`, which Hadoop has not. */
 const MEANINGS: Readonly<Record<string, string>> = {
-  MAP_INPUT_RECORDS: 'lines that the maps read',
-  MAP_OUTPUT_RECORDS: 'pairs that the maps emitted',
-  MAP_OUTPUT_BYTES: 'bytes of those pairs',
-  COMBINE_INPUT_RECORDS: 'pairs that went into the combiner',
-  COMBINE_OUTPUT_RECORDS: 'pairs that came out of it',
-  REDUCE_INPUT_GROUPS: 'different keys',
-  REDUCE_INPUT_RECORDS: 'pairs that the reduces fetched',
-  REDUCE_OUTPUT_RECORDS: 'pairs that the reduces wrote',
-  REDUCE_SHUFFLE_BYTES: 'bytes that the reduces fetched, with lengths and checksums',
-  SHUFFLED_BYTES: 'bytes of the keys and values among them',
-  DATA_LOCAL_MAPS: 'attempts at maps started where their split is stored',
-  RACK_LOCAL_MAPS: 'attempts at maps started in the rack of their split',
-  NUM_FAILED_MAPS: 'attempts at maps that failed',
-  NUM_FAILED_REDUCES: 'attempts at reduces that failed',
-  NUM_KILLED_MAPS: 'attempts at maps that were stopped, or lost with their worker',
-  NUM_KILLED_REDUCES: 'attempts at reduces that were stopped, or lost with their worker',
+  MAP_INPUT_RECORDS: 'Lines read by map tasks',
+  MAP_OUTPUT_RECORDS: 'Pairs emitted by map tasks',
+  MAP_OUTPUT_BYTES: 'Bytes emitted by map tasks',
+  COMBINE_INPUT_RECORDS: 'Pairs passed to the combiner',
+  COMBINE_OUTPUT_RECORDS: 'Pairs emitted by the combiner',
+  REDUCE_INPUT_GROUPS: 'Distinct keys received by reducers',
+  REDUCE_INPUT_RECORDS: 'Pairs fetched by reducers',
+  REDUCE_OUTPUT_RECORDS: 'Pairs written by reducers',
+  REDUCE_SHUFFLE_BYTES: 'Bytes fetched by reducers, including length fields and checksums',
+  SHUFFLED_BYTES: 'Bytes fetched by reducers, keys and values only',
+  DATA_LOCAL_MAPS: 'Map attempts started on a node that stores their split',
+  RACK_LOCAL_MAPS: 'Map attempts started on another node in their split’s rack',
+  NUM_FAILED_MAPS: 'Map attempts that failed',
+  NUM_FAILED_REDUCES: 'Reduce attempts that failed',
+  NUM_KILLED_MAPS: 'Map attempts that were killed or lost with their worker',
+  NUM_KILLED_REDUCES: 'Reduce attempts that were killed or lost with their worker',
 }
 
 /** The counters of the job, each with what it counts. */
@@ -35,10 +35,10 @@ export function Counters({ job }: { job: Job | null }) {
       }
       className={styles.counters}
       align="end"
-      aria-label="Counters of the job"
+      aria-label="Job counters"
     >
       <table>
-        <caption className="visually-hidden">Counters, each with what it counts</caption>
+        <caption className="visually-hidden">Job counters and their meanings</caption>
         <tbody>
           {Object.entries(MEANINGS).map(([name, meaning]) => (
             <tr key={name} data-counter={name}>

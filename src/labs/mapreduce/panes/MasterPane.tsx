@@ -32,7 +32,7 @@ export function MasterPane() {
       <section className={`${shared.pane} ${styles.pane}`} aria-label="Master">
         <header className={styles.head}>
           <h2>Master</h2>
-          <span>heartbeat every {heartbeat_s} s</span>
+          <span>Heartbeat every {heartbeat_s} s</span>
         </header>
         <Workers opened={opened} world={world} heartbeat_us={heartbeat_s * 1e6} selected={selected} />
         <div className={shared.narrow}>
@@ -72,10 +72,10 @@ function Workers({
       <table>
         <thead className="visually-hidden">
           <tr>
-            <th scope="col">worker</th>
-            <th scope="col">runs</th>
-            <th scope="col">heartbeats</th>
-            <th scope="col">last one</th>
+            <th scope="col">Worker</th>
+            <th scope="col">Current task</th>
+            <th scope="col">Recent heartbeats</th>
+            <th scope="col">Time since the last heartbeat</th>
           </tr>
         </thead>
         <tbody>

@@ -43,18 +43,18 @@ export function WordPane() {
         <Finder key={word} />
         {word !== undefined && (
           <div className={styles.steps}>
-            <Button aria-label={`Why does ${word} go this way?`} onClick={() => askWhy({ word })}>
+            <Button aria-label={`Why does “${word}” go to its reducer?`} onClick={() => askWhy({ word })}>
               Why?
             </Button>
             <Button
-              aria-label={`Previous step with ${word}`}
+              aria-label={`Previous step with “${word}”`}
               disabled={before === undefined}
               onClick={() => goTo(before)}
             >
               <ChevronLeft size={18} aria-hidden="true" />
             </Button>
             <Button
-              aria-label={`Next step with ${word}`}
+              aria-label={`Next step with “${word}”`}
               disabled={next === undefined}
               onClick={() => goTo(next)}
             >
@@ -63,7 +63,7 @@ export function WordPane() {
           </div>
         )}
       </header>
-      {word !== undefined && isMissing && <p className={styles.missing}>not in this text</p>}
+      {word !== undefined && isMissing && <p className={styles.missing}>This word is not in the text.</p>}
       {word !== undefined && !isMissing && (
         <ul className={styles.way}>
           {journeyOf(word, trail, shape).map(({ kind, count, words, places }) => (
@@ -122,7 +122,7 @@ function Finder() {
         ))}
       </datalist>
       {word !== undefined && (
-        <button type="button" aria-label={`Stop following ${word}`} onClick={() => follow(undefined)}>
+        <button type="button" aria-label={`Stop following “${word}”`} onClick={() => follow(undefined)}>
           <X size={15} aria-hidden="true" />
         </button>
       )}
@@ -146,7 +146,7 @@ function Others() {
     <div className={styles.others}>
       <p>
         <b>{word === undefined ? 'Follow a word' : 'Follow another word'}</b>
-        <span>or click one anywhere</span>
+        <span>or click any word</span>
       </p>
       <div className={styles.words}>
         {shown.map(([key, count]) => (
@@ -156,7 +156,7 @@ function Others() {
         ))}
         {more > 0 &&
           (all ? (
-            <span className={styles.more}>{more.toLocaleString('en')} more: type one</span>
+            <span className={styles.more}>{more.toLocaleString('en')} more: type to search</span>
           ) : (
             <button type="button" className={styles.more} onClick={() => setAll(true)}>
               {more.toLocaleString('en')} more

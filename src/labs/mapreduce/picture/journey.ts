@@ -1,4 +1,5 @@
 import type { JobShape } from '../../../protocols/mapreduce/wordCount.ts'
+import { formatPair } from '../../../protocols/mapreduce/words.ts'
 import type { Touch, TouchKind } from './trail.ts'
 
 /** What became of a word in one phase of the job. */
@@ -38,7 +39,7 @@ export function journeyOf(
   const times = pairs(emitted)
   const bytes = shuffled.reduce((sum, touch) => sum + touch.bytes, 0)
   const perMap = listed(
-    emitted.map((touch) => `m${touch.map} ${inWords(touch.values.length)}`),
+    emitted.map((touch) => `${touch.values.length} in m${touch.map}`),
     ', ',
   )
   const inSplits = emitted.map((touch) => String(touch.map))
@@ -52,22 +53,16 @@ export function journeyOf(
     shuffled.length > 0 && shuffled.length === left.length ? uncombinedBytes(shuffled, times) : bytes
   return [
     ...first,
-    stage('map', times, 'pair from map', perMap, 'pairs from map'),
+    stage('map', times, 'pair emitted', perMap, 'pairs emitted'),
     combiner
-      ? stage(
-          'combine',
-          pairs(left),
-          'pair after combine',
-          listed(left.map(valuesText)),
-          'pairs after combine',
-        )
-      : stage('combine', pairs(left), 'pair on the disks', perMap, 'pairs on the disks'),
+      ? stage('combine', pairs(left), 'combined pair', listed(left.map(valuesText)), 'combined pairs')
+      : stage('combine', pairs(left), 'pair on local disk', perMap, 'pairs on local disks'),
     stage(
       'shuffle',
       pairs(shuffled),
       'pair shuffled',
       uncombined > bytes && own === undefined && map !== 'pairs'
-        ? `${bytes} B, not ${uncombined} B`
+        ? `${bytes} B, down from ${uncombined} B`
         : `${bytes} B`,
       'pairs shuffled',
     ),
@@ -75,7 +70,7 @@ export function journeyOf(
       'output',
       written === undefined ? 0 : 1,
       'line in the output',
-      `part ${written?.reducer}: ${word} ${written?.values[0]}`,
+      `file ${written?.reducer}: ${formatPair(word, written?.values[0] ?? '')}`,
     ),
   ]
 }

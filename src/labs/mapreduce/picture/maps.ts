@@ -41,7 +41,7 @@ export interface MapPicture {
   readonly backup: string | undefined
   /** The attempt that counts was a backup. */
   readonly byBackup: boolean
-  readonly doing: 'starts' | 'reads' | 'maps' | 'writes' | undefined
+  readonly doing: 'starting' | 'reading' | 'mapping' | 'writing' | undefined
   /** Its pairs as map emits them; undefined where it has not, or where they are not drawn. */
   readonly emission: Emission | undefined
   /** Pairs that map emitted, before they were combined. */
@@ -121,12 +121,12 @@ function mapPicture(
 
 function doingOf(phase: string | undefined): MapPicture['doing'] {
   return phase === 'reading'
-    ? 'reads'
+    ? 'reading'
     : phase === 'mapping'
-      ? 'maps'
+      ? 'mapping'
       : phase === 'writing'
-        ? 'writes'
-        : 'starts'
+        ? 'writing'
+        : 'starting'
 }
 
 const shownPairs = new WeakMap<Partition, readonly Pair[]>()

@@ -102,9 +102,9 @@ export function keysOf(
     // They go to the first reducer; the short form has room beside its name.
     if (reducer === 0 && others)
       return letters === '' ? 'others' : `${lettersOf(reducer, reducers, '–')}, others`
-    return letters || 'no letter'
+    return letters || 'no keys'
   }
-  return reducers === 1 ? 'every key' : `hash mod ${reducers}`
+  return reducers === 1 ? 'all keys' : `hash mod ${reducers}`
 }
 
 const othersIn = new WeakMap<readonly InputFile[], boolean>()

@@ -9,7 +9,7 @@ import own from './Output.module.css'
 import styles from './Result.module.css'
 import { csvOf, pairsHaving, pairsInOrder } from './tally.ts'
 
-const ORDERS = { written: 'as written', key: 'A to Z', value: 'by value' } as const
+const ORDERS = { written: 'Output order', key: 'A to Z', value: 'By value' } as const
 /** The height of a row in pixels, as the styles have it. */
 const ROW = 31
 
@@ -39,7 +39,7 @@ export function Output({ name, pairs }: { name: string; pairs: readonly WrittenP
             onChange={({ target }) => setSearch(target.value)}
           />
         </label>
-        <Segments label="Order" options={ORDERS} value={order} onChange={(to) => setOrder(to)} />
+        <Segments label="Sort order" options={ORDERS} value={order} onChange={(to) => setOrder(to)} />
         <Button
           onClick={() => download(`${name}-result.csv`, 'text/csv', csvOf(['reducer', 'key', 'value'], rows))}
         >
@@ -72,7 +72,7 @@ function Rows({ pairs }: { pairs: readonly WrittenPair[] }) {
       aria-label="Pairs"
       onScroll={({ currentTarget }) => setTop(currentTarget.scrollTop)}
     >
-      {pairs.length === 0 && <p>No pair has these letters.</p>}
+      {pairs.length === 0 && <p>No pairs match your search.</p>}
       <ol style={{ height: pairs.length * ROW }}>
         {pairs.slice(first, Math.ceil((top + height) / ROW)).map(([reducer, key, value], i) => (
           <li

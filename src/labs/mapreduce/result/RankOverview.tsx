@@ -37,7 +37,7 @@ export function RankOverview({
   // The rank in words is beside each row.
   return (
     <div className={styles.overview} data-aside ref={box} aria-hidden="true">
-      <span className={styles.title}>rank</span>
+      <span className={styles.title}>Rank</span>
       {height > 0 && words.length > 1 && (
         <svg
           aria-hidden="true"

@@ -13,8 +13,8 @@ import { type CountedText, useFound } from './useCounting.ts'
 import { WordList } from './WordList.tsx'
 import { WordPane } from './WordPane.tsx'
 
-const MODES = { asTheyStand: 'as they stand', plain: 'ignore case and punctuation' } as const
-const ORDERS = { count: 'by count', alphabet: 'A to Z' } as const
+const MODES = { asTheyStand: 'Exact words', plain: 'Ignore case and punctuation' } as const
+const ORDERS = { count: 'By count', alphabet: 'A to Z' } as const
 
 /** All words of a text, and where the chosen one came from. */
 export function Result({
@@ -63,11 +63,11 @@ export function Result({
             `${text.name} has no words.`
           ) : (
             <>
-              <mark>{chosen.word}</mark> stands {timesOf(chosen.count)} in the text.{' '}
+              <mark>{chosen.word}</mark> occurs {timesOf(chosen.count)} in the text.{' '}
               {found && (
                 <span>
-                  r{reducer} adds up what {mapsOf(found.splits.filter(({ count }) => count > 0).length)}{' '}
-                  counted.
+                  Reducer {reducer} sums the counts from{' '}
+                  {mapsOf(found.splits.filter(({ count }) => count > 0).length)}.
                 </span>
               )}
             </>
@@ -76,7 +76,7 @@ export function Result({
         <div className={styles.about} data-aside>
           <p>
             <b>{text.name}</b>, {total.toLocaleString('en')} words, {sizeOf(size)}, read as {text.encoding}
-            {text.note && <span> It {text.note}.</span>}
+            {text.note && <span> The file {text.note}.</span>}
           </p>
           {picker}
         </div>
@@ -91,11 +91,11 @@ export function Result({
               onChange={({ target }) => setSearch(target.value)}
             />
           </label>
-          <Segments label="Order" options={ORDERS} value={order} onChange={(to) => setOrder(to)} />
+          <Segments label="Sort order" options={ORDERS} value={order} onChange={(to) => setOrder(to)} />
           <span className={styles.gap} />
           <div className={styles.mode}>
             <Segments
-              label="What is a word"
+              label="Word matching"
               options={MODES}
               value={mode}
               onChange={(to) => onShow({ mode: to, word: chosen?.word })}
@@ -121,7 +121,7 @@ export function Result({
       </section>
       {chosen && (
         <>
-          <aside className={styles.rail} aria-label={`The word ${chosen.word}`} data-aside>
+          <aside className={styles.rail} aria-label={`Details of “${chosen.word}”`} data-aside>
             <WordPane
               word={chosen}
               mode={mode}
@@ -132,10 +132,10 @@ export function Result({
               split={split}
               hit={hit}
               onHit={(to) => look({ split, hit: to })}
-              onStep={(lines) => stepLines(`lines with “${chosen.word}”`, lines.join('\n'), mode)}
+              onStep={(lines) => stepLines(`Lines with “${chosen.word}”`, lines.join('\n'), mode)}
             />
           </aside>
-          <section className={styles.strip} aria-label="Splits">
+          <section className={styles.strip} aria-label="Input splits">
             <SplitStrip
               word={chosen.word}
               count={chosen.count}
@@ -157,7 +157,7 @@ export function Result({
 
 const timesOf = (count: number) =>
   count === 1 ? 'once' : count === 2 ? 'twice' : `${count.toLocaleString('en')} times`
-const mapsOf = (count: number) => (count === 1 ? 'one map' : `${count} maps`)
+const mapsOf = (count: number) => (count === 1 ? 'one map task' : `${count} map tasks`)
 
 function sizeOf(bytes: number): string {
   if (bytes < 1000) return `${bytes} bytes`

@@ -53,7 +53,7 @@ export function ResultPage({ lab, rest, keep }: PageProps) {
   const picker = <TextPicker onFile={(file) => goTo(addressOfFile(file))} onBuiltIn={goTo} />
   if (typeof brought === 'string') {
     return (
-      <Plain title="The text of this link is not here" why={brought}>
+      <Plain title="The text for this link is not available" why={brought}>
         {picker}
       </Plain>
     )
@@ -91,17 +91,17 @@ function Asking({ brought, picker, children }: Wanted) {
   if (state !== 'counts') {
     return (
       <Plain
-        title={state === 'asks' ? `${brought.name} has ${size}` : `${brought.name} is not counted`}
+        title={state === 'asks' ? `${brought.name} is ${size}` : `${brought.name} was not counted`}
         why={
           state === 'asks'
-            ? 'That is too long to be stepped through. Its words can be counted all at once, and its first lines step by step.'
-            : 'You have cancelled it.'
+            ? 'This file is too large to simulate step by step. You can count all its words at once, or step through its first lines.'
+            : 'You canceled the count.'
         }
       >
         <Button weight="solid" onClick={() => setState('counts')}>
-          Count it all
+          Count all words
         </Button>
-        {file && <Button onClick={() => void stepFirstPart(file)}>Step its first part</Button>}
+        {file && <Button onClick={() => void stepFirstPart(file)}>Step through the first lines</Button>}
         {picker}
       </Plain>
     )
@@ -118,15 +118,15 @@ function Counting({ brought, picker, children, onCancel }: Wanted & { onCancel()
   if (counting.kind === 'counted') return children(counting)
   if (counting.kind === 'failed') {
     return (
-      <Plain title={`${brought.name} cannot be counted`} why={counting.why}>
+      <Plain title={`Cannot count the words in ${brought.name}`} why={counting.why}>
         {picker}
       </Plain>
     )
   }
   return (
     <div className={`${styles.plain} ${styles.working}`}>
-      <h1>Counts the words of {brought.name}</h1>
-      <progress value={counting.share} aria-label="How much has been counted" />
+      <h1>Counting the words in {brought.name}</h1>
+      <progress value={counting.share} aria-label="Counting progress" />
       <div className={styles.buttons}>
         <Button onClick={onCancel}>Cancel</Button>
       </div>

@@ -52,11 +52,11 @@ export function SplitStrip({
     <>
       <div className={styles.about} data-aside>
         <h2>{word}</h2>
-        <p>{having === undefined ? 'reads the text' : `in ${having} of ${splits.length} splits`}</p>
+        <p>{having === undefined ? 'Searching…' : `in ${having} of ${splits.length} splits`}</p>
         <div>
           <Button
             className={styles.go}
-            aria-label="Line before"
+            aria-label="Previous line"
             disabled={hit <= 0}
             onClick={() => onHit(hit - 1)}
           >
@@ -83,7 +83,7 @@ export function SplitStrip({
                 type="button"
                 className={styles.map}
                 aria-pressed={i === split}
-                aria-label={`split ${i}: ${has?.count ?? 'not counted yet'}`}
+                aria-label={`Split ${i}: ${has === undefined ? 'not counted yet' : `${has.count} ${has.count === 1 ? 'occurrence' : 'occurrences'}`}`}
                 data-empty={has?.count === 0 || undefined}
                 onClick={() => onSplit(i)}
               >
@@ -108,7 +108,7 @@ export function SplitStrip({
         </div>
         <p className={styles.sum}>
           <span>
-            added up by r{reducer}:{' '}
+            Sum at reducer {reducer}:{' '}
             <b className={styles.word}>
               {word} {count.toLocaleString('en')}
             </b>

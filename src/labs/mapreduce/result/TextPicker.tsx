@@ -16,15 +16,15 @@ export function TextPicker({
   const [open, setOpen] = useState(false)
   return (
     <Popup
-      trigger={<Button>Another text…</Button>}
+      trigger={<Button>Change text…</Button>}
       side="bottom"
       open={open}
       onOpenChange={setOpen}
-      aria-label="The text to count"
+      aria-label="Input text"
     >
       <div className={menus.form}>
         <label>
-          <span>A text file of any size; it stays on this computer</span>
+          <span>Open a text file (it is not uploaded)</span>
           <input
             type="file"
             accept=".txt,.md,.csv,.log,text/*"
@@ -36,7 +36,7 @@ export function TextPicker({
             }}
           />
         </label>
-        <div className={menus.choices} role="group" aria-label="Texts that come with the page">
+        <div className={menus.choices} role="group" aria-label="Built-in texts">
           {BUILT_IN_TEXTS.map(({ path, title }) => (
             <Button
               key={path}

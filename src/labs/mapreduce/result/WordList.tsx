@@ -65,11 +65,11 @@ export function WordList({
     <div className={styles.frame} ref={frame} data-wide={(all[0]?.count ?? 0) >= 100_000 || undefined}>
       <p className={styles.key}>
         <span>
-          <i className={styles.standing} /> as it stands
+          <i className={styles.standing} /> Exactly this spelling
         </span>
         {shown.some(({ count, standing }) => count > standing) && (
           <span>
-            <i className={styles.others} /> with capitals or marks
+            <i className={styles.others} /> With capitals or punctuation
           </span>
         )}
         <span className={styles.scale}>{scale.toLocaleString('en')}</span>
@@ -94,13 +94,13 @@ export function WordList({
             </li>
           ))}
         </ol>
-        {words.length === 0 && <p className={styles.none}>No word has these letters.</p>}
+        {words.length === 0 && <p className={styles.none}>No words match your search.</p>}
       </div>
       {chosen !== undefined && isPinned && (
         <div className={styles.pinned} style={{ height: PINNED }}>
           <p>
             {place < first
-              ? 'further up'
+              ? 'Higher in the list'
               : `${(place - Math.round((top + height - PINNED) / ROW)).toLocaleString('en')} more`}
           </p>
           <Row word={chosen} scale={scale} isChosen onChoose={() => goTo(place)} />

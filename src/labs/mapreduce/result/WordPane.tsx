@@ -49,22 +49,24 @@ export function WordPane({
           <i /> <span>{word.word}</span> {word.count.toLocaleString('en')}
         </h2>
         <p>
-          rank {word.rank.toLocaleString('en')} of {words[mode].length.toLocaleString('en')}
+          Rank {word.rank.toLocaleString('en')} of {words[mode].length.toLocaleString('en')}
         </p>
       </header>
       <Forms word={word} mode={mode} words={words} />
       <section className={styles.lines}>
         <header>
-          <h3>{found === undefined ? 'Its lines' : `${count.toLocaleString('en')} in split ${split}`}</h3>
+          <h3>
+            {found === undefined
+              ? 'Lines with this word'
+              : `${count.toLocaleString('en')} ${count === 1 ? 'time' : 'times'} in split ${split}`}
+          </h3>
           {hits.length > 0 && (
-            <Button onClick={() => onStep([...new Set(hits.map(({ text }) => text))])}>
-              Step these lines
-            </Button>
+            <Button onClick={() => onStep([...new Set(hits.map(({ text }) => text))])}>Step through</Button>
           )}
         </header>
         {found === undefined ? (
           <p className={styles.reading}>
-            Reads the text for it <progress value={share} aria-label="How much of the text has been read" />
+            Searching the text… <progress value={share} aria-label="Search progress" />
           </p>
         ) : (
           <ol>
@@ -76,16 +78,16 @@ export function WordPane({
               </li>
             ))}
             {count > hits.length && hits.length > 0 && (
-              <li className={styles.more}>and more: these are the first</li>
+              <li className={styles.more}>Only the first lines are shown.</li>
             )}
           </ol>
         )}
       </section>
-      <section className={styles.checks} aria-label="Checks">
-        <Check holds={found && found.count === word.count} label="Equal to a direct count" />
+      <section className={styles.checks} aria-label="Invariants">
+        <Check holds={found && found.count === word.count} label="Matches a sequential count" />
         <Check
           holds={found && found.words === total}
-          label={`Counts add up to ${total.toLocaleString('en')}`}
+          label={`All counts add up to ${total.toLocaleString('en')}`}
         />
       </section>
     </>
@@ -115,8 +117,8 @@ function Forms({
   return (
     <section className={styles.forms}>
       <header>
-        <h3>{mode === 'plain' ? 'Counted as one word' : 'Counted as other words'}</h3>
-        {mode === 'plain' && <span>as they stand</span>}
+        <h3>{mode === 'plain' ? 'Counted as one word' : 'Forms counted separately'}</h3>
+        {mode === 'plain' && <span>Exact forms</span>}
       </header>
       <dl>
         {named.map(([form, times]) => (
@@ -127,12 +129,14 @@ function Forms({
         ))}
         {others > 0 && (
           <div className={styles.others}>
-            <dt>other forms</dt>
+            <dt>Other forms</dt>
             <dd>{others.toLocaleString('en')}</dd>
           </div>
         )}
       </dl>
-      {forms.length === 0 && <p>It has no other form: all {count.toLocaleString('en')} are alike.</p>}
+      {forms.length === 0 && (
+        <p>The word is written in only one way (count: {count.toLocaleString('en')}).</p>
+      )}
     </section>
   )
 }
@@ -157,7 +161,7 @@ function Check({ holds, label }: { holds: boolean | undefined; label: string }) 
     <p data-holds={holds}>
       <Sign size={17} aria-hidden="true" />
       {label}
-      <b>{holds === undefined ? 'not yet' : holds ? 'holds' : 'violated'}</b>
+      <b>{holds === undefined ? 'checking' : holds ? 'holds' : 'violated'}</b>
     </p>
   )
 }

@@ -90,7 +90,7 @@ export function broughtAt(place: string): Brought | Written | string {
   if (builtIn !== undefined) return { kind: 'job', name: builtIn.title, job: jobOf({ file: builtIn.path }) }
   const packed = /^(?:~|%7E)(.*)$/i.exec(place)?.[1]
   if (packed === undefined) {
-    return kept.get(place) ?? 'It was not in the link, and went with the page. Open its file again.'
+    return kept.get(place) ?? 'The link does not contain the text itself. Open the text file again.'
   }
   const unpacked = unpack(packed, 4 * MOST_PACKED)
   const {
@@ -106,7 +106,7 @@ export function broughtAt(place: string): Brought | Written | string {
   const config = v.safeParse(mapReduceConfigSchema, { ...Object(job), workers: 1 })
   return version === 1 && typeof name === 'string' && config.success
     ? { kind: 'job', name, job: config.output }
-    : 'The link is cut off or damaged. Copy it again, or ask for the file.'
+    : 'The link is incomplete or damaged. Copy it again, or ask the sender for the text file.'
 }
 
 /** One reducer adds up; the page picks the splits. */

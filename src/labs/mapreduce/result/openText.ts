@@ -48,13 +48,15 @@ export async function openText(brought: Brought, asWhole = false): Promise<Opene
 async function openFile(file: File, asWhole: boolean): Promise<OpenedText> {
   const { name } = file
   const job = jobOf(undefined)
-  if (file.size > MOST) throw new RangeError(`${name} is too large: at most ${MOST / 1e9} GB are counted.`)
+  if (file.size > MOST) throw new RangeError(`${name} is too large. The limit is ${MOST / 1e9} GB.`)
   try {
     const head = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer())
     const start = asWhole || file.size <= HEAD_BYTES ? undefined : utf8Start(head)
     if (start !== undefined) return await opened(name, file.slice(start), false, { encoding: 'UTF-8', job })
     if (file.size > MOST_HELD) {
-      throw new RangeError(`${name} is not in UTF-8; more than ${MOST_HELD / 1e6} MB are read only in UTF-8.`)
+      throw new RangeError(
+        `${name} is not in UTF-8. Files larger than ${MOST_HELD / 1e6} MB must be in UTF-8.`,
+      )
     }
     const decoded = decodeToUtf8(new Uint8Array(await file.arrayBuffer()))
     if (!decoded.ok) throw new RangeError(`${name} ${decoded.why}.`)
@@ -62,7 +64,7 @@ async function openFile(file: File, asWhole: boolean): Promise<OpenedText> {
     return await opened(name, new Blob([decoded.bytes]), true, { encoding, note, job })
   } catch (error) {
     if (error instanceof RangeError) throw error
-    throw new Error(`${name} cannot be read: it is a folder, or was moved or changed.`)
+    throw new Error(`${name} cannot be read. It may be a folder, or it may have been moved or changed.`)
   }
 }
 

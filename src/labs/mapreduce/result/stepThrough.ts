@@ -27,15 +27,15 @@ export async function stepFirstPart(file: File): Promise<void> {
     useNotices.getState().show({
       kind: 'error',
       ofPlace: true,
-      title: `${file.name} cannot be counted`,
+      title: `Cannot count the words in ${file.name}`,
       lines: [why],
     })
   try {
     const decoded = decode(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()))
-    if (!decoded.ok) return refuse(`It ${decoded.why}.`)
+    if (!decoded.ok) return refuse(`The file ${decoded.why}.`)
     // The last letter may have been cut.
     stepLines(`The beginning of ${file.name}`, decoded.text.replace(/\ufffd$/, ''), 'asTheyStand')
   } catch {
-    refuse('It cannot be read: it was moved or changed.')
+    refuse('The file cannot be read. It may have been moved or changed.')
   }
 }

@@ -39,7 +39,7 @@ export class TextThreads {
       worker.addEventListener('error', (event) => {
         event.preventDefault()
         thread.fail(
-          new Error(event.message || 'The part that counts cannot be loaded. Check the connection.'),
+          new Error(event.message || 'The word counter could not be loaded. Check your connection.'),
         )
       })
       return thread

@@ -23,11 +23,11 @@ export function ScanPage({ rest, keep }: PageProps) {
       <form
         data-aside
         className={styles.setup}
-        aria-label="Values"
+        aria-label="Parameters"
         noValidate
         onSubmit={(e) => e.preventDefault()}
       >
-        <h1>Seek against scan</h1>
+        <h1>Sequential vs. random access</h1>
         {VALUES.map((value) => (
           <Field
             key={value.name}
@@ -37,7 +37,7 @@ export function ScanPage({ rest, keep }: PageProps) {
           />
         ))}
         <p className={styles.note}>
-          {countText(records)} records, {all} in all, on one disk.
+          {countText(records)} records, {all} in total, on one disk.
         </p>
       </form>
       <div className={styles.result} data-percent={percent}>
@@ -51,25 +51,25 @@ export function ScanPage({ rest, keep }: PageProps) {
         <table className={styles.ways} data-aside>
           <tbody>
             <tr data-way="seek">
-              <th scope="row">one by one</th>
+              <th scope="row">Random access</th>
               <td>
                 {countText(updated(update))} updates × ({SEEKS} seeks × {numberText(seek_ms)} ms + the record,
-                read and written)
+                time to read and write one record)
               </td>
               <td>{timeText(seeking_s(update))}</td>
             </tr>
             <tr data-way="scan">
-              <th scope="row">everything</th>
+              <th scope="row">Sequential scan</th>
               <td>
-                2 × {all} / {numberText(rate_mb_s)} MB/s: read, and written again
+                2 × {all} / {numberText(rate_mb_s)} MB/s (read everything, then write everything)
               </td>
               <td>{timeText(scanning_s(update))}</td>
             </tr>
           </tbody>
         </table>
         <p className={styles.note} data-aside>
-          Seeks are expensive, disk throughput is reasonable: so MapReduce reads and writes whole blocks in
-          their order.
+          Disk seeks are slow, but sequential transfer is fast. MapReduce therefore reads and writes whole
+          blocks sequentially.
         </p>
       </div>
     </div>
@@ -109,7 +109,7 @@ function Field({
       />
       {isBad && (
         <p id={`${id}-fault`} className={styles.fault}>
-          Needs a number from {numberText(value.min)} to {numberText(value.max)}.
+          Enter a number from {numberText(value.min)} to {numberText(value.max)}.
         </p>
       )}
     </div>

@@ -15,11 +15,11 @@ interface Value {
 
 /** The values of the page, in their order. */
 export const VALUES: readonly Value[] = [
-  { name: 'records', title: 'records', min: 1, max: 1e15 },
-  { name: 'bytes', title: 'bytes of each', min: 1, max: 1e9 },
-  { name: 'percent', title: 'updated, %', min: LEAST_PERCENT, max: 100 },
-  { name: 'seek_ms', title: 'a seek, ms', min: 0.001, max: 1000 },
-  { name: 'rate_mb_s', title: 'transfer, MB/s', min: 0.1, max: 1e6 },
+  { name: 'records', title: 'Number of records', min: 1, max: 1e15 },
+  { name: 'bytes', title: 'Record size (bytes)', min: 1, max: 1e9 },
+  { name: 'percent', title: 'Records updated (%)', min: LEAST_PERCENT, max: 100 },
+  { name: 'seek_ms', title: 'Seek time (ms)', min: 0.001, max: 1000 },
+  { name: 'rate_mb_s', title: 'Transfer rate (MB/s)', min: 0.1, max: 1e6 },
 ]
 
 /** A number as somebody types it, such as 1e10 or 10,000,000,000; undefined where it does not fit. */

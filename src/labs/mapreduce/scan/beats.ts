@@ -10,22 +10,25 @@ export const scanBeats: PageBeats = {
   beats: [
     {
       rest: at({}),
-      claim: 'One percent of a terabyte changes: one by one, that takes *35 days*.',
+      claim:
+        'With random access, updating 1% of the records in a 1 TB database takes *35 days*, because every update needs disk seeks.',
       check: [
         { path: 'bytes', equals: 1e12 },
         { path: 'percent', equals: 1 },
         { path: 'seeking_days', equals: 35 },
       ],
-      question: 'How long does it take to read and write everything?',
+      question: 'Why can it be faster to rewrite the whole database than to update 1% of it?',
     },
     {
       rest: at({ percent: 100 }),
-      claim: 'Reading and writing everything takes *5.6 hours*, even if all of it changes.',
+      claim:
+        'Sequential access avoids the seeks: a scan that rewrites the whole database takes only *5.6 hours*.',
       check: [{ path: 'scanning_hours', equals: 5.6 }],
     },
     {
       rest: at({ percent: 0.1 }),
-      claim: 'Even where one record in a thousand changes, the seeks take *3.5 days*.',
+      claim:
+        'Even if only one record in 1,000 changes, random access takes *3.5 days*, so the sequential scan still wins.',
       check: [
         { path: 'percent', equals: 0.1 },
         { path: 'seeking_days', equals: 3.5 },
@@ -33,14 +36,17 @@ export const scanBeats: PageBeats = {
     },
     {
       rest: at({ percent: 0.0067 }),
-      claim: 'Both take as long at *0.0067 %*: one record in 15,000.',
+      claim:
+        'Random and sequential access break even when *0.0067%* of the records change: one record in 15,000.',
       check: [{ path: 'turning_percent', equals: 0.0067 }],
     },
     {
       rest: at({ seek_ms: 0.1, rate_mb_s: 500 }),
-      claim: 'On a solid-state disk, too: the scan wins from *0.13 %* on.',
+      claim:
+        'A solid-state drive seeks much faster, but the sequential scan still wins if more than *0.13%* of the records change.',
       check: [{ path: 'turning_percent', equals: 0.13 }],
-      notes: 'A seek of 0.1 ms and 500 MB/s: seeks are a hundred times as fast, the transfer five times.',
+      notes:
+        'This drive seeks in 0.1 ms and transfers 500 MB/s. Seeks are 100 times as fast as on the hard disk, but transfers only 5 times as fast.',
     },
   ],
   draw: async (rest, size) =>

@@ -19,15 +19,15 @@ export function pictureOf(update: Update): Picture {
   ]
   const turn = turningPoint(update)
   return {
-    title: 'Time by the part that is updated',
-    x: { label: '% of the records updated', scale: 'log10', from: LEAST_PERCENT, to: 100 },
-    y: { label: 'hours', scale: 'log10' },
+    title: 'Update time vs. percentage of records updated',
+    x: { label: 'Records updated (%)', scale: 'log10', from: LEAST_PERCENT, to: 100 },
+    y: { label: 'Time (hours)', scale: 'log10' },
     curves: [
-      { name: 'one by one', points: hours(seeking_s), shape: 'line', tone: 'now', mark: 0 },
-      { name: 'everything', points: hours(scanning_s), shape: 'line', tone: 'cat-2', mark: 1 },
-      { name: 'chosen', points: upright(update.percent), shape: 'line', tone: 'reference', mark: 0 },
+      { name: 'Random access', points: hours(seeking_s), shape: 'line', tone: 'now', mark: 0 },
+      { name: 'Sequential scan', points: hours(scanning_s), shape: 'line', tone: 'cat-2', mark: 1 },
+      { name: 'Your setting', points: upright(update.percent), shape: 'line', tone: 'reference', mark: 0 },
       ...(turn > LEAST_PERCENT
-        ? [{ name: 'equal', points: upright(turn), shape: 'line', tone: 'reference', mark: 1 } as const]
+        ? [{ name: 'Break-even', points: upright(turn), shape: 'line', tone: 'reference', mark: 1 } as const]
         : []),
     ],
   }

@@ -90,7 +90,7 @@ function begin(
     address: node,
     from: index,
     to: Number.POSITIVE_INFINITY,
-    label: `${task}${backup ? ' backup' : again ? ' again' : ''}${slow}`,
+    label: `${task}${backup ? ' backup' : again ? ' rerun' : ''}${slow}`,
     tone: again ? 'again' : name.kind === 'map' ? 'plain' : `cat-${lookOf(name.task)}`,
   }
   reading.bars.push(bar)

@@ -11,7 +11,7 @@ export interface CombinerFault {
 }
 
 const REASON =
-  'Reduce must come to the same whether values were combined or not. A mean of means forgets how many values each stands for: hand on the sum and the count.'
+  'A combiner must not change the result. For example, an average of averages ignores how many values each one covers: emit the sum and the count instead.'
 
 /** Undefined where the combiner has changed nothing, or the job is not done. */
 export function combinerFault({ client, master, namenode, workers }: Cluster): CombinerFault | undefined {
@@ -29,10 +29,11 @@ export function combinerFault({ client, master, namenode, workers }: Cluster): C
   if (first === undefined) return undefined
   const others = changed.length - 1
   const key = toText(first[0])
-  const more = others === 0 ? '' : `; ${others} more ${others === 1 ? 'key changes' : 'keys change'}, too`
+  const more =
+    others === 0 ? '' : `. The result also differs for ${others} other ${others === 1 ? 'key' : 'keys'}`
   const right = shownValue(counts.get(key) ?? 'nothing')
   return {
-    change: `The combiner changes the result: ${key} comes to ${shownValue(first[1])}, without it to ${right}${more}`,
+    change: `The combiner changes the result: key "${key}" gets ${shownValue(first[1])} with the combiner and ${right} without it${more}`,
     reason: REASON,
   }
 }

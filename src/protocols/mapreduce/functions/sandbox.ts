@@ -79,7 +79,7 @@ export function finishesWithin(fuel: number, work: () => void): boolean {
  * alone. Throws a `FunctionError`.
  */
 export function applyEach(name: FunctionName, source: string, inputs: readonly unknown[]): unknown[] {
-  if (interpreter === undefined) throw new Error('The interpreter for functions of a job is not loaded')
+  if (interpreter === undefined) throw new Error('The JavaScript interpreter is not loaded')
   refuseBigInts(name, source)
   const batches = batchesOf(inputs)
   const characters = batches.reduce((sum, { json }) => sum + json.length, 0)
