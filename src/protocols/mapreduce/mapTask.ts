@@ -139,16 +139,17 @@ export function finishMap(a: MapAttempt, settings: Settings, ctx: MapReduceConte
   reportMap(a, ctx)
 }
 
-/** "Worker w1 combines 8 pairs into 3 and writes them to its local disk". */
+/** "Worker w1 combines 8 pairs into 3 and writes the result to its local disk". */
 function wrote(emitted: number, written: number, settings: Settings, ctx: MapReduceContext): Sentence {
   if (emitted === 0)
     return say`Worker ${node(ctx.self)} has no pairs, so it ${change('writes empty partitions')} to its local disk`
   if (!settings.shape.combiner) {
     return say`Worker ${node(ctx.self)} partitions ${counted(written, 'pair')} by key and ${change('writes the partitions')} to its local disk`
   }
-  const result =
-    written === emitted ? 'finds nothing to combine' : `combines ${counted(emitted, 'pair')} into ${written}`
-  return say`Worker ${node(ctx.self)} ${change(result)} and writes ${counted(written, 'pair')} to its local disk`
+  if (written === emitted) {
+    return say`Worker ${node(ctx.self)} has no repeated keys to combine and ${change(`writes ${counted(written, 'pair')}`)} to its local disk`
+  }
+  return say`Worker ${node(ctx.self)} ${change(`combines ${counted(emitted, 'pair')} into ${written}`)} and writes the result to its local disk`
 }
 
 /** Tells the master that the map is done; told again when the master asks. */

@@ -21,7 +21,7 @@ import {
   type WorkerState,
 } from './state.ts'
 import { runReduce } from './wordCount.ts'
-import { briefly, counted, formatTasks, pairsText } from './words.ts'
+import { briefly, counted, formatTasks } from './words.ts'
 
 type Received<K extends JobMessage['kind']> = Extract<JobMessage, { kind: K }>
 

@@ -1,4 +1,4 @@
-import { node, type Sentence, say } from '../../engine/kernel/role.ts'
+import { change, node, type Sentence, say } from '../../engine/kernel/role.ts'
 import { type Assigned, assignMap, assignReduce } from './assign.ts'
 import { attemptsAt, freeWorkers, occupy, workerForMap, workerForReduce } from './candidates.ts'
 import type { MapReduceContext, Settings } from './settings.ts'

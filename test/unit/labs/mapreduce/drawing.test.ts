@@ -184,7 +184,7 @@ describe('messages on the figure', () => {
     const cursor = arrivalOf(recorded, 'piece') - 1
     const { messages } = drawingAt(recorded, cursor)
     expect(messages.at(-1)).toMatchObject({ tone: 'told', small: false })
-    expect(messages.filter(({ tone }) => tone === 'next')).toMatchObject([{ label: 'be 2', small: false }])
+    expect(messages.filter(({ tone }) => tone === 'next')).toMatchObject([{ label: '("be", 2)', small: false }])
   })
 
   test('heartbeats are dots', () => {
@@ -282,8 +282,8 @@ describe('what travels between the nodes and the columns', () => {
       [writing, done].map(({ titles }) => titles.map(({ name }) => name).join(' | ')),
     ).toMatchInlineSnapshot(`
       [
-        "text in splits | copies | reduce | output",
-        "text in splits | map | partition | shuffle | reduce | output",
+        "Input splits | Replicas | Reduce | Output",
+        "Input splits | Map | Partition | Shuffle | Reduce | Output",
       ]
     `)
   })

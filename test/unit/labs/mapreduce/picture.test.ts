@@ -268,7 +268,7 @@ describe('what a worker does', () => {
     expect([crashed.text, noticed.text]).toMatchInlineSnapshot(`
       [
         "crashed",
-        "failed",
+        "marked dead",
       ]
     `)
     expect(failing.recording.frame(1).status(MASTER)).toBe('up')

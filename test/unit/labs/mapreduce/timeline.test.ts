@@ -45,7 +45,7 @@ describe('the bars of the timeline', () => {
     expect(again.map(({ label }) => label)).toMatchInlineSnapshot(`
       [
         "m2",
-        "m2 again",
+        "m2 rerun",
       ]
     `)
   })

@@ -46,12 +46,12 @@ describe('the steps that touch a word', () => {
       trail.map((touch) => plain(sentenceOf(touch, 'rose', trail, true))).slice(2),
     ).toMatchInlineSnapshot(`
       [
-        "w1 emits (rose, 1) three times, as map m0.",
-        "w1 combines the pairs of m0 to rose 3, for r2.",
-        "w3 gets rose 3 of m0 from w1.",
-        "w3 gets rose 1 of m3 from w4.",
-        "w3 reduces rose 4: 3 from m0 and 1 from m3.",
-        "w3 writes rose 4 to the output: 3 from m0 and 1 from m3.",
+        "Map task 0 on worker w1 emits ("rose", 1) three times.",
+        "Map task 0 on worker w1 combines its pairs for this key into ("rose", 3), for reducer 2.",
+        "Reducer 2 on worker w3 fetches ("rose", 3) from map task 0 on worker w1.",
+        "Reducer 2 on worker w3 fetches ("rose", 1) from map task 3 on worker w4.",
+        "Reducer 2 on worker w3 computes ("rose", 4) from its input: 3 from map task 0 and 1 from map task 3.",
+        "Reducer 2 on worker w3 writes ("rose", 4) to its output file. The input was 3 from map task 0 and 1 from map task 3.",
       ]
     `)
   })
@@ -98,7 +98,7 @@ describe('the steps that touch a word', () => {
   test('a map that ran again counts once', () => {
     const journey = journeyIn(runOf('mapreduce-worker-fails'), 'let')
     expect(countsOf(journey).map).toBe(2)
-    expect(textsOf(journey)[1]).toMatchInlineSnapshot(`"2 pairs from map: m2 two"`)
+    expect(textsOf(journey)[1]).toMatchInlineSnapshot(`"2 pairs emitted: 2 in m2"`)
   })
 })
 
@@ -130,19 +130,19 @@ describe('the way of a word in numbers', () => {
     expect(numbersIn(journey[3].places)).toEqual([32])
     expect(textsOf(journey).slice(2, 4)).toMatchInlineSnapshot(`
       [
-        "4 pairs on the disks: m0 three, m3 one",
+        "4 pairs on local disks: 3 in m0, 1 in m3",
         "4 pairs shuffled: 32 B",
       ]
     `)
     expect(journeyIn(runOf('mapreduce-pairs'), 'c').at(-1)).toMatchObject({
       count: 1,
-      places: expect.stringContaining('c 19'),
+      places: expect.stringContaining('("c", 19)'),
     })
   })
 
   test('Chinese, and words without case and punctuation', () => {
     const input = { text: '漢字 是 漢字\n漢字' }
-    expect(journeyIn(withConfig({ input }), '漢字').at(-1).places).toContain('漢字 3')
+    expect(journeyIn(withConfig({ input }), '漢字').at(-1).places).toContain('("漢字", 3)')
     const plainly = withConfig({ input: { text: 'A rose.\nRose!' }, words: 'plain' })
     expect(countsOf(journeyIn(plainly, 'rose')).text).toBe(2)
   })

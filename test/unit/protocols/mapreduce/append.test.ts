@@ -90,7 +90,7 @@ describe('record append (GFS, SOSP 2003, section 3.3)', () => {
     expect(errorPaths(document(64, 17))).toEqual(['actions[1].bytes'])
     expect(refusal(document(64, 17))).toMatchInlineSnapshot(`
       [
-        "actions[1].bytes: expected a record of at most a quarter of a block, 16 bytes, got 17",
+        "actions[1].bytes: expected a record of at most 16 bytes (a quarter of a block), got 17",
       ]
     `)
     expect(refusal(document(64, 16))).toEqual([])

@@ -133,7 +133,7 @@ describe('the balancer (FACTS, Balancer.java)', () => {
     expect(errorPaths(rebalancing)).toEqual(['actions[0].do'])
     expect(refusal(rebalancing)).toMatchInlineSnapshot(`
       [
-        "actions[0].do: expected a scenario without config.input, where HDFS runs alone, got "rebalance"",
+        "actions[0].do: expected a scenario without config.input (HDFS without a job), got "rebalance"",
       ]
     `)
   })

@@ -124,7 +124,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     const crashes = ['w1', 'w2', 'w3'].map((node) => ({ do: 'crash', node, at_ms: 200 }))
     const { status, why, properties } = resultOf(job({}, crashes))
     expect([status, failureOf(job({}, crashes))]).toEqual(['failed', { kind: 'noWorkers' }])
-    expect(why).toMatchInlineSnapshot(`"no worker is left"`)
+    expect(why).toMatchInlineSnapshot(`"all workers are marked dead"`)
     expect(properties.OutputIsDirectCount).toBe('violated')
   })
 
@@ -134,7 +134,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     const { status, why } = resultOf(scenario)
     expect(status).toBe('failed')
     expect(failureOf(scenario)).toMatchObject({ kind: 'taskFailed', task: 'm0', times: 4 })
-    expect(why).toMatchInlineSnapshot(`"m0 failed 4 times: no live datanode has block 0 of input"`)
+    expect(why).toMatchInlineSnapshot(`"map task 0 failed 4 times: no live datanode has block 0 of input"`)
   })
 
   test('a dead datanode: the reader takes the next replica, and the namenode gives the datanode up', () => {

@@ -66,7 +66,7 @@ describe('what a scenario may say', () => {
     expect(errorPaths(document)).toEqual(['config.reducers', 'actions[1].node'])
     expect(refusal(document)).toMatchInlineSnapshot(`
       [
-        "config.reducers: expected an integer 1..100, got 0",
+        "config.reducers: expected an integer from 1 to 100, got 0",
         "actions[1].node: expected client, master, namenode or a worker, got "w9"",
       ]
     `)

@@ -78,7 +78,7 @@ describe('functions of the user’s own', () => {
     expect(outputPairs(result)).toEqual([['mon', 225]])
     expect(numbersIn(result.why)).toEqual([225, 200])
     expect(result.why).toMatchInlineSnapshot(
-      `"The combiner changes the result: mon comes to 225, without it to 200. Reduce must come to the same whether values were combined or not. A mean of means forgets how many values each stands for: hand on the sum and the count."`,
+      `"The combiner changes the result: key "mon" gets 225 with the combiner and 200 without it. A combiner must not change the result. For example, an average of averages ignores how many values each one covers: emit the sum and the count instead."`,
     )
     expect(result.properties.OutputIsDirectCount).toBe('violated')
     expect(result.stuck).toHaveLength(1)
@@ -144,7 +144,7 @@ describe('functions of the user’s own', () => {
     now = () => 5000 * seconds++
     expect(failureOf(scenario(' ')).cause).toEqual({ name: 'map', ...stopped(null, 'time') })
     expect(resultOf(scenario(' ')).why).toMatchInlineSnapshot(
-      `"m0 failed 4 times: map: stopped, because it takes too long"`,
+      `"map task 0 failed 4 times: map: stopped, because it exceeds the time limit"`,
     )
     now = () => 0
     expect(resultOf(scenario('  ')).output).toEqual(inTime.output)

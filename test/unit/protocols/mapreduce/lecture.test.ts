@@ -37,7 +37,7 @@ describe('MapReduce as the lecture has it', () => {
   test('R2 and R3: one step emits (w, 1) for each word, the next combines, partitions and writes', () => {
     const recording = record(publicJob('word-count'))
     const emits = stepHandling(recording, 'mapped', 'w1')
-    expect(narrationOf(emits)).toContain('(a, 1) (rose, 1) (is, 1)')
+    expect(narrationOf(emits)).toContain('("a", 1), ("rose", 1), ("is", 1)')
     expect(numbersIn(narrationOf(emits))).toEqual(expect.arrayContaining([8, 5]))
     expect(narrationOf(emits)).toMatchInlineSnapshot(
       `"w1 maps its split to 8 pairs: (a, 1) (rose, 1) (is, 1) and 5 more."`,
@@ -72,8 +72,8 @@ describe('MapReduce as the lecture has it', () => {
     ])
     expect([emits, writes].map(narrationOf)).toMatchInlineSnapshot(`
       [
-        "w2 maps its split to 2 pairs: (c, 3) (c, 6).",
-        "w2 partitions its pairs and writes 2 pairs to its disk. It tells master that m1 is done.",
+        "Map task 1 on worker w2 emits 2 pairs: ("c", 3), ("c", 6).",
+        "Worker w2 partitions 2 pairs by key and writes the partitions to its local disk. It tells the master that map task 1 is done.",
       ]
     `)
   })

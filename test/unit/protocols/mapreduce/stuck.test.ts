@@ -17,7 +17,7 @@ describe('a job that stops says what it waits for, and how it goes on', () => {
 
   test('its master is down: it comes back, the job is aborted as in the paper, and runs again', () => {
     const aborted = helped(job({}, [{ do: 'crash', node: 'master', at_ms: mapping() }]))
-    expect(aborted.says).toMatchInlineSnapshot(`"The job waits: its master is down"`)
+    expect(aborted.says).toMatchInlineSnapshot(`"The job cannot finish, because the master is down"`)
     const { status, stuck, attempts } = resultOf(aborted.next)
     expect([status, stuck]).toEqual(['done', []])
     expect(attempts.filter(({ task }) => task === 'm0').map(({ state }) => state)).toEqual(['killed', 'done'])
@@ -73,7 +73,7 @@ describe('a job that stops says what it waits for, and how it goes on', () => {
 
   test('a client that was down when its job ended asks how it stands', () => {
     const { says, next } = helped(job({}, [{ do: 'crash', node: 'client', at_ms: mapping() }]))
-    expect(says).toMatchInlineSnapshot(`"The job waits: its client is down"`)
+    expect(says).toMatchInlineSnapshot(`"The job cannot finish, because the client is down"`)
     expect(record(next).stateAt('client', record(next).length)).toMatchObject({ phase: 'done' })
   })
 
@@ -81,7 +81,7 @@ describe('a job that stops says what it waits for, and how it goes on', () => {
     const submit = job()
     const down = { ...submit, actions: [{ do: 'crash', node: 'client' }, ...submit.actions] }
     const { says, next } = helped(down)
-    expect(says).toMatchInlineSnapshot(`"The job has not begun: its client is down"`)
+    expect(says).toMatchInlineSnapshot(`"The job has not started, because the client is down"`)
     expect([resultOf(next).status, resultOf(next).stuck]).toEqual(['done', []])
   })
 

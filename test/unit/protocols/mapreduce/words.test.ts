@@ -64,14 +64,14 @@ describe('words', () => {
     const pieces = messagesOf(record(publicJob('word-count'))).filter(
       ({ message }) => message.kind === 'piece',
     )
-    expect(pieces.map(({ message }) => label(message))).toContain('be 2, it 2')
+    expect(pieces.map(({ message }) => label(message))).toContain('("be", 2), ("it", 2)')
   })
 
   test('long lists of pairs are cut', () => {
     const text = pairsText({ data: 'a\t1\nb\t2\nc\t3\nd\t4\n', records: 4 })
     expect(numbersIn(text)).toEqual([1, 2, 3, 1])
-    expect(text).toMatchInlineSnapshot(`"a 1, b 2, c 3 and 1 more"`)
-    expect(pairsText({ data: '', records: 0 })).toMatchInlineSnapshot(`"nothing"`)
+    expect(text).toMatchInlineSnapshot(`"("a", 1), ("b", 2), ("c", 3) and 1 more"`)
+    expect(pairsText({ data: '', records: 0 })).toMatchInlineSnapshot(`"no pairs"`)
   })
 
   test('what cannot be done now is refused with a reason', () => {
@@ -90,10 +90,10 @@ describe('words', () => {
     expect(rejected.map(({ length }) => length)).toEqual([1, 1, 1, 1])
     expect(rejected.flat()).toMatchInlineSnapshot(`
       [
-        "The job was submitted already.",
-        "There is no file input in HDFS.",
-        "w1 is not down.",
-        "w1 is down.",
+        "The job has already been submitted.",
+        "HDFS has no file named input.",
+        "Node w1 is already running.",
+        "Node w1 is down.",
       ]
     `)
     expect(texts({ do: 'recover', node: 'w1' }, crash)).toEqual([])
