@@ -184,8 +184,10 @@ test('a finished job shows its bytes, counters and table, and the combiner can b
   await page.keyboard.press('Escape')
 
   await common.tableViewToggle(page).check()
-  await expect(page.locator('[data-row="m2"]')).toContainText('r0: be 2, it 2; r1: let 2; r2:')
-  await expect(page.locator('[data-row="r1"]')).toContainText('let 2, name 1, not 1, or 1, other 1')
+  await expect(page.locator('[data-row="m2"]')).toContainText('r0: ("be", 2), ("it", 2); r1: ("let", 2); r2:')
+  await expect(page.locator('[data-row="r1"]')).toContainText(
+    '("let", 2), ("name", 1), ("not", 1), ("or", 1), ("other", 1)',
+  )
   await common.tableViewToggle(page).uncheck()
 
   await job.combinerSwitch(page).click()
@@ -217,7 +219,7 @@ test('manual actions: a crash, a dropped message, and the action forms', async (
 
   await test.step('a piece that is dropped through its menu is requested again', async () => {
     await open(page, `${WORD_COUNT}/126`)
-    const piece = page.locator('[data-message]').filter({ hasText: 'be 2' })
+    const piece = page.locator('[data-message]').filter({ hasText: '("be", 2)' })
     const message = Number(await piece.getAttribute('data-message'))
     await piece.locator('rect').last().click()
     await common.dropItem(page).click()

@@ -47,7 +47,7 @@ export function mapDone(m: MasterState, job: Job, message: Received<'mapDone'>, 
     line: 'done.keep',
     value: `m${task} on ${record.worker}`,
     says: isLast
-      ? say`The ${node(ctx.self)} learns that map task ${task} is done, which ${change('ends the map phase')}`
+      ? say`The ${node(ctx.self)} learns that map task ${task} is done, ${change('ending the map phase')}`
       : say`The ${node(ctx.self)} records that ${change(`map task ${task} is done`)} and that its output is on worker ${node(record.worker)}`,
     ...(isLast ? { milestone: job.barriers > 1 ? milestones.mapsDoneAgain() : milestones.mapsDone() } : {}),
   })
@@ -79,7 +79,7 @@ export function reduceDone(
     line: 'done.keep',
     value: `r${task}`,
     says: isLast
-      ? say`The ${node(ctx.self)} learns that reducer ${task} is done, which ${change('ends the reduce phase')}`
+      ? say`The ${node(ctx.self)} learns that reducer ${task} is done, ${change('ending the reduce phase')}`
       : say`The ${node(ctx.self)} records that ${change(`reducer ${task} is done`)}`,
     ...(isLast ? {} : { milestone: milestones.reduceDone(task) }),
   })
@@ -267,7 +267,7 @@ function killOthers(
     ctx.explain?.({
       line: 'done.kill',
       value: attempt,
-      sends: say`kills the slower attempt on ${node(record.worker)}`,
+      sends: say`kills the attempt on ${node(record.worker)}`,
     })
   }
 }

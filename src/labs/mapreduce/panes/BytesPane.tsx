@@ -34,8 +34,8 @@ export function BytesPane() {
         {!use(InLayer) && <CombinerSwitch on={config.combiner} />}
       </header>
       <div className={styles.bars}>
-        <Bar name="With" amount={bytes.with} bytes={bytes} counted={bytes.combiner} />
-        <Bar name="Without" amount={bytes.without} bytes={bytes} counted={!bytes.combiner} />
+        <Bar name="with" amount={bytes.with} bytes={bytes} counted={bytes.combiner} />
+        <Bar name="without" amount={bytes.without} bytes={bytes} counted={!bytes.combiner} />
       </div>
       <p className={styles.note}>
         <span>{combinerFault(clusterOf(world))?.reason ?? noteOf(bytes)}</span>
@@ -85,7 +85,7 @@ function Bar({
   const share = (value: number) => `${Math.min(100, (value / most) * 100)}%`
   return (
     <>
-      <span>{name}</span>
+      <span>{name === 'with' ? 'With' : 'Without'}</span>
       <span className={styles.track}>
         {amount.bytes > 0 && (
           <span

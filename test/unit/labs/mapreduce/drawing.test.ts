@@ -184,7 +184,9 @@ describe('messages on the figure', () => {
     const cursor = arrivalOf(recorded, 'piece') - 1
     const { messages } = drawingAt(recorded, cursor)
     expect(messages.at(-1)).toMatchObject({ tone: 'told', small: false })
-    expect(messages.filter(({ tone }) => tone === 'next')).toMatchObject([{ label: '("be", 2)', small: false }])
+    expect(messages.filter(({ tone }) => tone === 'next')).toMatchObject([
+      { label: '("be", 2)', small: false },
+    ])
   })
 
   test('heartbeats are dots', () => {

@@ -98,7 +98,7 @@ describe('the steps that touch a word', () => {
   test('a map that ran again counts once', () => {
     const journey = journeyIn(runOf('mapreduce-worker-fails'), 'let')
     expect(countsOf(journey).map).toBe(2)
-    expect(textsOf(journey)[1]).toMatchInlineSnapshot(`"2 pairs emitted: 2 in m2"`)
+    expect(textsOf(journey)[1]).toMatchInlineSnapshot(`"2 pairs emitted: two in m2"`)
   })
 })
 
@@ -116,10 +116,10 @@ describe('the way of a word in numbers', () => {
     expect(textsOf(journey)).toMatchInlineSnapshot(`
       [
         "4 times in the text: splits 0 and 3",
-        "4 pairs from map: m0 three, m3 one",
-        "2 pairs after combine: 3 and 1",
-        "2 pairs shuffled: 16 B, not 32 B",
-        "1 line in the output: part 2: rose 4",
+        "4 pairs emitted: three in m0, one in m3",
+        "2 combined pairs: 3 and 1",
+        "2 pairs shuffled: 16 B, down from 32 B",
+        "1 line in the output: file 2: ("rose", 4)",
       ]
     `)
   })
@@ -130,7 +130,7 @@ describe('the way of a word in numbers', () => {
     expect(numbersIn(journey[3].places)).toEqual([32])
     expect(textsOf(journey).slice(2, 4)).toMatchInlineSnapshot(`
       [
-        "4 pairs on local disks: 3 in m0, 1 in m3",
+        "4 pairs on local disks: three in m0, one in m3",
         "4 pairs shuffled: 32 B",
       ]
     `)

@@ -40,7 +40,7 @@ describe('MapReduce as the lecture has it', () => {
     expect(narrationOf(emits)).toContain('("a", 1), ("rose", 1), ("is", 1)')
     expect(numbersIn(narrationOf(emits))).toEqual(expect.arrayContaining([8, 5]))
     expect(narrationOf(emits)).toMatchInlineSnapshot(
-      `"w1 maps its split to 8 pairs: (a, 1) (rose, 1) (is, 1) and 5 more."`,
+      `"Map task 0 on worker w1 emits 8 pairs: ("a", 1), ("rose", 1), ("is", 1) and 5 more."`,
     )
     expect(workerAt(recording, emits.index, 'w1').maps['m0.0']).toMatchObject({
       phase: 'writing',
