@@ -74,7 +74,7 @@ export default defineConfig({
       manifest: {
         name: 'Clusterscope',
         short_name: 'Clusterscope',
-        description: 'Distributed systems, step by step, forwards and backwards.',
+        description: 'Step through distributed systems in your browser, one message at a time.',
         display: 'standalone',
         theme_color: '#ffffff',
         background_color: '#f5f6f8',

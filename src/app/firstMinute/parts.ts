@@ -22,7 +22,7 @@ export const PARTS: readonly Part[] = [
   { name: 'code', at: 1, words: 'The code that is running', ...paneAnchors('Code') },
   { name: 'timeline', at: 3, words: 'Drag to move through the run', anchor: '[data-part="timeline"]' },
   { name: 'state', at: 7, words: 'The state of this node', ...paneAnchors('State') },
-  { name: 'checks', at: 11, words: 'Invariants, checked at every step', ...paneAnchors('Checks') },
+  { name: 'checks', at: 11, words: 'Invariants of the ring', ...paneAnchors('Checks') },
   {
     name: 'actions',
     at: 16,
@@ -30,5 +30,5 @@ export const PARTS: readonly Part[] = [
     anchor: '[data-control], [data-inspected] header button:last-child',
     tabAnchor: '[data-tab="State"]',
   },
-  { name: 'header', at: 16, words: 'Choose another scenario here', anchor: '[data-scenario-picker]' },
+  { name: 'header', at: 16, words: 'More scenarios are here', anchor: '[data-scenario-picker]' },
 ]

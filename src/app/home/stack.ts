@@ -29,7 +29,7 @@ export const STACK: readonly StackLayer[] = [
   {
     title: 'Processing',
     does: 'Splits jobs and requests into tasks',
-    also: 'Other examples: Spark, MPI',
+    also: 'Examples: Spark, MPI',
     labs: [
       {
         lab: 'mapreduce',
@@ -47,7 +47,7 @@ export const STACK: readonly StackLayer[] = [
   {
     title: 'Resource management',
     does: 'Decides where each task runs',
-    also: 'Another example: YARN',
+    also: 'Example: YARN',
     labs: [
       {
         lab: 'mesos',
@@ -64,8 +64,8 @@ export const STACK: readonly StackLayer[] = [
   },
   {
     title: 'Storage',
-    does: 'Stores, replicates and finds data',
-    also: 'Another example: HDFS',
+    does: 'Stores the data',
+    also: 'Example: HDFS',
     labs: [
       {
         lab: 'chord',

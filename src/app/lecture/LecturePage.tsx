@@ -42,7 +42,7 @@ export function LecturePage({ id }: { id: string }) {
         </p>
         <button type="button" className={styles.find} onClick={() => useDialogs.getState().show('palette')}>
           <Search size={16} aria-hidden="true" />
-          Search by topic or slide number
+          Search topics or slides
           <kbd>/</kbd>
         </button>
         <button

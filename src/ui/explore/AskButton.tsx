@@ -21,11 +21,7 @@ export function AskButton({ property: { name, label } }: { property: Property })
       className={styles.row}
       aria-label={words}
       aria-expanded={isAsked}
-      title={
-        isAsked
-          ? words
-          : 'Can this break? Search all possible orders of events from this step for a violation'
-      }
+      title={isAsked ? words : 'Can this break? Search for a run from this step that violates the invariant'}
       onClick={() => {
         lastAsked = name
         const { ask, close } = useCanBreak.getState()

@@ -83,8 +83,8 @@ export function CanBreak() {
         <Steps way={found.way} />
       ) : (
         <p className={styles.small}>
-          Starting at step {asked.step}, the model checker tries every possible order of events. A state is
-          one snapshot of all nodes and messages.
+          The model checker explores the states that the system can reach from step {asked.step}. A state is a
+          snapshot of all nodes and messages.
         </p>
       )}
       <div className={styles.faults}>

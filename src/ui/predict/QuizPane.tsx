@@ -62,7 +62,7 @@ export function QuizPane({ quiz, title }: { quiz: Quiz; title: string }) {
       </div>
       <AskedCode quiz={quiz} />
       {isOpen || answers.length === 0 ? (
-        <Cover className={styles.cover}>State, invariants and later steps are hidden until you answer</Cover>
+        <Cover className={styles.cover}>Details are hidden while you predict</Cover>
       ) : (
         <Results quiz={quiz} title={title} />
       )}
