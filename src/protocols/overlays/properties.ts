@@ -20,7 +20,7 @@ import type { Peer } from './peer.ts'
 const OF_TABLES: readonly (Property & { readonly name: TableProperty })[] = [
   {
     name: 'ZonesTile',
-    label: 'Zones cover the space exactly',
+    label: 'Each point has one owner',
     meaning: 'Every point lies in the zone of exactly one live node (Ratnasamy et al. 2001, section 2).',
     kind: 'eventually',
   },
