@@ -22,15 +22,15 @@ const TABLE_III = [
 ] as const
 
 const tableIII = (figure: 'path' | 'timeouts' | 'failed'): Reference => ({
-  name: 'table III',
-  source: 'Stoica et al. 2003, table III: 1,000 nodes, lists of 20',
+  name: 'Chord paper, table III',
+  source: 'Stoica et al. 2003, table III: 1,000 nodes, 20 successors per node',
   points: TABLE_III.map((row) => [row.rate, row[figure]]),
 })
 
 const OVER_RATE = {
   parameter: 'rate',
   values: TABLE_III.map(({ rate }) => rate),
-  x: { label: 'joins, and as many leaves, a second', scale: 'linear', from: 0 },
+  x: { label: 'Churn rate (joins and leaves per second)', scale: 'linear', from: 0 },
 } as const
 
 /**
@@ -50,20 +50,20 @@ export const churn: Experiment = {
   name: 'chord/churn',
   title: 'Lookups under churn',
   summary:
-    'Nodes join, and as many leave and say so, while each stabilizes now and then; one lookup a second. A hop takes 50 to 600 ms.',
+    'Nodes join and leave at the same rate while every node stabilizes periodically. There is one lookup per second, and a hop takes 50 to 600 ms.',
   figures: {
-    meanPath: 'Forwardings of a lookup that was answered, on average.',
-    meanTimeouts: 'Dead nodes that a lookup asked, on average.',
-    failedPer10000: 'Lookups of 10,000 without an answer or with a wrong one.',
-    nodes: 'Live nodes at the end.',
+    meanPath: 'Mean number of hops per answered lookup.',
+    meanTimeouts: 'Mean number of timeouts (dead nodes contacted) per lookup.',
+    failedPer10000: 'Lookups with no answer or a wrong answer, per 10,000.',
+    nodes: 'Number of live nodes at the end.',
   },
   parameters: [
-    count('nodes', 'Nodes at the start.', 1000, 100_000, 10),
-    count('successors', 'Length of a successor list.', 20, 64),
+    count('nodes', 'Number of nodes at the start.', 1000, 100_000, 10),
+    count('successors', 'Length of each successor list.', 20, 64),
     {
       kind: 'number',
       name: 'rate',
-      meaning: 'Joins, and as many announced leaves, a second.',
+      meaning: 'Joins per second. Nodes leave voluntarily at the same rate.',
       default: 0.05,
       min: 0,
       max: 10,
@@ -71,7 +71,7 @@ export const churn: Experiment = {
     {
       kind: 'number',
       name: 'stabilizeMin_s',
-      meaning: 'Shortest time between two rounds of a node.',
+      meaning: 'Shortest interval between a node’s stabilization rounds.',
       default: 15,
       min: 0.1,
       max: 3600,
@@ -79,50 +79,50 @@ export const churn: Experiment = {
     {
       kind: 'number',
       name: 'stabilizeMax_s',
-      meaning: 'Longest time between two rounds of a node.',
+      meaning: 'Longest interval between a node’s stabilization rounds.',
       default: 45,
       min: 0.1,
       max: 3600,
     },
-    count('lookups', 'Lookups, one a second on average.', 2000, 100_000),
+    count('lookups', 'Number of lookups. On average, one starts every second.', 2000, 100_000),
     SEED,
   ],
   charts: [
     {
-      title: 'Forwardings of a lookup',
-      x: { label: 'forwardings', scale: 'linear', from: 0 },
-      y: { label: 'share of lookups', scale: 'linear', from: 0 },
+      title: 'Hops per lookup',
+      x: { label: 'Hops', scale: 'linear', from: 0 },
+      y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
       kind: 'bars',
       shows: [SERIES.pathLength],
     },
     {
-      title: 'Timeouts of a lookup',
-      x: { label: 'timeouts', scale: 'linear', from: 0 },
-      y: { label: 'share of lookups', scale: 'linear', from: 0 },
+      title: 'Timeouts per lookup',
+      x: { label: 'Timeouts', scale: 'linear', from: 0 },
+      y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
       kind: 'bars',
       shows: [SERIES.timeouts],
     },
   ],
   sweeps: [
     {
-      title: 'Path length against churn',
+      title: 'Path length vs. churn rate',
       ...OVER_RATE,
       figures: [{ figure: 'meanPath', name: 'measured' }],
-      y: { label: 'forwardings, mean', scale: 'linear', from: 0 },
+      y: { label: 'Mean hops', scale: 'linear', from: 0 },
       reference: [tableIII('path')],
     },
     {
-      title: 'Timeouts against churn',
+      title: 'Timeouts vs. churn rate',
       ...OVER_RATE,
       figures: [{ figure: 'meanTimeouts', name: 'measured' }],
-      y: { label: 'timeouts, mean', scale: 'linear', from: 0 },
+      y: { label: 'Mean timeouts', scale: 'linear', from: 0 },
       reference: [tableIII('timeouts')],
     },
     {
-      title: 'Failed lookups against churn',
+      title: 'Failed lookups vs. churn rate',
       ...OVER_RATE,
       figures: [{ figure: 'failedPer10000', name: 'measured' }],
-      y: { label: 'failed lookups of 10,000', scale: 'linear', from: 0 },
+      y: { label: 'Failed lookups per 10,000', scale: 'linear', from: 0 },
       reference: [tableIII('failed')],
     },
   ],

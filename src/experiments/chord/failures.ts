@@ -9,7 +9,7 @@ const LOOKUPS_A_RING = 50
 /** All rings of a run together have at most so many nodes. */
 const MOST_NODES = 200_000
 
-const SOURCE = 'Stoica et al. 2003, table II: 1,000 nodes, lists of 20'
+const SOURCE = 'Stoica et al. 2003, table II: 1,000 nodes, 20 successors per node'
 
 /** Means by the share of nodes that failed. */
 const TABLE_II = [
@@ -30,7 +30,7 @@ const tableII = (name: string, figure: 'path' | 'timeouts'): Reference => ({
 const OVER_FAILED = {
   parameter: 'failed',
   values: TABLE_II.map(({ share }) => share),
-  x: { label: 'share of nodes that failed', scale: 'linear', from: 0 },
+  x: { label: 'Fraction of nodes that crashed', scale: 'linear', from: 0 },
 } as const
 
 /**
@@ -44,26 +44,34 @@ const OVER_FAILED = {
 export const failures: Experiment = {
   name: 'chord/failures',
   title: 'Lookups after failures',
-  summary: 'A share of all nodes fails at once; nobody stabilizes; lookups go on at the next best node.',
+  summary:
+    'A fraction of the nodes crashes at once, and no stabilization runs. After each timeout, a lookup tries the next best node.',
   figures: {
-    meanPath: 'Forwardings of a lookup that was answered, on average.',
-    meanTimeouts: 'Dead nodes that a lookup asked, on average.',
-    p1Path: 'One lookup of a hundred takes at most so many forwardings.',
-    p99Path: 'One lookup of a hundred takes at least so many forwardings.',
-    correct: 'Share of lookups that were answered with the live owner.',
-    answered: 'Share of lookups that were answered.',
-    ringDeviation: 'Standard deviation of the mean timeouts from ring to ring.',
-    lowestRing: 'Mean timeouts on the ring with the fewest.',
-    highestRing: 'Mean timeouts on the ring with the most.',
+    meanPath: 'Mean number of hops per answered lookup.',
+    meanTimeouts: 'Mean number of timeouts (dead nodes contacted) per lookup.',
+    p1Path: '1st percentile of hops per lookup.',
+    p99Path: '99th percentile of hops per lookup.',
+    correct: 'Fraction of lookups that found the correct live owner.',
+    answered: 'Fraction of lookups that got an answer.',
+    ringDeviation: 'Standard deviation of the mean timeouts across rings.',
+    lowestRing: 'Mean timeouts per lookup in the best ring.',
+    highestRing: 'Mean timeouts per lookup in the worst ring.',
   },
   parameters: [
-    count('nodes', 'Nodes of the ring.', 1000, 100_000, 2),
-    count('successors', 'Length of a successor list.', 20, 64),
-    { kind: 'number', name: 'failed', meaning: 'Share of nodes that fail.', default: 0.5, min: 0, max: 0.95 },
-    count('lookups', 'Lookups, each from a random live node for a random key.', 30_000, 1_000_000),
+    count('nodes', 'Number of nodes in each ring.', 1000, 100_000, 2),
+    count('successors', 'Length of each successor list.', 20, 64),
+    {
+      kind: 'number',
+      name: 'failed',
+      meaning: 'Fraction of nodes that crash.',
+      default: 0.5,
+      min: 0,
+      max: 0.95,
+    },
+    count('lookups', 'Number of lookups, each for a random key from a random live node.', 30_000, 1_000_000),
     count(
       'rings',
-      'Rings that share the lookups, each with failures of its own. Together at most 200,000 nodes.',
+      'Number of independent rings over which the lookups are spread (at most 200,000 nodes in total).',
       60,
       1000,
     ),
@@ -71,52 +79,52 @@ export const failures: Experiment = {
   ],
   charts: [
     {
-      title: 'Forwardings of a lookup',
-      x: { label: 'forwardings', scale: 'linear', from: 0 },
-      y: { label: 'share of lookups', scale: 'linear', from: 0 },
+      title: 'Hops per lookup',
+      x: { label: 'Hops', scale: 'linear', from: 0 },
+      y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
       kind: 'bars',
       shows: [SERIES.pathLength, SERIES.publishedPath],
     },
     {
-      title: 'Timeouts of a lookup',
-      x: { label: 'timeouts', scale: 'linear', from: 0 },
-      y: { label: 'share of lookups', scale: 'linear', from: 0 },
+      title: 'Timeouts per lookup',
+      x: { label: 'Timeouts', scale: 'linear', from: 0 },
+      y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
       kind: 'bars',
       shows: [SERIES.timeouts, SERIES.publishedTimeouts],
     },
     {
-      title: 'Mean timeouts of single rings',
-      x: { label: 'mean timeouts of a ring', scale: 'linear' },
-      y: { label: 'share of rings with at most so many', scale: 'linear', from: 0, to: 1 },
+      title: 'Variation in timeouts between rings',
+      x: { label: 'Mean timeouts per lookup in one ring', scale: 'linear' },
+      y: { label: 'Cumulative fraction of rings', scale: 'linear', from: 0, to: 1 },
       kind: 'line',
       shows: [SERIES.singleRings, SERIES.publishedRing],
     },
   ],
   sweeps: [
     {
-      title: 'Path length against failures',
+      title: 'Path length vs. crashed nodes',
       ...OVER_FAILED,
       figures: [{ figure: 'meanPath', name: 'measured' }],
-      y: { label: 'forwardings, mean', scale: 'linear', from: 0 },
-      reference: [tableII('table II', 'path')],
+      y: { label: 'Mean hops', scale: 'linear', from: 0 },
+      reference: [tableII('Chord paper, table II', 'path')],
     },
     {
-      title: 'Timeouts against failures',
+      title: 'Timeouts vs. crashed nodes',
       ...OVER_FAILED,
       figures: [
         { figure: 'meanTimeouts', name: 'timeouts', referenceIndex: 0 },
-        { figure: 'lowestRing', name: 'lowest ring' },
-        { figure: 'highestRing', name: 'highest ring' },
+        { figure: 'lowestRing', name: 'best ring' },
+        { figure: 'highestRing', name: 'worst ring' },
       ],
-      y: { label: 'timeouts, mean', scale: 'linear', from: 0 },
-      reference: [tableII('timeouts, table II', 'timeouts')],
+      y: { label: 'Mean timeouts', scale: 'linear', from: 0 },
+      reference: [tableII('Chord paper, table II', 'timeouts')],
     },
     {
-      title: 'Lookups that succeed against failures, 1,024 nodes with lists of 10',
+      title: 'Successful lookups vs. crashed nodes (1,024 nodes, 10 successors each)',
       ...OVER_FAILED,
       values: [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9],
       figures: [{ figure: 'correct', name: 'measured' }],
-      y: { label: 'share of lookups', scale: 'linear', from: 0, to: 1 },
+      y: { label: 'Fraction of lookups', scale: 'linear', from: 0, to: 1 },
       reference: [],
       fixed: { nodes: 1024, successors: 10, lookups: 2000 },
     },

@@ -16,43 +16,43 @@ const SIZES = [4, 8, 16, 32, 64, 128, 256]
 /** What moves when a node is added: the strawman of CS162 slide 8 beside consistent hashing (slide 9). */
 export const keysMoved: Experiment = {
   name: 'chord/keys-moved',
-  title: 'Keys that move',
+  title: 'Keys moved when a node joins',
   summary:
-    'The share of keys that change their node when one is added: key mod M + 1 against consistent hashing.',
+    'Compares the fraction of keys that move when a node is added, under (key mod M) + 1 and under consistent hashing.',
   figures: {
-    modulo: 'Share of keys that move under key mod M + 1, on average.',
-    consistent: 'Share of keys that move under consistent hashing, on average.',
-    theory: '1 / (N + 1): the fair share of the new node.',
+    modulo: 'Mean fraction of keys that move under (key mod M) + 1.',
+    consistent: 'Mean fraction of keys that move under consistent hashing.',
+    theory: 'The new node’s fair share of the keys, 1 / (N + 1).',
   },
   parameters: [
-    count('nodes', 'Nodes before one is added.', 100, 100_000),
-    count('keys', 'Keys, at random identifiers.', 10_000, 100_000),
+    count('nodes', 'Number of nodes before the new node joins.', 100, 100_000),
+    count('keys', 'Number of keys. Their identifiers are random.', 10_000, 100_000),
     SEED,
   ],
   charts: [
     {
       title: 'Keys that move when a node is added',
-      x: { label: 'number of the ring', scale: 'linear' },
-      y: { label: 'share of the keys', scale: 'linear', from: 0, to: 1 },
+      x: { label: 'Trial (one random ring each)', scale: 'linear' },
+      y: { label: 'Fraction of keys moved', scale: 'linear', from: 0, to: 1 },
       kind: 'line',
       shows: [SERIES.modulo, SERIES.consistent, SERIES.fairShare],
     },
   ],
   sweeps: [
     {
-      title: 'Keys that move against the number of nodes',
+      title: 'Keys moved vs. number of nodes',
       parameter: 'nodes',
       values: SIZES,
       figures: [
-        { figure: 'modulo', name: 'key mod M + 1' },
+        { figure: 'modulo', name: '(key mod M) + 1' },
         { figure: 'consistent', name: 'consistent hashing' },
       ],
-      x: { label: 'nodes', scale: 'log2' },
-      y: { label: 'share of the keys, mean', scale: 'linear', from: 0, to: 1 },
+      x: { label: 'Nodes', scale: 'log2' },
+      y: { label: 'Mean fraction of keys moved', scale: 'linear', from: 0, to: 1 },
       reference: [
         {
           name: 'N / (N + 1)',
-          source: 'a key stays when both remainders are the same',
+          source: 'a key stays only if its remainder does not change',
           points: SIZES.map((nodes) => [nodes, nodes / (nodes + 1)]),
         },
         {

@@ -18,7 +18,7 @@ const GAMMA = [
   { shape: 10, p1: 0.413, p99: 1.878 },
   { shape: 20, p1: 0.5541, p99: 1.592 },
 ]
-const ARCS = 'gamma distribution: a sum of gaps between random points'
+const ARCS = 'gamma distribution (the sum of several gaps between random points)'
 
 /** Identifiers of all machines together, at most: a ring of more takes too long to build. */
 const MOST_IDENTIFIERS = 1_000_000
@@ -27,47 +27,48 @@ const MOST_IDENTIFIERS = 1_000_000
 export const loadBalance: Experiment = {
   name: 'chord/load-balance',
   title: 'Load balance',
-  summary: 'Keys on each machine, as multiples of the mean, with one or more identifiers for each machine.',
+  summary:
+    'Measures how evenly keys are spread over the machines, with one or more virtual nodes per machine.',
   figures: {
-    mean: 'Keys of a machine, on average.',
-    p1: '1st percentile, in multiples of the mean.',
-    p99: '99th percentile, in multiples of the mean.',
-    max: 'The fullest machine, in multiples of the mean.',
-    empty: 'Share of machines without a key.',
+    mean: 'Mean number of keys per machine.',
+    p1: '1st percentile of keys per machine, relative to the mean.',
+    p99: '99th percentile of keys per machine, relative to the mean.',
+    max: 'Keys on the most loaded machine, relative to the mean.',
+    empty: 'Fraction of machines that store no keys.',
   },
   parameters: [
-    count('nodes', 'Machines.', 10_000, 100_000),
-    count('keys', 'Keys, at random identifiers.', 500_000, 1_000_000),
-    count('virtualNodes', 'Identifiers of each machine.', 1, 100),
+    count('nodes', 'Number of machines.', 10_000, 100_000),
+    count('keys', 'Number of keys. Their identifiers are random.', 500_000, 1_000_000),
+    count('virtualNodes', 'Number of virtual nodes per machine.', 1, 100),
     SEED,
   ],
   charts: [
     {
-      title: 'Keys of a machine, by rank',
-      x: { label: 'share of machines with no more keys', scale: 'linear', from: 0, to: 1 },
-      y: { label: 'keys, in multiples of the mean', scale: 'linear', from: 0 },
+      title: 'Keys per machine, from least to most loaded',
+      x: { label: 'Cumulative fraction of machines', scale: 'linear', from: 0, to: 1 },
+      y: { label: 'Keys, relative to the mean', scale: 'linear', from: 0 },
       kind: 'line',
       shows: [SERIES.loadByRank, SERIES.exponential],
     },
   ],
   sweeps: [
     {
-      title: 'Load against identifiers of a machine',
+      title: 'Load vs. virtual nodes per machine',
       parameter: 'virtualNodes',
       values: GAMMA.map(({ shape }) => shape),
       figures: [
         { figure: 'p99', name: '99th percentile', referenceIndex: 0 },
         { figure: 'p1', name: '1st percentile', referenceIndex: 1 },
       ],
-      x: { label: 'identifiers of each machine', scale: 'linear', from: 0 },
-      y: { label: 'keys, in multiples of the mean', scale: 'linear', from: 0 },
+      x: { label: 'Virtual nodes per machine', scale: 'linear', from: 0 },
+      y: { label: 'Keys, relative to the mean', scale: 'linear', from: 0 },
       reference: [
         {
-          name: '99th percentile of arcs',
+          name: '99th percentile in theory',
           source: ARCS,
           points: GAMMA.map(({ shape, p99 }) => [shape, p99]),
         },
-        { name: '1st percentile of arcs', source: ARCS, points: GAMMA.map(({ shape, p1 }) => [shape, p1]) },
+        { name: '1st percentile in theory', source: ARCS, points: GAMMA.map(({ shape, p1 }) => [shape, p1]) },
       ],
       fixed: { nodes: 2000, keys: 100_000 },
     },
@@ -76,7 +77,7 @@ export const loadBalance: Experiment = {
     const [nodes, virtualNodes] = [numberOf(values, 'nodes'), numberOf(values, 'virtualNodes')]
     const most = Math.floor(MOST_IDENTIFIERS / nodes)
     if (virtualNodes <= most) return []
-    const bound = `${most} with ${nodes} machines: ${MOST_IDENTIFIERS} identifiers in all`
+    const bound = `${most} with ${nodes} machines (${MOST_IDENTIFIERS} virtual nodes in total)`
     return [aboveLimit('virtualNodes', bound, virtualNodes)]
   },
   async run(values, control) {
@@ -115,7 +116,13 @@ export const loadBalance: Experiment = {
       series: [{ name: SERIES.loadByRank, points: quantiles(sorted) }],
       reference:
         virtualNodes === 1
-          ? [{ name: SERIES.exponential, source: 'gaps between random points', points: exponential() }]
+          ? [
+              {
+                name: SERIES.exponential,
+                source: 'the distribution of gaps between random points',
+                points: exponential(),
+              },
+            ]
           : [],
     }
   },

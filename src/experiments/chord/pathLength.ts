@@ -17,37 +17,37 @@ export const pathLength: Experiment = {
   name: 'chord/path-length',
   title: 'Path length of lookups',
   summary:
-    'Forwardings of a lookup by fingers on rings of N nodes; the last step to the owner is not counted.',
+    'Counts the hops per lookup with finger tables in rings of N nodes. The last hop, to the key’s owner, is not counted.',
   figures: {
-    mean: 'Forwardings of a lookup, on average.',
-    theory: 'Half of log2 N.',
-    p1: 'One lookup of a hundred takes at most so many.',
-    p99: 'One lookup of a hundred takes at least so many.',
-    rings: 'Rings that were drawn and asked.',
+    mean: 'Mean number of hops per lookup.',
+    theory: 'The mean that theory predicts, ½ log₂ N.',
+    p1: '1st percentile of hops per lookup.',
+    p99: '99th percentile of hops per lookup.',
+    rings: 'Number of random rings measured.',
   },
   parameters: [
-    count('nodes', 'Nodes of the ring.', 1024, 100_000),
-    count('lookups', 'Lookups, each from a random node for a random key.', 20_000, 1_000_000),
-    { ...count('bits', 'Bits of an identifier.', 32, 32, 3) },
+    count('nodes', 'Number of nodes in the ring.', 1024, 100_000),
+    count('lookups', 'Number of lookups, each for a random key from a random node.', 20_000, 1_000_000),
+    { ...count('bits', 'Number of bits in an identifier.', 32, 32, 3) },
     SEED,
   ],
   charts: [
     {
-      title: 'Forwardings of a lookup',
-      x: { label: 'forwardings', scale: 'linear', from: 0 },
-      y: { label: 'share of lookups', scale: 'linear', from: 0 },
+      title: 'Hops per lookup',
+      x: { label: 'Hops', scale: 'linear', from: 0 },
+      y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
       kind: 'bars',
       shows: [SERIES.distribution, SERIES.halfLogN],
     },
   ],
   sweeps: [
     {
-      title: 'Mean path against the number of nodes',
+      title: 'Mean path length vs. number of nodes',
       parameter: 'nodes',
       values: SIZES,
       figures: [{ figure: 'mean', name: 'measured' }],
-      x: { label: 'nodes', scale: 'log2' },
-      y: { label: 'forwardings, mean', scale: 'linear', from: 0 },
+      x: { label: 'Nodes', scale: 'log2' },
+      y: { label: 'Mean hops', scale: 'linear', from: 0 },
       reference: [
         {
           name: SERIES.halfLogN,
@@ -61,7 +61,7 @@ export const pathLength: Experiment = {
   faults(values) {
     const [nodes, bits] = [numberOf(values, 'nodes'), numberOf(values, 'bits')]
     if (nodes <= 2 ** bits) return []
-    return [aboveLimit('nodes', `${2 ** bits}, as many as there are identifiers of ${bits} bits`, nodes)]
+    return [aboveLimit('nodes', `${2 ** bits}, the number of ${bits}-bit identifiers`, nodes)]
   },
   async run(values, control) {
     const [nodes, lookups, bits, seed] = ['nodes', 'lookups', 'bits', 'seed'].map((name) =>

@@ -19,8 +19,8 @@ import { ascending, isSameList } from './picture/ground.ts'
 
 /** The pointers that a lookup may travel by. */
 const BY = [
-  { value: 'finger', text: 'fingers' },
-  { value: 'successor', text: 'successors' },
+  { value: 'finger', text: 'Finger tables' },
+  { value: 'successor', text: 'Successors only' },
 ] as const
 
 /** What a user can ask of the ring at any step. */
@@ -57,7 +57,7 @@ export function ActionBar({
             way={{
               field: {
                 name: 'routing',
-                label: 'By',
+                label: 'Routing',
                 kind: 'choice',
                 options: BY,
                 initial: (latestLookup(world) as Asked | undefined)?.routing ?? config.routing,
@@ -65,8 +65,11 @@ export function ActionBar({
               usual: config.routing,
             }}
           />
-          <Button title="Every live node runs its maintenance once" onClick={maintainAll}>
-            Maintain
+          <Button
+            title="Run one round of stabilization and other maintenance on every live node"
+            onClick={maintainAll}
+          >
+            Stabilize all
           </Button>
         </>
       )}

@@ -16,14 +16,14 @@ export function ChordParameters() {
   const { latency_ms } = scenario.network
   return (
     <ParameterBar
-      label="Protocol"
-      title="Protocol: its variant, how lookups travel, successor list and replicas"
+      label="Settings"
+      title="Settings: protocol version, routing, successor list and replicas"
       run={<RunFields latency={latency_ms} />}
       protocol={<ProtocolFields config={config} />}
     >
       <Stepper
         label="m"
-        title="Bits of an identifier: the ring has 2 to the m of them"
+        title="Number of bits in an identifier. Identifiers range from 0 to 2^m − 1."
         value={config.bits}
         min={fewestBits(scenario)}
         max={32}

@@ -148,7 +148,7 @@ export function ChordStage() {
       box={box}
       size={size}
       figureClass={`${styles.figure} ${ring.movable ? styles.movable : ''} ${scene?.box ? styles.zoomed : ''}`}
-      label={`Ring of ${ids.length.toLocaleString('en')} nodes${newcomer === undefined ? '' : `; ${newcomer} is not in it yet`}`}
+      label={`Ring of ${ids.length.toLocaleString('en')} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
       ids={ids}
       selected={selected}
       menuOf={(id) => [...nodeActions(id as Id, world, opened.scenario), ...moveItems(drawn, id as Id)]}
@@ -185,7 +185,7 @@ export function ChordStage() {
       actions={actions}
     >
       {!presenting && (
-        <p className={styles.scale}>identifiers 0 to {(2 ** bits - 1).toLocaleString('en')}, clockwise</p>
+        <p className={styles.scale}>Identifiers 0 to {(2 ** bits - 1).toLocaleString('en')}, clockwise</p>
       )}
       {layout && ids.length === 0 && (
         <p

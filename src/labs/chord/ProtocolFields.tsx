@@ -4,12 +4,12 @@ import { Choice } from '../../ui/Choice.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
 
 const VARIANTS = {
-  lecture: 'of the slides',
-  paper: 'of the 2003 paper',
-  corrected: 'corrected by Zave',
+  lecture: 'Lecture slides',
+  paper: 'Chord paper (2003)',
+  corrected: 'Corrected (Zave 2017)',
 } as const
-const ROUTINGS = { successor: 'by successors', finger: 'by fingers' } as const
-const MODES = { recursive: 'node to node', iterative: 'asked by the first' } as const
+const ROUTINGS = { successor: 'Successors only', finger: 'Finger tables' } as const
+const MODES = { recursive: 'Recursive', iterative: 'Iterative' } as const
 
 const edit = (what: string, change: (config: ChordConfig) => Partial<ChordConfig>) =>
   editScenario(what, (old) => {
@@ -24,7 +24,7 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
   return (
     <>
       <Choice
-        label="protocol"
+        label="Protocol"
         options={VARIANTS}
         value={variant}
         // The corrected protocol is not one with a list of one.
@@ -36,20 +36,20 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
         }
       />
       <Choice
-        label="lookup"
+        label="Routing"
         options={ROUTINGS}
         value={config.routing}
-        onChange={(routing) => edit('the lookup', () => ({ routing }))}
+        onChange={(routing) => edit('the routing', () => ({ routing }))}
       />
       <Choice
-        label="forwarding"
+        label="Lookup style"
         options={MODES}
         value={config.mode}
-        onChange={(mode) => edit('the forwarding', () => ({ mode }))}
+        onChange={(mode) => edit('the lookup style', () => ({ mode }))}
       />
       <Stepper
-        label="successor list"
-        title="Successors that each node knows"
+        label="Successor list"
+        title="Number of successors that each node keeps"
         value={successors}
         min={fewest}
         max={MAX_SUCCESSORS}
@@ -62,8 +62,8 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
         }
       />
       <Stepper
-        label="replicas"
-        title="Nodes that store each key"
+        label="Replicas"
+        title="Number of nodes that store each key"
         value={replicas}
         min={1}
         max={Math.min(MAX_SUCCESSORS, successors + 1)}
@@ -71,8 +71,8 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
       />
       {'count' in nodes && (
         <Stepper
-          label="virtual nodes"
-          title="Identifiers that each machine has on the ring"
+          label="Virtual nodes"
+          title="Number of virtual nodes (identifiers) per machine"
           value={virtualNodes}
           min={1}
           max={mostVirtualNodes(nodes.count, 2 ** bits)}

@@ -39,13 +39,13 @@ export function RingTable({
         data-changes={focus.onArrival ? 'arrival' : 'now'}
         caption={captionOf(shown.length, ids.length, focus)}
         titles={[
-          'node',
-          'stands',
-          'successor',
-          ...(hasLists ? ['then'] : []),
-          'predecessor',
-          'owns',
-          'stored keys',
+          'Node',
+          'Status',
+          'Successor',
+          ...(hasLists ? ['Further successors'] : []),
+          'Predecessor',
+          'Key range',
+          'Stored keys',
         ]}
       >
         {shown.map((id) => {
@@ -73,9 +73,9 @@ export function RingTable({
 function captionOf(shown: number, all: number, { onArrival }: Focus): string {
   const which =
     shown === all
-      ? 'Nodes of the ring'
-      : `${shown} of ${all.toLocaleString('en')} nodes: those of the event and the selected one, with their neighbours`
-  return onArrival ? `${which}; changes are those on arrival of the message` : which
+      ? 'Nodes in the ring'
+      : `${shown} of ${all.toLocaleString('en')} nodes: the nodes in this step, the selected node, and their neighbors`
+  return onArrival ? `${which}. The changes shown happen when the message arrives` : which
 }
 
 /** The finger table of a node, finger 0 first. */
@@ -93,7 +93,7 @@ function Fingers({
   const state = world.state(id)
   if (state === undefined) return null
   return (
-    <TwinTable caption={`Fingers of node ${id}`} titles={['finger', 'begins at', 'covers', 'node']}>
+    <TwinTable caption={`Finger table of node ${id}`} titles={['Finger', 'Start', 'Interval', 'Node']}>
       {fingerRows(id, state, focus, bits).map((row) => (
         <tr key={row.i} data-twin-finger={row.i}>
           <th scope="row">{row.i}</th>
@@ -105,7 +105,7 @@ function Fingers({
           </td>
           <td>
             {row.before === row.after ? (
-              (row.after ?? 'not yet')
+              (row.after ?? 'not set')
             ) : (
               <Diff before={row.before ?? 'none'} after={row.after ?? 'none'} />
             )}

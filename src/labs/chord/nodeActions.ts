@@ -8,10 +8,13 @@ import type { MenuItem } from '../../ui/Menu.tsx'
 
 /** What else a node does of its maintenance, where its variant does it. */
 const UPKEEP: Readonly<Partial<Record<Maintenance, { readonly label: string; readonly hint: string }>>> = {
-  fixFingers: { label: 'Fix fingers', hint: 'Look up every finger, one after the other' },
-  checkPredecessor: { label: 'Check predecessor', hint: 'Forget the predecessor if it does not answer' },
-  reconcile: { label: 'Reconcile', hint: 'Copy the successor’s list' },
-  update: { label: 'Update', hint: 'Drop dead successors from the head of the list' },
+  fixFingers: { label: 'Fix fingers', hint: 'Refresh every entry of the finger table' },
+  checkPredecessor: {
+    label: 'Check predecessor',
+    hint: 'Ping the predecessor and clear the pointer if there is no reply',
+  },
+  reconcile: { label: 'Reconcile', hint: 'Rebuild the successor list from the successor’s list' },
+  update: { label: 'Update', hint: 'Remove dead nodes from the front of the successor list' },
 }
 
 /** What can be done to a node now: items of its menu. */
@@ -37,8 +40,8 @@ function otherWays(node: Id, world: World<ChordState>, scenario: Scenario): Menu
   const other: Routing = routing === 'finger' ? 'successor' : 'finger'
   return [
     {
-      label: `Look up ${key} by ${other}s`,
-      hint: 'Compare the hops of both ways',
+      label: `Look up key ${key} with ${other}s`,
+      hint: 'Compare the number of hops with fingers and with successors',
       run: () => perform({ do: 'lookup', key, from: node, routing: other }),
     },
   ]
@@ -51,7 +54,7 @@ export function nodeButtons(node: Id, world: World<ChordState>): MenuItem[] {
     return [
       {
         label: 'Recover',
-        hint: 'It comes back with the pointers that it had',
+        hint: 'Restart the node with the pointers that it had before the crash',
         run: () => perform({ do: 'recover', node }),
       },
     ]
@@ -60,15 +63,21 @@ export function nodeButtons(node: Id, world: World<ChordState>): MenuItem[] {
   return [
     {
       label: 'Stabilize',
-      hint: alone ? 'It has no successor yet' : 'Ask the successor for its predecessor, then notify it',
+      hint: alone
+        ? 'This node has no successor yet'
+        : 'Check for a closer successor, then notify the successor',
       disabled: alone,
       run: () => perform({ do: 'stabilize', node }),
     },
     {
       label: 'Leave',
-      hint: 'Tell the neighbours and hand over the keys',
+      hint: 'Transfer the keys, tell the neighbors and leave the ring',
       run: () => perform({ do: 'leave', node }),
     },
-    { label: 'Crash', hint: 'Stop answering without a word', run: () => perform({ do: 'crash', node }) },
+    {
+      label: 'Crash',
+      hint: 'Stop the node without warning its neighbors',
+      run: () => perform({ do: 'crash', node }),
+    },
   ]
 }

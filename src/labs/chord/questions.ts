@@ -20,21 +20,26 @@ const askPointer: Asker = (step, trace) => {
       POINTERS.map((kind): Choice => {
         const [was, is] = [step.index - 1, step.index].map((cursor) => stateOf(id, cursor)?.[kind] ?? 'nil')
         const why =
-          id === step.node ? '' : `: only ${step.node} runs, and a node changes no pointers but its own`
+          id === step.node
+            ? ''
+            : `, because only node ${step.node} runs in this step, and a node can change only its own pointers`
         return {
-          label: `${id}’s ${kind}`,
-          detail: `now ${was}`,
+          label: `Node ${id}’s ${kind}`,
+          detail: `currently ${was}`,
           isRight: was !== is,
           // A pointer that is nil has no arrow, but its row on the card.
           marks: `[data-pointer^="${kind} ${id} "]:not([data-tone=old]), [data-card="${id}"] [data-field=${kind}]`,
-          whyNot: `It stays ${was}${why}.`,
+          whyNot: `This pointer stays ${was}${why}.`,
         }
       }),
     )
   return {
     kind: 'pointer',
     asks: say`${occasionOf(step, trace)} Which pointer changes?`,
-    choices: [...pointers, { label: 'None changes', isRight: !pointers.some(({ isRight }) => isRight) }],
+    choices: [
+      ...pointers,
+      { label: 'No pointer changes', isRight: !pointers.some(({ isRight }) => isRight) },
+    ],
   }
 }
 
@@ -47,7 +52,9 @@ const askHop: Asker = (step, trace) => {
   if (fingers.length < 2 || !step.notes.some(({ line }) => /^(?:find|lookup)\./.test(line ?? '')))
     return undefined
   const draft = askReceiver(step, trace)
-  return draft && { ...draft, given: `The fingers of ${step.node} point to ${fingers.join(', ')}.` }
+  return (
+    draft && { ...draft, given: `The fingers of node ${step.node} point to nodes ${fingers.join(', ')}.` }
+  )
 }
 
 export const askers: readonly Asker[] = [askPointer, askHop]

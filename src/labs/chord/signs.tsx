@@ -16,7 +16,7 @@ export const chordSigns: readonly Sign[] = [
       </>
     ),
     name: 'Arrows',
-    means: 'solid, the successor; dashed, the predecessor',
+    means: 'A solid arrow points to a node’s successor, a dashed arrow to its predecessor.',
   },
   {
     drawing: (
@@ -33,8 +33,8 @@ export const chordSigns: readonly Sign[] = [
         </text>
       </>
     ),
-    name: 'Chords',
-    means: 'the fingers of the selected node, each with its number',
+    name: 'Lines across the ring',
+    means: 'The fingers of the selected node, labeled with their index i.',
   },
   {
     drawing: (
@@ -47,7 +47,7 @@ export const chordSigns: readonly Sign[] = [
       </>
     ),
     name: 'Numbers',
-    means: 'the hops of lookups that are compared: solid by fingers, dashed by successors',
+    means: 'The hops of two compared lookups: solid with fingers, dashed with successors only.',
   },
   {
     drawing: (
@@ -57,6 +57,6 @@ export const chordSigns: readonly Sign[] = [
       </>
     ),
     name: 'Diamonds',
-    means: 'a key: filled beside its owner, empty beside a node that keeps a copy',
+    means: 'Keys. A filled diamond is a key on its owner, and a hollow diamond is a replica.',
   },
 ]

@@ -23,11 +23,11 @@ export const chordViews: LabViews = {
   panes: [
     { id: 'Code', label: 'Code', Content: ChordCode, kind: 'code' },
     { id: 'State', label: 'State', Content: ChordInspector, kind: 'state' },
-    { id: 'Checks', label: 'Checks', Content: ChordChecks, kind: 'state', projected: true },
+    { id: 'Checks', label: 'Invariants', Content: ChordChecks, kind: 'state', projected: true },
   ],
   glossary,
   signs: chordSigns,
-  commands: dhtCommands('chord', 'Maintain the ring: every node once'),
+  commands: dhtCommands('chord', 'Run stabilization on all nodes'),
   lanes,
   hiddenProperties,
   laneState(frame: Frame<unknown>, address: Address) {

@@ -6,7 +6,7 @@ import type { Standing } from './picture/ground.ts'
 /** "45 to 58": the keys between a node's predecessor and itself (CS162 slide 10). */
 export function ownedWords(id: Id, state: ChordState, size: number): string {
   if (state.predecessor === null) return 'unknown'
-  if (state.predecessor === id) return 'every key'
+  if (state.predecessor === id) return 'all keys'
   const first = (state.predecessor + 1) % size
   return first === id ? `${id}` : `${first} to ${id}`
 }

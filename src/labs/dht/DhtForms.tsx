@@ -62,7 +62,7 @@ export function DhtForms({
             ...identifier,
             initial: String(freeIdentifier(world, live, last)),
           },
-          { name: 'via', label: 'It knows', ...ask, initial: String(first) },
+          { name: 'via', label: 'Join through node', ...ask, initial: String(first) },
         ]}
         onSubmit={({ node, via }) => performNamed({ do: 'join', node: typed(node), via: typed(via) }, bits)}
       />
@@ -71,7 +71,7 @@ export function DhtForms({
         label="Look up"
         fields={[
           { name: 'key', label: 'Key', ...identifier, initial: String(latest?.key ?? keys.sought) },
-          { name: 'from', label: 'Start at', ...ask, initial: String(start) },
+          { name: 'from', label: 'Start at node', ...ask, initial: String(start) },
           ...(way ? [way.field] : []),
         ]}
         onSubmit={({ key, from, routing }) =>
@@ -91,7 +91,7 @@ export function DhtForms({
         label="Get"
         fields={[
           { name: 'key', label: 'Key', ...identifier, initial: String(keys.stored) },
-          { name: 'from', label: 'Start at', ...ask, initial: String(first) },
+          { name: 'from', label: 'Start at node', ...ask, initial: String(first) },
         ]}
         onSubmit={({ key, from }) => performNamed({ do: 'get', key: typed(key), from: typed(from) }, bits)}
       />
@@ -107,7 +107,7 @@ export function DhtForms({
             initial: `V${keys.stored}`,
             follows: ({ key }) => `V${key}`,
           },
-          { name: 'from', label: 'Start at', ...ask, initial: String(first) },
+          { name: 'from', label: 'Start at node', ...ask, initial: String(first) },
         ]}
         onSubmit={({ key, value, from }) =>
           performNamed({ do: 'put', key: typed(key), value: value as string, from: typed(from) }, bits)
@@ -115,11 +115,11 @@ export function DhtForms({
       />
       <ActionForm
         {...control('fail')}
-        label="Fail half"
-        submitLabel={({ percent }) => (percent === '50' ? 'Fail half' : `Fail ${percent} %`)}
+        label="Crash half"
+        submitLabel={({ percent }) => (percent === '50' ? 'Crash half' : `Crash ${percent}%`)}
         fields={[
-          { name: 'percent', label: 'Percent', kind: 'integer', min: 1, max: 99, initial: '50' },
-          { name: 'seed', label: 'Drawn by seed', kind: 'integer', min: 0, max: 999_999, initial: '1' },
+          { name: 'percent', label: 'Percent of nodes', kind: 'integer', min: 1, max: 99, initial: '50' },
+          { name: 'seed', label: 'Random seed', kind: 'integer', min: 0, max: 999_999, initial: '1' },
         ]}
         onSubmit={({ percent, seed }) => failPart(Number(percent), Number(seed))}
       />

@@ -12,13 +12,18 @@ export function NameList() {
   const names = useNames()
   if (names.length === 0) return null
   return (
-    <Field title="all names" name="names" hint="An identifier is the leading bits of the SHA-1 of its name">
+    <Field
+      title="Hashed names"
+      name="names"
+      hint="Every named node and key in this scenario, with its identifier (the leading bits of the name’s SHA-1 hash)"
+    >
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a list that scrolls must be reached by keyboard */}
       <ul tabIndex={0} className={styles.names} aria-label="Names">
         {names.slice(0, MOST).map(({ kind, name, identifier }) => (
           <li key={`${kind} ${name}`} data-named={`${kind} ${identifier}`}>
             <bdi>{name}</bdi>
-            <span className="visually-hidden"> is {kind} </span>
+            <span aria-hidden="true"> → </span>
+            <span className="visually-hidden"> hashes to {kind} </span>
             {kind === 'node' ? (
               <NodeId address={identifier} />
             ) : (

@@ -9,7 +9,7 @@ export function RunFields({ latency }: { latency: Latency }) {
     <>
       {typeof latency === 'number' && (
         <Stepper
-          label="delay, ms"
+          label="Delay (ms)"
           title="One-way delay of every message"
           value={latency}
           min={0}

@@ -10,7 +10,7 @@ const SEED = 1
 export const dhtCommands = (lab: string, maintain: string): readonly LabCommand[] => [
   {
     id: `${lab}-fail-half`,
-    title: 'Fail half of the nodes',
+    title: 'Crash half of the nodes',
     run: () => void failPart(50, SEED),
     enabled: hasLiveNode,
   },

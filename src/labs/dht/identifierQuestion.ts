@@ -7,8 +7,8 @@ export function identifierQuestion(text: string, notation: IdentifierNotation): 
   const lookalike = isNumeral(text) ? undefined : identifierLookalike(text, notation)
   if (lookalike === undefined) return undefined
   const { isList, intended } = lookalike
-  const asName = { label: 'Hash as a name', value: text }
-  const hashing = `As a name, “${text}” is hashed to identifier ${idOfName(text, notation.bits)}.`
+  const asName = { label: 'Use it as a name', value: text }
+  const hashing = `As a name, “${text}” hashes to identifier ${idOfName(text, notation.bits)}.`
   if (intended !== undefined) {
     return {
       text: `Did you mean identifier ${intended.text}? ${hashing}`,
@@ -17,6 +17,6 @@ export function identifierQuestion(text: string, notation: IdentifierNotation): 
   }
   const rule = isList
     ? 'This field takes one identifier, not a list.'
-    : `Identifiers are 0 to ${2 ** notation.bits - 1}.`
+    : `Identifiers range from 0 to ${2 ** notation.bits - 1}.`
   return { text: `${rule} Did you mean a name? ${hashing}`, answers: [asName] }
 }

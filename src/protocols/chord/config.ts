@@ -24,32 +24,34 @@ const MAX_ROUNDS = 10_000
 export const MAX_SUCCESSORS = 64
 const nodeState = fields({
   successors: about(
-    'Its successor list, nearest first.',
+    'The node’s successor list, nearest successor first.',
     v.pipe(v.array(numericId), v.minLength(1, 'at least one successor'), v.maxLength(MAX_SUCCESSORS)),
   ),
-  predecessor: v.optional(about('Its predecessor; absent: nil.', v.nullable(numericId)), null),
+  predecessor: v.optional(about('The node’s predecessor. The default is nil.', v.nullable(numericId)), null),
 })
 
 const ms = atLeast(1, 1e9)
 const interval = choice(
   [
-    about('Every time after so many milliseconds.', ms),
+    about('A fixed interval, in milliseconds.', ms),
     about(
-      'After a time that is drawn between min and max, in milliseconds.',
-      fields({ min: about('At least.', ms), max: about('At most.', ms) }),
+      'A random interval between min and max, in milliseconds.',
+      fields({ min: about('The shortest interval.', ms), max: about('The longest interval.', ms) }),
     ),
   ],
-  'milliseconds, or {"min", "max"}',
+  'a number of milliseconds, or {"min", "max"}',
   (value) => (typeof value === 'number' ? 0 : isObject(value) ? 1 : undefined),
 )
 
 const maintenance = choice(
   [
-    about('On command only.', v.literal('manual')),
+    about('Nodes run maintenance only when an action tells them to.', v.literal('manual')),
     fields({
-      stabilize_ms: v.optional(about('How often a node stabilizes.', interval)),
-      fixFingers_ms: v.optional(about('How often it looks one finger up.', interval)),
-      checkPredecessor_ms: v.optional(about('How often it checks its predecessor.', interval)),
+      stabilize_ms: v.optional(about('The interval at which each node runs stabilize().', interval)),
+      fixFingers_ms: v.optional(about('The interval at which each node refreshes one finger.', interval)),
+      checkPredecessor_ms: v.optional(
+        about('The interval at which each node checks that its predecessor is alive.', interval),
+      ),
     }),
   ],
   '"manual", or {"stabilize_ms", "fixFingers_ms", "checkPredecessor_ms"}',
@@ -59,62 +61,89 @@ const maintenance = choice(
 const routing = v.picklist(['successor', 'finger'])
 
 export const chordConfigSchema = fields({
-  bits: about('Identifiers are 0 .. 2^bits - 1.', integer(3, 32)),
-  nodes: about('The nodes of the ring, which starts stable and correct.', nodes),
-  keys: v.optional(about('What the ring stores at the start.', keys), {}),
+  bits: about(
+    'The number of bits in an identifier (m). Identifiers range from 0 to 2^m - 1.',
+    integer(3, 32),
+  ),
+  nodes: about(
+    'The nodes in the ring at the start. Their pointers are correct unless `state` overrides them.',
+    nodes,
+  ),
+  keys: v.optional(about('The keys that the ring stores at the start.', keys), {}),
   names,
   state: v.optional(
-    about('Nodes that start with other pointers than those of a correct ring.', v.record(keyText, nodeState)),
+    about(
+      'Initial pointers for individual nodes, to start from an incorrect ring.',
+      v.record(keyText, nodeState),
+    ),
   ),
   successors: v.optional(
-    about('How many successors each node knows: r, the length of its list.', integer(1, MAX_SUCCESSORS)),
+    about('The length of each node’s successor list (r).', integer(1, MAX_SUCCESSORS)),
     1,
   ),
   replicas: v.optional(
-    about('How many nodes store each key: its owner and the nodes after it.', integer(1, MAX_SUCCESSORS)),
+    about(
+      'The number of replicas of each key. They are stored on the key’s owner and its successors.',
+      integer(1, MAX_SUCCESSORS),
+    ),
     1,
   ),
-  virtualNodes: v.optional(about('How many identifiers each machine has.', integer(1, 1000)), 1),
+  virtualNodes: v.optional(
+    about('The number of virtual nodes (identifiers) per machine.', integer(1, 1000)),
+    1,
+  ),
   variant: v.optional(
     about(
-      'Which version of the protocol runs: the slides, Stoica et al. 2003, or Zave 2017.',
+      'The version of the protocol: the lecture slides, the paper (Stoica et al. 2003), or the corrected version (Zave 2017).',
       v.picklist(['lecture', 'paper', 'corrected']),
     ),
     'lecture',
   ),
-  routing: v.optional(about('By which pointers a lookup travels.', routing), 'successor'),
+  routing: v.optional(
+    about('Whether lookups follow successor pointers or use finger tables.', routing),
+    'successor',
+  ),
   mode: v.optional(
     about(
-      'Who asks the next node: each node on the way, or always the node that was asked first.',
+      'In a recursive lookup, each node forwards the request. In an iterative lookup, the first node contacts every hop itself.',
       v.picklist(['recursive', 'iterative']),
     ),
     'recursive',
   ),
-  maintenance: v.optional(about('When nodes repair their pointers.', maintenance), 'manual'),
+  maintenance: v.optional(
+    about('When nodes run maintenance (stabilization) to correct their pointers.', maintenance),
+    'manual',
+  ),
 })
 
-const node = about('The node that does it.', id)
+const node = about('The node that performs the action.', id)
 const ownActions = [
   join,
-  action('create', 'A new node starts a ring of its own.', { node }),
-  action('stabilize', 'The node asks its successor for its predecessor, and notifies its successor.', {
+  action('create', 'A new node creates a ring with itself as the only member.', { node }),
+  action(
+    'stabilize',
+    'The node asks its successor for that node’s predecessor, updates its own successor if needed, and notifies it.',
+    {
+      node: nodeOrAll,
+    },
+  ),
+  action('reconcile', 'The node rebuilds its successor list from its successor’s list.', { node: nodeOrAll }),
+  action('update', 'The node removes dead nodes from the front of its successor list.', { node: nodeOrAll }),
+  action('fixFingers', 'The node refreshes its finger table, one entry at a time.', { node: nodeOrAll }),
+  action('checkPredecessor', 'The node pings its predecessor and sets it to nil if there is no reply.', {
     node: nodeOrAll,
   }),
-  action('reconcile', 'The node copies its successor’s list.', { node: nodeOrAll }),
-  action('update', 'The node drops dead successors from the head of its list.', { node: nodeOrAll }),
-  action('fixFingers', 'The node looks its fingers up, one after the other.', { node: nodeOrAll }),
-  action('checkPredecessor', 'The node forgets its predecessor if that does not answer.', {
+  action('leave', 'The node transfers its keys to its successor and leaves the ring permanently.', {
     node: nodeOrAll,
   }),
-  action('leave', 'The node hands its keys to its successor and goes for good.', { node: nodeOrAll }),
   failPart,
-  action('maintain', 'Every live node runs its whole maintenance, in the order of identifiers.', {
-    rounds: about('How many times.', integer(1, MAX_ROUNDS)),
+  action('maintain', 'Every live node runs all its maintenance procedures, in identifier order.', {
+    rounds: about('The number of maintenance rounds.', integer(1, MAX_ROUNDS)),
   }),
   action('lookup', 'Finds the node that is responsible for a key.', {
     from,
     key,
-    routing: v.optional(about('By which pointers this one travels; absent: as the others.', routing)),
+    routing: v.optional(about('The routing for this lookup only. The default is `config.routing`.', routing)),
   }),
   get,
   put,

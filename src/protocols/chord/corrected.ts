@@ -48,11 +48,15 @@ export function correctedMaintenance(
   function stabilize(n: ChordState, ctx: ChordContext): void {
     if (isAwaitedContext(ctx)) cancelStabilize(n, ctx)
     if (n.successor === null || isBusy(n)) {
-      const why = n.successor === null ? 'it has no successor' : 'it waits for an answer still'
-      ctx.explain?.({ line: 'sfs.query', says: say`${node(ctx.self)} cannot stabilize: ${why}` })
+      const why =
+        n.successor === null ? 'it has no successor' : 'it is still waiting for a reply to an earlier request'
+      ctx.explain?.({
+        line: 'sfs.query',
+        says: say`Node ${node(ctx.self)} cannot run stabilize(), because ${why}`,
+      })
       return
     }
-    ctx.announce?.({ says: say`${node(ctx.self)} runs stabilize()`, ...routine })
+    ctx.announce?.({ says: say`Node ${node(ctx.self)} runs stabilize()`, ...routine })
     query(n, n.successor, 0, ctx)
   }
 
@@ -67,7 +71,7 @@ export function correctedMaintenance(
     ctx.send(successor, { kind: 'askPredecessor', request })
     ctx.explain?.({
       line: 'sfs.query',
-      sends: say`asks its successor ${node(successor)} for its list and its predecessor`,
+      sends: say`asks its successor, node ${node(successor)}, for that node’s predecessor and successor list`,
     })
   }
 
@@ -82,8 +86,7 @@ export function correctedMaintenance(
     ctx.send(x, { kind: 'askSuccessors', request })
     ctx.explain?.({
       line: 'sfp.query',
-      says: say`It finds that ${node(x)} may be a better successor`,
-      sends: say`asks ${node(x)} for its list`,
+      says: say`Node ${node(x)} may be a closer successor, so node ${node(ctx.self)} asks it for its list`,
     })
   }
 
@@ -105,9 +108,9 @@ export function correctedMaintenance(
       line,
       value: listOfNodes(after),
       says: changed
-        ? say`${node(ctx.self)} changes its list ${change(`from ${listOfNodes(before)} to ${listOfNodes(after)}`)}`
-        : say`${node(ctx.self)} keeps its list ${listOfNodes(after)}`,
-      ...(adopted ? { milestone: milestones.adopt(idOf(ctx), after[0] as Id) } : {}),
+        ? say`Node ${node(ctx.self)} changes its successor list ${change(`to ${formatList(after)}`)}`
+        : say`Node ${node(ctx.self)} keeps its successor list ${formatList(after)}`,
+      ...(adopted ? { milestone: successorChanged(idOf(ctx), after[0] as Id) } : {}),
       ...(changed ? {} : routine),
     })
     if (changed) replicateOwned(n, settings, ctx)
@@ -121,7 +124,7 @@ export function correctedMaintenance(
       ctx.explain?.({
         line: 'stabilize.notify',
         value: `${successor}.rectify(${ctx.self})`,
-        sends: say`sends ${call(`notify(${ctx.self})`)} to its successor ${node(successor)}`,
+        sends: say`sends ${call(`notify(${ctx.self})`)} to announce itself to node ${node(successor)}`,
       })
     }
     answerDeferred(n, ctx)
@@ -145,16 +148,16 @@ export function correctedMaintenance(
     n.deferred = [...(n.deferred ?? []).map((one) => ({ ...one })), deferred]
     ctx.explain?.({
       line: 'defer.wait',
-      says: say`${node(ctx.self)} waits for an answer itself and answers ${node(question.from)} later`,
+      says: say`Node ${node(ctx.self)} postpones its reply to node ${node(question.from)} until its own request is answered`,
     })
     if (question.request === undefined) return
     ctx.send(question.from, { kind: 'wait', request: question.request })
-    ctx.explain?.({ sends: say`asks ${node(question.from)} to wait` })
+    ctx.explain?.({ sends: say`asks node ${node(question.from)} to wait` })
   }
 
   function abandon(n: ChordState, waiting: Waiting, ctx: ChordContext): void {
     ctx.explain?.({
-      says: say`${node(ctx.self)} waits no longer for ${node(waiting.to)} and tries again later`,
+      says: say`Node ${node(ctx.self)} stops waiting for node ${node(waiting.to)} and will try again later`,
     })
     answerDeferred(n, ctx)
   }
@@ -180,33 +183,38 @@ export function correctedMaintenance(
     })
     if (closer) return rules.adoptPredecessor(n, candidate, ctx)
     if (old === candidate || old === ctx.self || !looksForDead) {
-      ctx.announce?.({ says: say`${node(ctx.self)} keeps its predecessor ${node(old)}`, ...routine })
+      ctx.announce?.({
+        says: say`Node ${node(ctx.self)} keeps node ${node(old)} as its predecessor, because the notify message names no closer node`,
+        ...routine,
+      })
       return
     }
     rules.ping(n, old, { for: 'rectify', candidate }, ctx)
     ctx.explain?.({
       line: 'rectify.query',
-      says: say`${node(ctx.self)} finds ${node(candidate)} no closer than its predecessor ${node(old)}`,
-      sends: say`asks ${node(old)} for a sign of life`,
+      says: say`Node ${node(ctx.self)} would accept node ${node(candidate)} as its predecessor only if the closer node ${node(old)} is dead`,
+      sends: say`pings node ${node(old)} to find out`,
     })
   }
 
   function timedOut(n: ChordState, waiting: Waiting, ctx: ChordContext): void {
     const { to } = waiting
-    const says = say`${node(ctx.self)} gets no answer from ${node(to)}`
+    const says = say`Node ${node(ctx.self)} gets no reply from node ${node(to)}`
     switch (waiting.for) {
       case 'stabilize':
         return dropSuccessor(n, waiting.tries + 1, ctx)
       case 'better':
-        ctx.explain?.({ line: 'sfp.query', says: say`${says} and keeps its successor` })
+        ctx.explain?.({ line: 'sfp.query', says: say`${says}, so it keeps its current successor` })
         return finish(n, ctx)
       case 'rectify':
         if (n.predecessor !== to) {
-          ctx.explain?.({ says: say`${says}, which is not its predecessor any more` })
+          ctx.explain?.({
+            says: say`${says}, but that node is no longer its predecessor, so nothing changes`,
+          })
           return
         }
         ctx.explain?.({ line: 'rectify.dead', says })
-        return rules.adoptPredecessor(n, waiting.candidate, ctx, 'It')
+        return rules.adoptPredecessor(n, waiting.candidate, ctx, true)
       default:
         ctx.explain?.({ says })
     }
@@ -219,7 +227,7 @@ export function correctedMaintenance(
     ctx.announce?.({
       line: 'sfs.dead',
       value: listOfNodes(next),
-      says: say`${node(ctx.self)} gets no answer from ${node(list[0] as Id)} and changes its list ${change(`from ${listOfNodes(list)} to ${listOfNodes(next)}`)}`,
+      says: say`Node ${node(ctx.self)} gets no reply from node ${node(list[0] as Id)}, so its successor list ${change(`becomes ${formatList(next)}`)}`,
       milestone: milestones.drop(idOf(ctx), list[0] as Id),
     })
     // With a live node in every list, one of them is reached; without one, trying for ever would not find it.
@@ -242,12 +250,15 @@ export function correctedMaintenance(
     for (let i = 0; i < dead; i++) dropHead(n)
     ctx.explain?.({
       line: 'sfs.dead',
-      says: say`${node(ctx.self)} changes its list ${change(`from ${listOfNodes(before)} to ${listOfNodes(successorsOf(n))}`)}`,
+      says: say`Node ${node(ctx.self)} removes dead nodes from its successor list, which ${change(`becomes ${formatList(successorsOf(n))}`)}`,
     })
   }
 
   const isDone = (what: string) => (_: ChordState, ctx: ChordContext) => {
-    ctx.announce?.({ says: say`${node(ctx.self)} needs no ${what}: stabilize does its work`, ...routine })
+    ctx.announce?.({
+      says: say`Node ${node(ctx.self)} skips ${what}, because in the corrected protocol stabilize() does this work`,
+      ...routine,
+    })
   }
 
   return {

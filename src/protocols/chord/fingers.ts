@@ -32,7 +32,9 @@ export function fingerFixing(
   function fix(n: ChordState, first: number, pass: boolean, ctx: ChordContext): void {
     const { successor } = n
     if (successor === null) {
-      ctx.explain?.({ says: say`${node(ctx.self)} has no successor yet, so it has no fingers` })
+      ctx.explain?.({
+        says: say`Node ${node(ctx.self)} cannot build its finger table, because it has no successor yet`,
+      })
       return
     }
     const i = first === 0 ? setNear(n, 0, successor, ctx) : Math.min(first, n.fingers.length)
@@ -45,7 +47,7 @@ export function fingerFixing(
         fingerIndex: i,
         value: `find_successor(${ctx.self} + 2^${i} = ${start})`,
         // On the whole table, entries that needed no message have been named already.
-        says: say`${pass || first === 0 ? 'It' : node(ctx.self)} looks up finger ${i}, the first node from ${start} on`,
+        says: say`${pass || first === 0 ? 'It' : say`Node ${node(ctx.self)}`} looks up finger ${i}, which starts at identifier ${start}`,
       }),
     )
     const query: Query = {
@@ -72,15 +74,14 @@ export function fingerFixing(
     const old = [...new Set(n.fingers.slice(i, next))].filter((one) => one !== finger)
     n.fingers = Object.freeze(table)
     const which = next === i + 1 ? `finger ${i}` : `fingers ${i} to ${next - 1}`
-    const from = old.length === 0 ? '' : `from ${old.join(' and ')} `
-    // Why several entries took one answer, or none at all.
-    const why = next === i + 1 ? '' : `: they begin between ${self} and ${finger}`
+    const from =
+      old.length === 0 ? '' : ` instead of ${old.length === 1 ? 'node' : 'nodes'} ${old.join(' and ')}`
     ctx.announce?.({
       line: 'fix.set',
       value: `${finger}`,
       says: changed
-        ? say`${node(self)} ${from === '' ? 'sets' : 'changes'} ${change(`${which} ${from}to ${finger}`)}${why}`
-        : say`${node(self)} keeps ${node(finger)} as ${which}`,
+        ? say`Node ${node(self)} points ${change(`${which} to node ${finger}`)}${from}`
+        : say`Node ${node(self)} keeps node ${node(finger)} as ${which}`,
       ...(changed ? {} : { routine: true }),
     })
     return next
@@ -90,7 +91,9 @@ export function fingerFixing(
   function found(n: ChordState, query: Query, finger: Id, ctx: ChordContext): void {
     const i = query.finger as number
     if (i > n.fingers.length) {
-      ctx.explain?.({ says: say`${node(ctx.self)} has begun a new table and drops ${call(`finger ${i}`)}` })
+      ctx.explain?.({
+        says: say`Node ${node(ctx.self)} ignores the late reply for finger ${i}, because it has started to rebuild its finger table`,
+      })
       return
     }
     const next = setNear(n, i, finger, ctx)

@@ -41,12 +41,12 @@ function configFaults(config: ChordConfig, sound: Sound): Fault[] {
   const virtual = sound(['config', 'virtualNodes']) ? (config.virtualNodes ?? 1) : 1
   if (machines !== undefined && Array.isArray(config.nodes)) faults.push(...nodeFaults(config.nodes, size))
   else if (machines !== undefined && machines * virtual > size) {
-    const words = virtual === 1 ? '' : ` of ${virtual} identifiers each`
-    faults.push(fault('config.nodes.count', `at most ${size}, the size of the ring${words}`, machines))
+    const words = virtual === 1 ? '' : `, including ${virtual} virtual nodes per machine`
+    faults.push(fault('config.nodes.count', `at most ${size} nodes (one per identifier)${words}`, machines))
   }
   if (machines !== undefined && machines * virtual > LIMITS.nodes) {
     faults.push(
-      fault('config.virtualNodes', `at most ${LIMITS.nodes} identifiers in all`, machines * virtual),
+      fault('config.virtualNodes', `at most ${LIMITS.nodes} virtual nodes in total`, machines * virtual),
     )
   }
   faults.push(...tableFaults(config, (machines ?? 0) * virtual, sound))
@@ -72,17 +72,23 @@ function tableFaults(config: ChordConfig, count: number, sound: Sound): Fault[] 
   const successors = sound(['config', 'successors']) ? (config.successors ?? 1) : 1
   if (count * (config.bits + successors) > MAX_POINTERS) {
     const most = Math.floor(MAX_POINTERS / count) - config.bits
-    faults.push(fault('config.successors', `at most ${most} with so many nodes`, successors))
+    faults.push(fault('config.successors', `at most ${most} for a ring of this size`, successors))
   }
   const replicas = sound(['config', 'replicas']) ? (config.replicas ?? 1) : 1
   if (replicas > successors + 1) {
     const most = successors + 1
     faults.push(
-      fault('config.replicas', `at most ${most}: an owner and its ${successors} successors`, replicas),
+      fault(
+        'config.replicas',
+        `at most ${most} (the owner plus a successor list of length ${successors})`,
+        replicas,
+      ),
     )
   }
   if (sound(['config', 'virtualNodes']) && (config.virtualNodes ?? 1) > 1 && Array.isArray(config.nodes)) {
-    faults.push(fault('config.virtualNodes', '1 where identifiers are listed', config.virtualNodes))
+    faults.push(
+      fault('config.virtualNodes', '1 when \`nodes\` is a list of identifiers', config.virtualNodes),
+    )
   }
   if (config.variant === 'corrected' && successors < 2) {
     faults.push(fault('config.successors', 'at least 2 in variant "corrected"', successors))
@@ -92,7 +98,7 @@ function tableFaults(config: ChordConfig, count: number, sound: Sound): Fault[] 
     return faults
   for (const [field, interval] of Object.entries(maintenance)) {
     if (typeof interval === 'object' && interval.min > interval.max) {
-      faults.push(fault(`config.maintenance.${field}`, 'min to be at most max', interval))
+      faults.push(fault(`config.maintenance.${field}`, 'min to be no greater than max', interval))
     }
   }
   return faults
@@ -106,7 +112,7 @@ function stateFaults(config: ChordConfig, sound: Sound, range: Range): Fault[] {
   for (const [node, { successors, predecessor }] of Object.entries(config.state ?? {})) {
     const path = ['config', 'state', node] as const
     if (sound(['config', 'nodes']) && named?.has(Number(node)) !== true) {
-      faults.push(fault(pathText(path), 'a node that `nodes` lists', Number(node)))
+      faults.push(fault(pathText(path), 'a node that is listed in `nodes`', Number(node)))
     }
     if (length !== undefined && successors.length > length) {
       faults.push(fault(pathText([...path, 'successors']), `at most ${length} successors`, successors))
@@ -150,7 +156,7 @@ function roundFaults(actions: readonly Fields[], config: ChordConfig, sound: Sou
     if (action?.do !== 'maintain' || !sound(['actions', i])) return []
     const rounds = action.rounds as number
     return rounds > most
-      ? [fault(pathText(['actions', i, 'rounds']), `at most ${most} with so many nodes`, rounds)]
+      ? [fault(pathText(['actions', i, 'rounds']), `at most ${most} for a ring of this size`, rounds)]
       : []
   })
 }

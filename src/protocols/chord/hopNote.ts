@@ -32,33 +32,35 @@ export function explainHop(
   const isOwn = query.do === 'finger' || query.do === 'join'
   if (owner && isOwn) return
   if (!owner) explainClosest(n, query, next, { dead, routing }, ctx)
-  const sought: Segment = isOwn ? String(k) : key(k)
-  const whose = next === n.successor ? say`its successor ${node(next)}` : say`${node(next)}`
+  const sought: Segment = isOwn ? `identifier ${k}` : key(k)
   const verb = query.path.length > 1 ? 'forwards' : 'sends'
   ctx.explain({
     line: owner ? 'lookup.last' : `${procedure}.forward`,
-    value: owner ? `${next}` : `${next}.${procedure}(${k})`,
+    value: owner ? `${next}` : `${next}.${procedure === 'find' ? 'find_successor' : procedure}(${k})`,
     // What fix_fingers looks up has been said already where it begins.
     ...(query.do === 'finger' && query.origin === self ? {} : { says: reason() }),
     sends: asks
-      ? say`asks ${whose} which node comes next`
-      : say`${verb} ${call(queryLabel(query))} to ${whose}`,
+      ? say`asks node ${node(next)} for the next hop`
+      : say`${verb} ${call(queryLabel(query))} to node ${node(next)}${owner ? ', the key’s owner' : ''}`,
   })
 
   function reason(): Sentence {
     // After a timeout the node has been named already.
-    const subject: Segment = dead.length > 0 ? 'It' : node(self)
-    if (owner) return say`${subject} finds that ${whose} is responsible for ${sought}`
-    if (routing === 'successor') return say`${subject} finds that ${sought} lies beyond ${whose}`
-    return say`${subject} finds that ${closestWords(n, next)} is the closest before ${sought}`
+    if (dead.length > 0) return say`It picks ${closestWords(n, next)} instead`
+    const subject = say`Node ${node(self)}`
+    if (owner)
+      return say`${subject} finds that ${sought} lies between itself and its successor, node ${node(next)}`
+    if (routing === 'successor')
+      return say`${subject} finds that ${sought} lies beyond its successor, node ${node(next)}`
+    return say`${subject} finds that its closest preceding node for ${sought} is ${closestWords(n, next)}`
   }
 }
 
-/** What a node is to the one that knows it: "its finger 6, 20," or "its successor 96". */
+/** A next hop, with the pointer that names it: "node 20 (finger 6)" or "node 96 (its successor)". */
 export function closestWords(n: Readonly<ChordState>, next: Id): Sentence {
-  if (next === n.successor) return say`its successor ${node(next)}`
+  if (next === n.successor) return say`node ${node(next)} (its successor)`
   const i = n.fingers.lastIndexOf(next)
-  return i < 0 ? say`${node(next)}, which its list names,` : say`its finger ${i}, ${node(next)},`
+  return i < 0 ? say`node ${node(next)} (from its successor list)` : say`node ${node(next)} (finger ${i})`
 }
 
 /**
@@ -75,24 +77,24 @@ export function explainClosest(
 ): void {
   if (ctx.explain === undefined) return
   if (routing === 'successor') {
-    if (query.routing !== undefined) ctx.explain({ line: 'lookup.successor', value: `n′ is ${next}` })
+    if (query.routing !== undefined) ctx.explain({ line: 'lookup.successor', value: `n′ = ${next}` })
     return
   }
   const self = ctx.self as Id
-  ctx.explain({ line: 'lookup.closest', value: `n′ is ${next}` })
+  ctx.explain({ line: 'lookup.closest', value: `n′ = ${next}` })
   let stopped: number | undefined
   for (let i = fingers.length - 1; i >= 0 && stopped === undefined; i--) {
     const finger = fingers[i] as Id
     if (finger === fingers[i + 1]) continue
     const isDead = dead.includes(finger)
     const outcome = !isDead && inOpen(finger, self, query.key)
-    const value = isDead ? `${finger} answers` : `${finger} ∈ (${self}, ${query.key})`
+    const value = isDead ? `${finger} is alive` : `${finger} ∈ (${self}, ${query.key})`
     if (outcome) stopped = i
     const candidate = { node: finger, key: query.key, isDead }
     ctx.explain(fingerNote({ line: 'closest.if', value, outcome, candidate }))
   }
   if (stopped !== undefined)
-    ctx.explain(fingerNote({ line: 'closest.for', value: `i is ${stopped}`, fingerIndex: stopped }))
+    ctx.explain(fingerNote({ line: 'closest.for', value: `i = ${stopped}`, fingerIndex: stopped }))
   if (stopped === undefined && next === successor) {
     const value = `${next} ∈ (${self}, ${query.key})`
     const candidate = { node: next, key: query.key, isDead: false }

@@ -12,16 +12,16 @@ const LECTURE: readonly Procedure[] = [
     signature: 'n.join(n′)',
     lines: [
       { id: 'join.clear', indent: 1, text: 'pred = nil' },
-      { id: 'join.ask', indent: 1, text: 'succ = n′.find(n)' },
+      { id: 'join.ask', indent: 1, text: 'succ = n′.find_successor(n)' },
     ],
   },
   {
     name: 'find',
-    signature: 'n.find(id)',
+    signature: 'n.find_successor(id)',
     lines: [
       { id: 'find.if', indent: 1, text: 'if id ∈ (n, succ]' },
       { id: 'find.return', indent: 2, text: 'return succ' },
-      { id: 'find.forward', indent: 1, text: 'return succ.find(id)' },
+      { id: 'find.forward', indent: 1, text: 'return succ.find_successor(id)' },
     ],
   },
   {
@@ -45,7 +45,7 @@ const LECTURE: readonly Procedure[] = [
     lines: [
       { id: 'notify.if', indent: 1, text: 'if pred = nil or n′ ∈ (pred, n)' },
       { id: 'notify.adopt', indent: 2, text: 'pred = n′' },
-      { id: 'notify.transfer', indent: 2, text: 'send n′ its keys' },
+      { id: 'notify.transfer', indent: 2, text: 'transfer n′’s keys to n′' },
     ],
   },
   {
@@ -66,12 +66,12 @@ const LECTURE: readonly Procedure[] = [
   },
   {
     name: 'take',
-    signature: 'n.take(keys)',
-    lines: [{ id: 'take.store', indent: 1, text: 'store keys' }],
+    signature: 'n.receive_keys(keys)',
+    lines: [{ id: 'take.store', indent: 1, text: 'store the keys' }],
   },
   {
     name: 'left',
-    signature: 'n.left(n′)',
+    signature: 'n.on_leave(n′)',
     lines: [
       { id: 'left.predecessor', indent: 1, text: 'if pred = n′: pred = n′.pred' },
       { id: 'left.keys', indent: 1, text: 'store the keys of n′' },
@@ -82,8 +82,8 @@ const LECTURE: readonly Procedure[] = [
     name: 'leave',
     signature: 'n.leave()',
     lines: [
-      { id: 'leave.successor', indent: 1, text: 'succ.pred = pred, with n’s keys' },
-      { id: 'leave.predecessor', indent: 1, text: 'pred.succ = succ' },
+      { id: 'leave.successor', indent: 1, text: 'send pred and all keys to succ' },
+      { id: 'leave.predecessor', indent: 1, text: 'send succ to pred' },
     ],
   },
   {
@@ -126,7 +126,7 @@ const FINGER_LOOKUP: readonly Procedure[] = [
 const BY_SUCCESSORS: ListingLine = {
   id: 'lookup.successor',
   indent: 1,
-  text: 'if by successors: n′ = succ',
+  text: 'if successors only: n′ = succ',
 }
 
 /** Stoica et al. 2003, figure 6. */
@@ -134,7 +134,7 @@ const FIX_FINGERS: Procedure = {
   name: 'fix_fingers',
   signature: 'n.fix_fingers()',
   lines: [
-    { id: 'fix.next', indent: 1, text: 'i = next' },
+    { id: 'fix.next', indent: 1, text: 'i = next finger to refresh' },
     { id: 'fix.ask', indent: 1, text: 'x = n.find_successor(n + 2^i)' },
     { id: 'fix.set', indent: 1, text: 'finger[i] = x' },
   ],
@@ -144,7 +144,7 @@ const CHECK_PREDECESSOR: Procedure = {
   name: 'check_predecessor',
   signature: 'n.check_predecessor()',
   lines: [
-    { id: 'check.if', indent: 1, text: 'if pred does not answer' },
+    { id: 'check.if', indent: 1, text: 'if pred does not reply' },
     { id: 'check.nil', indent: 2, text: 'pred = nil' },
   ],
 }
@@ -153,8 +153,8 @@ const UPDATE: Procedure = {
   name: 'update',
   signature: 'n.update()',
   lines: [
-    { id: 'update.while', indent: 1, text: 'while succ does not answer' },
-    { id: 'update.drop', indent: 2, text: 'drop it from the head of list' },
+    { id: 'update.while', indent: 1, text: 'while succ does not reply' },
+    { id: 'update.drop', indent: 2, text: 'remove succ from succ_list' },
   ],
 }
 
@@ -163,14 +163,14 @@ const RECONCILE: readonly Procedure[] = [
     name: 'reconcile',
     signature: 'n.reconcile()',
     lines: [
-      { id: 'reconcile.ask', indent: 1, text: 'l = succ.list()' },
-      { id: 'reconcile.copy', indent: 1, text: 'list = succ, l without its last' },
+      { id: 'reconcile.ask', indent: 1, text: 's = succ.get_succ_list()' },
+      { id: 'reconcile.copy', indent: 1, text: 'succ_list = [succ] + s[0 .. r−2]' },
     ],
   },
   {
     name: 'list',
-    signature: 'n.list()',
-    lines: [{ id: 'list.return', indent: 1, text: 'return list' }],
+    signature: 'n.get_succ_list()',
+    lines: [{ id: 'list.return', indent: 1, text: 'return succ_list' }],
   },
 ]
 
@@ -180,8 +180,8 @@ const JOIN_WITH_LIST: Procedure = {
   signature: 'n.join(n′)',
   lines: [
     { id: 'join.clear', indent: 1, text: 'pred = nil' },
-    { id: 'join.ask', indent: 1, text: 'succ = n′.find(n)' },
-    { id: 'join.list', indent: 1, text: 'list = succ, succ.list()' },
+    { id: 'join.ask', indent: 1, text: 'succ = n′.find_successor(n)' },
+    { id: 'join.list', indent: 1, text: 'succ_list = [succ] + succ.succ_list' },
     { id: 'join.stabilize', indent: 1, text: 'n.stabilize()' },
   ],
 }
@@ -191,8 +191,8 @@ const TIMEOUT: Procedure = {
   name: 'timeout',
   signature: 'n.timeout(n′)',
   lines: [
-    { id: 'timeout.retry', indent: 1, text: 'hand the query to the next best node' },
-    { id: 'timeout.fail', indent: 1, text: 'if there is none: give up' },
+    { id: 'timeout.retry', indent: 1, text: 'retry with the next best node' },
+    { id: 'timeout.fail', indent: 1, text: 'if no node is left: report failure' },
   ],
 }
 
@@ -200,9 +200,9 @@ const REPLICATE: Procedure = {
   name: 'replicate',
   signature: 'n.replicate()',
   lines: [
-    { id: 'replicate.send', indent: 1, text: 'send own keys to the next nodes' },
-    { id: 'replicate.keep', indent: 1, text: 'there: keep copies' },
-    { id: 'replicate.release', indent: 1, text: 'the node after those: drop copies' },
+    { id: 'replicate.send', indent: 1, text: 'send own keys to the successors' },
+    { id: 'replicate.keep', indent: 1, text: 'each successor stores replicas' },
+    { id: 'replicate.release', indent: 1, text: 'the next node drops its replicas' },
   ],
 }
 
@@ -212,29 +212,29 @@ const CORRECTED: readonly Procedure[] = [
     name: 'join',
     signature: 'n.join(n′)',
     lines: [
-      { id: 'join.clear', indent: 1, text: 'p = n′.find(n)' },
-      { id: 'join.ask', indent: 1, text: 'list = p.list; pred = p' },
+      { id: 'join.clear', indent: 1, text: 'p = n′.find_predecessor(n)' },
+      { id: 'join.ask', indent: 1, text: 'succ_list = p.succ_list; pred = p' },
     ],
   },
   {
     name: 'stabilize',
     signature: 'n.stabilizeFromSuccessor()',
     lines: [
-      { id: 'sfs.query', indent: 1, text: 'l, x = succ.list, succ.pred' },
-      { id: 'sfs.copy', indent: 1, text: 'list = succ, l without its last' },
+      { id: 'sfs.query', indent: 1, text: 's, x = succ.succ_list, succ.pred' },
+      { id: 'sfs.copy', indent: 1, text: 'succ_list = [succ] + s[0 .. r−2]' },
       { id: 'sfs.if', indent: 1, text: 'if x ∈ (n, succ)' },
       { id: 'sfs.next', indent: 2, text: 'n.stabilizeFromPredecessor(x)' },
       { id: 'stabilize.notify', indent: 1, text: 'succ.rectify(n)' },
-      { id: 'sfs.else', indent: 1, text: 'if succ does not answer' },
-      { id: 'sfs.dead', indent: 2, text: 'list = list without succ, last + 1' },
+      { id: 'sfs.else', indent: 1, text: 'if succ does not reply' },
+      { id: 'sfs.dead', indent: 2, text: 'remove succ; append last entry + 1' },
     ],
   },
   {
     name: 'stabilizeFromPredecessor',
     signature: 'n.stabilizeFromPredecessor(x)',
     lines: [
-      { id: 'sfp.query', indent: 1, text: 'l = x.list' },
-      { id: 'sfp.adopt', indent: 1, text: 'list = x, l without its last' },
+      { id: 'sfp.query', indent: 1, text: 's = x.succ_list' },
+      { id: 'sfp.adopt', indent: 1, text: 'succ_list = [x] + s[0 .. r−2]' },
     ],
   },
   {
@@ -243,18 +243,18 @@ const CORRECTED: readonly Procedure[] = [
     lines: [
       { id: 'rectify.if', indent: 1, text: 'if n′ ∈ (pred, n)' },
       { id: 'notify.adopt', indent: 2, text: 'pred = n′' },
-      { id: 'rectify.query', indent: 1, text: 'else if pred does not answer' },
+      { id: 'rectify.query', indent: 1, text: 'else if pred does not reply' },
       { id: 'rectify.dead', indent: 2, text: 'pred = n′' },
-      { id: 'notify.transfer', indent: 1, text: 'send a new pred its keys' },
+      { id: 'notify.transfer', indent: 1, text: 'transfer keys to the new pred' },
     ],
   },
   {
     name: 'pred',
-    signature: 'n.pred(), n.list()',
+    signature: 'n.pred(), n.get_succ_list()',
     lines: [
-      { id: 'defer.wait', indent: 1, text: 'wait until n’s own query is answered' },
-      { id: 'pred.return', indent: 1, text: 'return list, pred' },
-      { id: 'list.return', indent: 1, text: 'return list' },
+      { id: 'defer.wait', indent: 1, text: 'wait until n’s own request completes' },
+      { id: 'pred.return', indent: 1, text: 'return succ_list, pred' },
+      { id: 'list.return', indent: 1, text: 'return succ_list' },
     ],
   },
 ]
@@ -315,11 +315,15 @@ function withoutOwn(lookup: Procedure): Procedure {
 }
 
 /** Slide 30: the answer to stabilize carries the successor's list, too. */
-const LIST_OF_SUCCESSOR: ListingLine = { id: 'stabilize.list', indent: 1, text: 'list = succ, succ.list' }
+const LIST_OF_SUCCESSOR: ListingLine = {
+  id: 'stabilize.list',
+  indent: 1,
+  text: 'succ_list = [succ] + succ.succ_list',
+}
 
 /** With a successor list: one of its nodes may be closer than any finger (section IV-E.3). */
 function withList(closest: Procedure): Procedure {
-  return withLine(closest, { id: 'closest.list', indent: 1, text: 'or a later one of list ∈ (n, id)' }, 1)
+  return withLine(closest, { id: 'closest.list', indent: 1, text: 'or a closer node from succ_list' }, 1)
 }
 
 /** A procedure with one line more, before its last `after` lines. */

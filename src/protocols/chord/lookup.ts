@@ -165,7 +165,9 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     const ways = waysOf(query)
     const hop = own ? { next: idOf(ctx), owner: true } : nextHop(n, idOf(ctx), k, ways, dead)
     if (hop === null) {
-      ctx.explain?.({ says: say`${node(ctx.self)} knows no way to ${key(k)}` })
+      ctx.explain?.({
+        says: say`Node ${node(ctx.self)} knows no live node on the route to ${key(k)}, so it reports a failure to node ${node(from)}`,
+      })
       ctx.send(from, { kind: 'failed', query, request })
       return
     }
@@ -177,11 +179,11 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
       line: 'lookup.forward',
       value: `${hop.next}`,
       says: hop.owner
-        ? say`${node(ctx.self)} finds that ${node(hop.next)} is responsible for ${key(k)}`
+        ? say`Node ${node(ctx.self)} finds that node ${node(hop.next)} is responsible for ${key(k)}`
         : ways.routing === 'successor'
-          ? say`${node(ctx.self)} finds that ${key(k)} lies beyond its successor ${node(hop.next)}`
-          : say`${node(ctx.self)} finds that ${closestWords(n, hop.next)} is the closest before ${key(k)}`,
-      sends: say`answers ${call(`next = ${hop.next}`)} to ${node(from)}`,
+          ? say`Node ${node(ctx.self)} finds that ${key(k)} lies beyond its successor, node ${node(hop.next)}`
+          : say`Node ${node(ctx.self)} finds that its closest preceding node for ${key(k)} is ${closestWords(n, hop.next)}`,
+      sends: say`replies to node ${node(from)} with ${call(`next = ${hop.next}`)}`,
     })
   }
 
@@ -206,10 +208,10 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     ctx.explain?.({
       line: owner ? 'lookup.last' : 'lookup.forward',
       value: `${next}`,
-      says: say`${node(ctx.self)} learns from ${node(from)} that ${node(next)} ${owner ? 'is responsible for' : 'comes next for'} ${key(query.key)}`,
+      says: say`Node ${node(ctx.self)} learns from node ${node(from)} that node ${node(next)} ${owner ? 'is responsible for' : 'is the next hop for'} ${key(query.key)}`,
       sends: owner
-        ? say`sends ${call(queryLabel(query))} to ${node(next)}`
-        : say`asks ${node(next)} which node comes next`,
+        ? say`sends ${call(queryLabel(query))} to node ${node(next)}`
+        : say`asks node ${node(next)} for the next hop`,
     })
   }
 
@@ -235,21 +237,23 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     const counted = { ...query, lastTimeouts: (query.lastTimeouts ?? 0) + 1 }
     ctx.explain?.({
       line: 'timeout.retry',
-      value: `${to} is dead`,
-      says: say`${node(ctx.self)} gets no answer from ${node(to)} within ${String(settings.timeout_us / 1000)} ms`,
+      value: `no reply from ${to}`,
+      says: say`Node ${node(ctx.self)} gets no reply from node ${node(to)} within ${String(settings.timeout_us / 1000)} ms`,
     })
     // The node that has named it may be the one that has died since.
     if (via === ctx.self || via === to) return handOn(n, counted, dead, ctx)
     askNext(n, counted, { next: via, owner: false }, via, dead, ctx)
-    ctx.explain?.({ sends: say`asks ${node(via)} for another node` })
+    ctx.explain?.({ sends: say`asks node ${node(via)} for a different next hop` })
   }
 
   /** Nobody is left to hand the query to. */
   function giveUp(n: ChordState, query: Query, ctx: ChordContext): void {
-    ctx.explain?.({ line: 'timeout.fail', says: say`It knows nobody else to ask` })
-    if (query.origin === ctx.self) return fail(n, query, say`It gives up on ${key(query.key)}`, ctx)
+    ctx.explain?.({ line: 'timeout.fail', says: say`It has no other node to try` })
+    if (query.origin === ctx.self) return fail(n, query, say`The request for ${key(query.key)} fails`, ctx)
     ctx.send(query.origin, { kind: 'failed', query })
-    ctx.explain?.({ sends: say`tells ${node(query.origin)} that there is no way to ${key(query.key)}` })
+    ctx.explain?.({
+      sends: say`tells node ${node(query.origin)} that the request for ${key(query.key)} has failed`,
+    })
   }
 
   /** No answer has come: a node may have crashed with the query. */
@@ -258,7 +262,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     endPatience(n, operation, ctx)
     ctx.reply(operation, { owner: null, path: [idOf(ctx)], value: null } satisfies Answer)
     ctx.announce?.({
-      says: say`${node(ctx.self)} has waited long enough for an answer: a node that had the query may be down`,
+      says: say`Node ${node(ctx.self)} times out waiting for the result. A node may have crashed while it held the request`,
       milestone: milestones.lookupTimeout(),
     })
   }
@@ -266,8 +270,13 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
   function failed(n: ChordState, { query, request }: Message<'failed'>, from: Id, ctx: ChordContext): void {
     const isLate = request !== undefined && endWait(n, request, ctx) === undefined
     if (isLate) return late(from, ctx)
-    const k = query.do === 'join' ? String(query.key) : key(query.key)
-    fail(n, query, say`${node(ctx.self)} learns that nobody knows a way to ${k} and gives up`, ctx)
+    const k = query.do === 'join' ? `identifier ${query.key}` : key(query.key)
+    fail(
+      n,
+      query,
+      say`Node ${node(ctx.self)} learns that there is no route to ${k}, so its request fails`,
+      ctx,
+    )
   }
 
   function fail(n: ChordState, query: Query, says: Sentence, ctx: ChordContext): void {
@@ -286,12 +295,14 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     const value = n.keys[k] ?? null
     const answer: ChordMessage = { kind: 'answer', query, owner: idOf(ctx), value }
     ctx.explain?.({
-      says: say`${node(ctx.self)} ${standsFor(n, query, ctx)} ${key(k)}${servedWords(query, old)}`,
+      says: say`Node ${node(ctx.self)} ${standsFor(n, query, ctx)} ${key(k)}${servedWords(query, old)}`,
     })
     if (query.origin === ctx.self) finish(n, query, answer, ctx)
     else {
       ctx.send(query.origin, answer)
-      ctx.explain?.({ sends: say`sends the answer ${call(label(answer))} to ${node(query.origin)}` })
+      ctx.explain?.({
+        sends: say`replies to node ${node(query.origin)}${query.do === 'put' ? '' : ', where the request started'}`,
+      })
     }
     if (query.do !== 'put') return
     replicate(n, { [k]: query.value as string }, settings, ctx)
@@ -304,8 +315,8 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     ctx.explain?.({
       line: 'lookup.last',
       value: `${finger}`,
-      says: say`${node(ctx.self)} finds that ${follows(finger, query)}`,
-      sends: say`answers ${call(`succ = ${finger}`)} to ${node(query.origin)}`,
+      says: say`Node ${node(ctx.self)} finds that ${follows(finger, query)}`,
+      sends: say`replies to node ${node(query.origin)} with ${call(`succ = ${finger}`)}`,
     })
   }
 
@@ -315,14 +326,14 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     ctx.explain?.({
       line: 'lookup.forward',
       value: `${owner}`,
-      says: say`${node(ctx.self)} learns that ${learned(query, owner, value)}`,
+      says: say`Node ${node(ctx.self)} ${learned(query, owner, value)}`,
     })
     finish(n, query, answer, ctx)
   }
 
   function late(from: Id, ctx: ChordContext): void {
     ctx.announce?.({
-      says: say`${node(ctx.self)} does not wait for this answer of ${node(from)} any more`,
+      says: say`Node ${node(ctx.self)} ignores the reply from node ${node(from)}, because it is no longer waiting for it`,
       routine: true,
     })
   }
@@ -361,5 +372,7 @@ function answerOf(query: Query, owner: Id | null, value: string | null): Answer 
 }
 
 function notInTheRing(query: Query, ctx: ChordContext): void {
-  ctx.explain?.({ says: say`${node(ctx.self)} has no successor yet and drops ${call(queryLabel(query))}` })
+  ctx.explain?.({
+    says: say`Node ${node(ctx.self)} discards ${call(queryLabel(query))}, because it has no successor yet`,
+  })
 }

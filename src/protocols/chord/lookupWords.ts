@@ -6,38 +6,42 @@ import type { ChordContext } from './requests.ts'
 
 /** What a finger is: the first node from its start on. */
 export function follows(finger: Id, { key: start }: Query): Sentence {
-  return say`${node(finger)} is the first node at or after ${start}`
+  return say`node ${node(finger)} is the first node at or after identifier ${start}`
 }
 
 /** What the answer to a user's query says. */
 export function learned(query: Query, owner: Id, value: string | null): Sentence {
-  if (query.do === 'put') return say`${node(owner)} has stored ${key(query.key)}`
+  if (query.do === 'put')
+    return say`receives confirmation that node ${node(owner)} has stored ${key(query.key)}`
   if (query.do === 'get' && value === null)
-    return say`${node(owner)} stores nothing under ${key(query.key)}: ${change('NIL')}`
-  if (query.do === 'get') return say`${node(owner)} stores ${change(value as string)} under ${key(query.key)}`
-  return say`${node(owner)} is responsible for ${key(query.key)}`
+    return say`receives the result of its read: ${change('NIL')}, because node ${node(owner)} has no value for ${key(query.key)}`
+  if (query.do === 'get')
+    return say`receives the result of its read from node ${node(owner)}: ${key(query.key)} has the value ${change(value as string)}`
+  return say`receives the result of its lookup: node ${node(owner)} is responsible for ${key(query.key)}`
 }
 
 /** What the owner does with a query, after "is responsible for key 14". `old`: the value until now. */
 export function servedWords({ do: verb, value }: Query, old: string | undefined): Sentence {
   if (verb === 'get')
-    return say` and ${old === undefined ? 'stores nothing under it' : `stores ${old} under it`}`
+    return old === undefined ? say`, but has no value for it` : say` and reads its value, ${old}`
   if (verb !== 'put') return []
-  if (old === undefined || old === value) return say` and ${change(`stores ${value}`)}`
+  if (old === undefined || old === value) return say` and ${change(`stores the value ${value}`)}`
   return say` and changes its value ${change(`from ${old} to ${value}`)}`
 }
 
 /** What the sign of life that a node has waited for means to it. */
 export function acknowledged(waiting: Waiting, from: Id, ctx: ChordContext): Sentence {
-  const self = node(ctx.self)
+  const subject = say`Node ${node(ctx.self)}`
   if (waiting.for === 'hop' || waiting.for === 'join')
-    return say`${self} learns that ${node(from)} has the query`
-  if (waiting.for === 'leave') return say`${self} learns that ${node(from)} has its keys, and is gone`
+    return say`${subject} receives an acknowledgment, so it knows that its request reached node ${node(from)}`
+  if (waiting.for === 'leave')
+    return say`${subject} shuts down, because node ${node(from)} has acknowledged receiving its keys`
   if (waiting.for === 'handOver')
-    return say`${self} learns that ${node(from)} has ${listOfKeys(waiting.keys)}, and drops its own copies`
-  const what = waiting.for === 'update' ? 'successor' : 'predecessor'
-  if (from === ctx.self) return say`${self} is its own ${what} and keeps it`
-  return say`${self} learns that its ${what} ${node(from)} is alive and keeps it`
+    return say`${subject} deletes ${listOfKeys(waiting.keys)}, because node ${node(from)} has acknowledged the transfer`
+  const pointer = waiting.for === 'update' ? 'successor' : 'predecessor'
+  if (from === ctx.self)
+    return say`${subject} receives the reply to its own ping, so it remains its own ${pointer}`
+  return say`${subject} keeps node ${node(from)} as its ${pointer}, because that node replied to the ping`
 }
 
 /**
@@ -46,5 +50,5 @@ export function acknowledged(waiting: Waiting, from: Id, ctx: ChordContext): Sen
  */
 export function standsFor(n: ChordState, { do: verb, key: k }: Query, ctx: ChordContext): string {
   const isOwn = n.predecessor === null || inHalfOpen(k, n.predecessor, idOf(ctx))
-  return verb === 'get' && !isOwn && n.keys[k] !== undefined ? 'holds a copy of' : 'is responsible for'
+  return verb === 'get' && !isOwn && n.keys[k] !== undefined ? 'holds a replica of' : 'is responsible for'
 }

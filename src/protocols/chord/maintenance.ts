@@ -30,11 +30,11 @@ export function maintenance(settings: ChordSettings) {
     if (n.successor === null) {
       ctx.explain?.({
         line: 'stabilize.ask',
-        says: say`${node(ctx.self)} cannot stabilize: it has no successor`,
+        says: say`Node ${node(ctx.self)} cannot run stabilize(), because it has no successor`,
       })
       return
     }
-    ctx.announce?.({ says: say`${node(ctx.self)} runs stabilize()`, ...routine })
+    ctx.announce?.({ says: say`Node ${node(ctx.self)} runs stabilize()`, ...routine })
     askSuccessor(n, n.successor, 0, ctx)
   }
 
@@ -43,7 +43,7 @@ export function maintenance(settings: ChordSettings) {
     ctx.send(successor, { kind: 'askPredecessor', request })
     ctx.explain?.({
       line: 'stabilize.ask',
-      sends: say`asks its successor ${node(successor)} for its predecessor`,
+      sends: say`asks its successor, node ${node(successor)}, for node ${successor}’s predecessor`,
     })
   }
 
@@ -54,13 +54,7 @@ export function maintenance(settings: ChordSettings) {
     ctx.announce?.({
       line: 'pred.return',
       value: `${pred}`,
-      says:
-        n.predecessor === null
-          ? say`${node(ctx.self)} has no predecessor`
-          : n.predecessor === ctx.self
-            ? say`${node(ctx.self)} is its own predecessor`
-            : say`${node(ctx.self)} has the predecessor ${node(n.predecessor)}`,
-      sends: say`answers ${call(`pred = ${pred}`)}${list ? ` with its list ${listOfNodes(list)}` : ''} to ${node(to)}`,
+      says: describePredecessorReply(idOf(ctx), to, n.predecessor, list),
       ...routine,
     })
   }
@@ -71,7 +65,7 @@ export function maintenance(settings: ChordSettings) {
     if (old === null) return
     const isBetween = x !== null && (inOpen(x, idOf(ctx), old) || (takesItself && x === ctx.self))
     const closer = isBetween && adopts
-    ctx.explain?.({ line: 'stabilize.ask', value: `x is ${x ?? 'nil'}` })
+    ctx.explain?.({ line: 'stabilize.ask', value: `x = ${x ?? 'nil'}` })
     ctx.explain?.({
       line: 'stabilize.if',
       value: `${x ?? 'nil'} ∈ ${takesItself ? '[' : '('}${ctx.self}, ${old})`,
@@ -85,17 +79,12 @@ export function maintenance(settings: ChordSettings) {
     if (closer) {
       ctx.announce?.({
         line: 'stabilize.adopt',
-        says: say`${node(ctx.self)} changes its successor ${change(`from ${old} to ${x}`)}`,
-        milestone: milestones.adopt(idOf(ctx), x),
+        says: say`Node ${node(ctx.self)} changes its successor ${change(`from ${old} to ${x}`)}${listChanged ? '' : becauseBetween(x, idOf(ctx), old)}`,
+        milestone: successorChanged(idOf(ctx), x),
       })
     } else {
       ctx.announce?.({
-        says:
-          x === null
-            ? say`${node(ctx.self)} keeps its successor ${node(old)}`
-            : isBetween
-              ? say`${node(ctx.self)} keeps its successor ${node(old)}`
-              : say`${node(ctx.self)} keeps its successor ${node(old)}: ${x} is not between ${ctx.self} and ${old}`,
+        says: say`Node ${node(ctx.self)} keeps node ${node(old)} as its successor${listChanged ? '' : whySuccessorStays(x, idOf(ctx), isBetween)}`,
         ...(listChanged ? {} : routine),
       })
     }
@@ -106,7 +95,7 @@ export function maintenance(settings: ChordSettings) {
     }
     if (listChanged) {
       ctx.explain?.({
-        says: say`Its list changes ${change(`from ${listOfNodes(before)} to ${listOfNodes(after)}`)}`,
+        says: say`It updates its successor list ${change(`to ${formatList(after)}`)}`,
       })
     }
     const successor = n.successor as Id
@@ -115,7 +104,7 @@ export function maintenance(settings: ChordSettings) {
       ctx.explain?.({
         line: 'stabilize.notify',
         value: `${successor}.notify(${ctx.self})`,
-        sends: say`sends ${call(`notify(${ctx.self})`)} to its ${closer ? 'new ' : ''}successor ${node(successor)}`,
+        sends: say`sends ${call(`notify(${ctx.self})`)} to ${listChanged ? '' : 'announce itself to '}node ${node(successor)}`,
       })
     }
     if (closer || listChanged) replicateOwned(n, settings, ctx)
@@ -132,22 +121,28 @@ export function maintenance(settings: ChordSettings) {
       outcome: closer,
     })
     if (closer) adoptPredecessor(n, candidate, ctx)
-    else ctx.announce?.({ says: say`${node(ctx.self)} keeps its predecessor ${node(old as Id)}`, ...routine })
+    else {
+      const reason =
+        old === candidate
+          ? 'the notify message came from that same node'
+          : onlyWhereNil
+            ? 'the changed code replaces only a nil predecessor'
+            : `node ${candidate} is not closer`
+      ctx.announce?.({
+        says: say`Node ${node(ctx.self)} keeps node ${node(old as Id)} as its predecessor, because ${reason}`,
+        ...routine,
+      })
+    }
   }
 
-  /** @param subject the node in the sentence, where it has been named already. */
-  function adoptPredecessor(
-    n: ChordState,
-    candidate: Id,
-    ctx: ChordContext,
-    subject: Segment = node(ctx.self),
-  ): void {
+  /** @param isOldDead the old predecessor did not reply, and the step's sentence has already named this node. */
+  function adoptPredecessor(n: ChordState, candidate: Id, ctx: ChordContext, isOldDead = false): void {
     const old = n.predecessor
     n.predecessor = candidate
     ctx.announce?.({
       line: 'notify.adopt',
-      says: say`${subject} ${old === null ? 'sets' : 'changes'} its predecessor ${change(`from ${old ?? 'nil'} to ${candidate}`)}`,
-      milestone: milestones.adopt(idOf(ctx), candidate),
+      says: describeNewPredecessor(idOf(ctx), old, candidate, isOldDead),
+      milestone: predecessorChanged(idOf(ctx), candidate),
     })
     handOver(n, candidate, settings, ctx)
     replicateOwned(n, settings, ctx)
@@ -156,7 +151,7 @@ export function maintenance(settings: ChordSettings) {
   /** `n.reconcile()`: copies the successor's list, shifted by one (Zave 2012). */
   function reconcile(n: ChordState, ctx: ChordContext): void {
     if (n.successor === null || length === 1) return nothingToDo('reconcile', ctx)
-    ctx.announce?.({ says: say`${node(ctx.self)} runs reconcile()`, ...routine })
+    ctx.announce?.({ says: say`Node ${node(ctx.self)} runs reconcile()`, ...routine })
     askForList(n, n.successor, { for: 'reconcile' }, ctx)
   }
 
@@ -172,7 +167,7 @@ export function maintenance(settings: ChordSettings) {
     })
     ctx.explain?.({
       line: 'reconcile.ask',
-      sends: say`asks its successor ${node(successor)} for its list`,
+      sends: say`asks node ${node(successor)} for that node’s successor list`,
     })
   }
 
@@ -182,27 +177,33 @@ export function maintenance(settings: ChordSettings) {
     ctx.announce?.({
       line: 'list.return',
       value: listOfNodes(list),
-      says: say`${node(ctx.self)} knows the successor${list.length === 1 ? '' : 's'} ${listOfNodes(list)}`,
-      sends: say`answers them to ${node(to)}`,
+      says: say`Node ${node(ctx.self)} replies to node ${node(to)} with its successor list, ${formatList(list)}`,
+
       ...routine,
     })
   }
 
   function copyList(n: ChordState, from: Id, theirs: readonly Id[], ctx: ChordContext): void {
     if (n.successor !== from) {
-      ctx.explain?.({ says: say`${node(ctx.self)} has another successor by now and keeps its list` })
+      ctx.explain?.({
+        says: say`Node ${node(ctx.self)} ignores the list from node ${node(from)}, because that node is no longer its successor`,
+      })
       return
     }
     const before = successorsOf(n)
     setSuccessors(n, [from, ...theirs], length)
     const after = successorsOf(n)
     if (after.length === before.length && after.every((id, i) => id === before[i])) {
-      ctx.announce?.({ line: 'reconcile.copy', says: say`${node(ctx.self)} keeps its list`, ...routine })
+      ctx.announce?.({
+        line: 'reconcile.copy',
+        says: say`Node ${node(ctx.self)} keeps its successor list, because the list is already up to date`,
+        ...routine,
+      })
       return
     }
     ctx.explain?.({
       line: 'reconcile.copy',
-      says: say`${node(ctx.self)} changes its list ${change(`from ${listOfNodes(before)} to ${listOfNodes(after)}`)}`,
+      says: say`Node ${node(ctx.self)} updates its successor list ${change(`from ${formatList(before)} to ${formatList(after)}`)}`,
     })
     replicateOwned(n, settings, ctx)
   }
@@ -210,7 +211,7 @@ export function maintenance(settings: ChordSettings) {
   /** `n.update()`: drops dead successors from the head of the list (Zave 2012). */
   function update(n: ChordState, ctx: ChordContext): void {
     if (n.successor === null) return nothingToDo('update', ctx)
-    ctx.announce?.({ says: say`${node(ctx.self)} runs update()`, ...routine })
+    ctx.announce?.({ says: say`Node ${node(ctx.self)} runs update()`, ...routine })
     askForLife(n, n.successor, ctx)
   }
 
@@ -220,8 +221,8 @@ export function maintenance(settings: ChordSettings) {
       line: 'update.while',
       sends:
         successor === ctx.self
-          ? say`is its own successor and asks itself for a sign of life`
-          : say`asks its successor ${node(successor)} for a sign of life`,
+          ? say`pings itself, because it is its own successor`
+          : say`pings its successor, node ${node(successor)}, to check that it is alive`,
     })
   }
 
@@ -231,8 +232,8 @@ export function maintenance(settings: ChordSettings) {
     ping(n, n.predecessor, { for: 'checkPredecessor' }, ctx)
     ctx.announce?.({
       line: 'check.if',
-      says: say`${node(ctx.self)} runs check_predecessor()`,
-      sends: say`asks its predecessor ${node(n.predecessor)} for a sign of life`,
+      says: say`Node ${node(ctx.self)} runs check_predecessor()`,
+      sends: say`pings its predecessor, node ${node(n.predecessor)}, to check that it is alive`,
       ...routine,
     })
   }
@@ -249,8 +250,10 @@ export function maintenance(settings: ChordSettings) {
   function pong(from: Id, request: number | undefined, ctx: ChordContext): void {
     ctx.send(from, { kind: 'ack', request })
     ctx.announce?.({
-      says: say`${node(ctx.self)} is alive`,
-      sends: from === ctx.self ? say`tells itself so` : say`tells ${node(from)} so`,
+      says:
+        from === ctx.self
+          ? say`Node ${node(ctx.self)} replies to its own ping`
+          : say`Node ${node(ctx.self)} replies to the ping from node ${node(from)} to show that it is alive`,
       routine: true,
     })
   }
@@ -258,19 +261,19 @@ export function maintenance(settings: ChordSettings) {
   /** The successor does not answer: the next one of the list takes its place. */
   function dropHead(n: ChordState, dead: Id, ctx: ChordContext): boolean {
     const [next, ...rest] = n.backups
-    const says = say`${node(ctx.self)} gets no answer from ${node(dead)}`
+    const says = say`Node ${node(ctx.self)} gets no reply from node ${node(dead)}`
     if (n.successor !== dead) {
-      ctx.explain?.({ says: say`${says}, which is not its successor any more` })
+      ctx.explain?.({ says: say`${says}, but that node is no longer its successor, so nothing changes` })
       return false
     }
     if (next === undefined) {
-      ctx.explain?.({ says: say`${says} and knows no other successor` })
+      ctx.explain?.({ says: say`${says} and has no other successor to fall back on` })
       return false
     }
     setSuccessors(n, [next, ...rest], length)
     ctx.announce?.({
       line: 'update.drop',
-      says: say`${says} and changes its successor ${change(`from ${dead} to ${next}`)}`,
+      says: say`${says}, so it ${change(`makes node ${next} its successor`)}`,
       milestone: milestones.drop(idOf(ctx), dead),
     })
     return true
@@ -279,17 +282,21 @@ export function maintenance(settings: ChordSettings) {
   /** The predecessor does not answer: it is nil until another node notifies. */
   function dropPredecessor(n: ChordState, dead: Id, ctx: ChordContext): void {
     if (n.predecessor !== dead) {
-      ctx.explain?.({ says: say`${node(ctx.self)} has another predecessor than ${node(dead)} by now` })
+      ctx.explain?.({
+        says: say`Node ${node(ctx.self)} gets no reply from node ${node(dead)}, but that node is no longer its predecessor, so nothing changes`,
+      })
       return
     }
     if (!forgetsDead) {
-      ctx.explain?.({ says: say`${node(ctx.self)} gets no answer from ${node(dead)}` })
+      ctx.explain?.({
+        says: say`Node ${node(ctx.self)} gets no reply from node ${node(dead)}, but keeps it as its predecessor`,
+      })
       return
     }
     n.predecessor = null
     ctx.announce?.({
       line: 'check.nil',
-      says: say`${node(ctx.self)} gets no answer from ${node(dead)} and sets its predecessor ${change(`from ${dead} to nil`)}`,
+      says: say`Node ${node(ctx.self)} gets no reply from node ${node(dead)}, so it marks that node dead and ${change('sets its predecessor to nil')}`,
       milestone: milestones.drop(idOf(ctx), dead),
     })
   }
@@ -315,7 +322,7 @@ export function maintenance(settings: ChordSettings) {
   }
 
   function noAnswer({ to }: Waiting, ctx: ChordContext): void {
-    ctx.explain?.({ says: say`${node(ctx.self)} gets no answer from ${node(to)}` })
+    ctx.explain?.({ says: say`Node ${node(ctx.self)} gets no reply from node ${node(to)}` })
   }
 
   /**
@@ -342,7 +349,9 @@ export function maintenance(settings: ChordSettings) {
   ): void {
     if (message.request !== undefined && endWait(n, message.request, ctx) === undefined) return
     if (waits && from !== n.successor) {
-      ctx.explain?.({ says: say`${node(ctx.self)} has another successor than ${node(from)} by now` })
+      ctx.explain?.({
+        says: say`Node ${node(ctx.self)} ignores the reply from node ${node(from)}, because that node is no longer its successor`,
+      })
       return
     }
     adoptSuccessor(n, message.predecessor, message.successors ?? [], ctx)
@@ -363,7 +372,10 @@ export function maintenance(settings: ChordSettings) {
   }
 
   function nothingToDo(what: string, ctx: ChordContext): void {
-    ctx.announce?.({ says: say`${node(ctx.self)} has nothing to do in ${what}()`, ...routine })
+    ctx.announce?.({
+      says: say`Node ${node(ctx.self)} skips ${what}(), because it has no other node to check`,
+      ...routine,
+    })
   }
 
   return {

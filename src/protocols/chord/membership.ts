@@ -44,7 +44,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     if (corrected !== undefined) n.predecessor = idOf(ctx)
     ctx.announce?.({
       line: 'create.succ',
-      says: say`${node(ctx.self)} starts a ring of its own`,
+      says: say`Node ${node(ctx.self)} runs create() and starts a new ring in which it is its own successor`,
       milestone: milestones.createRing(idOf(ctx)),
     })
   }
@@ -60,9 +60,9 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     } else ctx.send(via, { kind: 'join', node: id })
     ctx.announce?.({
       line: 'join.ask',
-      value: `n′ is ${via}`,
-      says: say`${node(ctx.self)} wants to join the ring and knows ${node(via)}`,
-      sends: say`sends ${call(`join(${ctx.self})`)} to ${node(via)}`,
+      value: `n′ = ${via}`,
+      says: say`Node ${node(ctx.self)} runs join() to find its successor`,
+      sends: say`sends ${call(`join(${ctx.self})`)} to node ${node(via)}, the only ring member that it knows`,
       milestone: milestones.sendJoin(),
     })
   }
@@ -72,7 +72,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     const hop = nextHop(n, idOf(ctx), joining, settings)
     if (hop === null) {
       const what = call(`join(${joining})`)
-      ctx.explain?.({ says: say`${node(ctx.self)} has no successor yet and drops ${what}` })
+      ctx.explain?.({ says: say`Node ${node(ctx.self)} discards ${what}, because it has no successor yet` })
       return
     }
     const successor = hop.owner ? followerOf(n, joining, idOf(ctx)) : (n.successor as Id)
@@ -86,8 +86,8 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
       ctx.explain?.({
         line: 'find.return',
         value: `${successor}`,
-        says: say`${node(ctx.self)} finds that ${joining} lies between itself and its successor ${node(successor)}`,
-        sends: say`returns ${call(`succ = ${successor}`)} to ${node(joining)}`,
+        says: say`Node ${node(ctx.self)} finds that identifier ${joining} lies between itself and its successor, node ${node(successor)}`,
+        sends: say`replies to node ${node(joining)} with ${call(`succ = ${successor}`)}`,
       })
       return
     }
@@ -96,12 +96,12 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     const words = call(`join(${joining})`)
     ctx.explain?.({
       line: 'find.forward',
-      value: `${next}.find(${joining})`,
+      value: `${next}.find_successor(${joining})`,
       says:
         next === successor
-          ? say`${node(ctx.self)} finds that ${joining} lies beyond its successor ${node(next)}`
-          : say`${node(ctx.self)} finds that ${closestWords(n, next)} is the closest before ${joining}`,
-      sends: say`forwards ${words} to ${next === successor ? 'its successor ' : ''}${node(next)}`,
+          ? say`Node ${node(ctx.self)} runs find_successor(${joining}), but identifier ${joining} lies beyond its successor, node ${node(next)}`
+          : say`Node ${node(ctx.self)} finds that its closest preceding node for identifier ${joining} is ${closestWords(n, next)}`,
+      sends: say`forwards ${words} to node ${node(next)}`,
     })
   }
 
@@ -121,8 +121,8 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     ctx.explain?.({
       line: 'find.return',
       value: `${successor}`,
-      says: say`${node(ctx.self)} finds that ${joining} lies between itself and its successor ${node(successor)}`,
-      sends: say`returns ${call(`succ = ${successor}`)}${corrected ? ' with its list' : ''} to ${node(joining)}`,
+      says: say`Node ${node(ctx.self)} finds that identifier ${joining} lies between itself and its successor, node ${node(successor)}`,
+      sends: say`replies to node ${node(joining)} with ${call(`succ = ${successor}`)}${corrected ? ' and its successor list' : ''}`,
     })
   }
 
@@ -130,7 +130,9 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
   function joined(n: ChordState, message: Message<'joined'>, ctx: ChordContext): boolean {
     const { successor, backups = [], predecessor } = message
     if (n.successor !== null || isWaitingFor(n, ['takeOver'])) {
-      ctx.explain?.({ says: say`${node(ctx.self)} has an answer to its join already and drops this one` })
+      ctx.explain?.({
+        says: say`Node ${node(ctx.self)} ignores this reply, because its join request has already been answered`,
+      })
       return false
     }
     if (settings.variant === 'paper') {
@@ -139,8 +141,8 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
       ctx.explain?.({ line: 'join.ask', value: `${successor}` })
       ctx.announce?.({
         line: 'join.list',
-        says: say`${node(ctx.self)} learns that its successor is ${node(successor)}`,
-        sends: say`asks ${node(successor)} for its list`,
+        says: say`Node ${node(ctx.self)} learns that its successor is node ${node(successor)}`,
+        sends: say`asks node ${node(successor)} for that node’s successor list`,
         milestone: milestones.findSuccessor(idOf(ctx), successor),
       })
       return false
@@ -150,7 +152,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     ctx.announce?.({
       line: 'join.ask',
       value: `${successor}`,
-      says: say`${node(ctx.self)} sets its successor ${change(`from nil to ${successor}`)}`,
+      says: say`Node ${node(ctx.self)} receives the reply to its join request and ${change(`sets its successor to node ${successor}`)}`,
       milestone: milestones.findSuccessor(idOf(ctx), successor),
     })
     return true
@@ -166,8 +168,8 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
       value: listOfNodes(list),
       says:
         list.length === 1
-          ? say`${node(ctx.self)} sets its successor ${change(`from nil to ${successor}`)}`
-          : say`${node(ctx.self)} sets its list ${change(`from nil to ${listOfNodes(list)}`)}`,
+          ? say`Node ${node(ctx.self)} ${change(`sets its successor to node ${successor}`)}`
+          : say`Node ${node(ctx.self)} ${change(`sets its successor list to ${formatList(list)}`)}`,
       milestone: milestones.join(idOf(ctx)),
     })
   }
@@ -176,10 +178,10 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
   function joinFails(successor: Id, ctx: ChordContext): void {
     ctx.announce?.({
       line: 'join.list',
-      says: say`${node(ctx.self)} gets no answer from its successor ${node(successor)}, so its join fails`,
+      says: say`Node ${node(ctx.self)} gets no reply from its successor, node ${node(successor)}, so the join fails`,
       milestone: milestones.joinFailed(),
     })
-    ctx.explain?.({ says: say`It can join again once the ring is repaired` })
+    ctx.explain?.({ says: say`It can try again after the ring has stabilized` })
   }
 
   /**
@@ -187,7 +189,10 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
    * once a successor has its keys.
    */
   function leave(n: ChordState, ctx: ChordContext): void {
-    ctx.announce?.({ says: say`${node(ctx.self)} leaves the ring`, milestone: milestones.leave(idOf(ctx)) })
+    ctx.announce?.({
+      says: say`Node ${node(ctx.self)} leaves the ring`,
+      milestone: milestones.leave(idOf(ctx)),
+    })
     if (n.successor === null || n.successor === ctx.self) return depart(n, ctx)
     handOverAll(n, n.successor, ctx)
     if (!settings.waits) departAfter(n, { ...n.keys }, ctx)
@@ -204,7 +209,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     ctx.explain?.({
       line: 'leave.successor',
       value: `${successor}`,
-      sends: say`sends ${corrected === undefined ? words : 'its keys'} to its successor ${node(successor)}`,
+      sends: say`sends ${corrected === undefined ? words : 'its keys'} to its successor (node ${node(successor)})`,
     })
   }
 
@@ -215,7 +220,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
 
   /** The successor that was to have the keys is dead, or leaves, too: the next one of the list gets them. */
   function leavesInVain(n: ChordState, dead: Id, ctx: ChordContext): void {
-    ctx.explain?.({ says: say`${node(ctx.self)} gets no answer from ${node(dead)}` })
+    ctx.explain?.({ says: say`Node ${node(ctx.self)} gets no reply from node ${node(dead)}` })
     const next = successorsOf(n).find((id, i, list) => i > list.indexOf(dead) && id !== ctx.self)
     if (next === undefined) return depart(n, ctx)
     const list = successorsOf(n)
@@ -238,7 +243,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
       ctx.explain?.({
         line: 'leave.predecessor',
         value: `${predecessor}`,
-        sends: say`sends ${call(`leave(${ctx.self})`)} to its predecessor ${node(predecessor)}`,
+        sends: say`sends ${call(`leave(${ctx.self})`)} to its predecessor (node ${node(predecessor)})`,
       })
     }
     if (n.periodic) n.periodic = false
@@ -259,19 +264,21 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
       changes.push(say`successor ${change(`from ${gone} to ${n.successor ?? 'nil'}`)}`)
       ctx.explain?.({ line: 'left.successor' })
     } else if (n.backups.includes(gone)) {
-      const before = successorsOf(n)
       n.backups = Object.freeze(n.backups.filter((id) => id !== gone))
-      changes.push(say`list ${change(`from ${listOfNodes(before)} to ${listOfNodes(successorsOf(n))}`)}`)
+      changes.push(say`successor list ${change(`to ${formatList(successorsOf(n))}`)}`)
     }
     const [first, second] = changes
-    if (first === undefined) ctx.explain?.({ says: say`${node(ctx.self)} does not point to ${node(gone)}` })
+    if (first === undefined)
+      ctx.explain?.({
+        says: say`Node ${node(ctx.self)} learns that node ${node(gone)} is leaving, but changes no pointer`,
+      })
     else
       ctx.explain?.({
-        says: say`${node(ctx.self)} changes its ${first}${second ? say` and its ${second}` : ''}`,
+        says: say`Node ${node(ctx.self)} learns that node ${node(gone)} is leaving, so it changes its ${first}${second ? say` and its ${second}` : ''}`,
       })
     if (!isEmpty(message.keys)) {
       storeKeys(n, message.keys)
-      ctx.explain?.({ line: 'left.keys', says: say`It ${change(`stores ${listOfKeys(message.keys)}`)}` })
+      ctx.explain?.({ line: 'left.keys', says: say`It ${change(`takes over ${listOfKeys(message.keys)}`)}` })
       // The keys come here even when a closer predecessor stands between: it gets what is its own.
       if (settings.replicas === 1 && n.predecessor !== null) handOver(n, n.predecessor, settings, ctx)
     }

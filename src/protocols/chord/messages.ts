@@ -206,9 +206,9 @@ export function label(message: ChordMessage): string {
     case 'notify':
       return `${shortLabel(message)}(${message.node})`
     case 'askSuccessors':
-      return 'list?'
+      return 'successors?'
     case 'successors':
-      return `list ${listOfNodes(message.successors)}`
+      return `successors ${listOfNodes(message.successors)}`
     case 'ping':
     case 'ack':
     case 'wait':
@@ -216,7 +216,7 @@ export function label(message: ChordMessage): string {
     case 'transfer':
       return listOfKeys(message.keys)
     case 'replicate':
-      return `copy ${Object.keys(message.keys).slice(0, 3).join(', ')}`
+      return `replicate ${Object.keys(message.keys).slice(0, 3).join(', ')}`
     case 'release':
       return `release ${message.keys.slice(0, 3).join(', ')}`
     case 'query':
@@ -228,7 +228,7 @@ export function label(message: ChordMessage): string {
     case 'answer':
       return answerLabel(message.query, message.owner, message.value)
     case 'failed':
-      return `no way to ${message.query.key}`
+      return `no route to ${message.query.key}`
     case 'leaving':
       return `${shortLabel(message)}(${message.node})`
   }
@@ -264,8 +264,11 @@ export function queryLabel(query: Query): string {
 function answerLabel(query: Query, owner: Id, value: string | null): string {
   if (query.do === 'get') return value ?? 'NIL'
   if (query.do === 'finger') return `succ = ${owner}`
-  return query.do === 'put' ? 'stored' : `at ${owner}`
+  return query.do === 'put' ? 'stored' : `owner = ${owner}`
 }
+
+/** A successor list in a sentence: "[15, 20, 32]". */
+export const formatList = (ids: readonly Id[]): string => `[${listOfNodes(ids)}]`
 
 /** "15, 20, 32", cut after the third. */
 export function listOfNodes(ids: readonly Id[]): string {

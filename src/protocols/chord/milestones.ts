@@ -5,30 +5,45 @@ import { RELEASED_LABELS } from './releasedLabels.ts'
 /** The milestones of Chord. */
 export const milestones = defineMilestones(
   {
-    createRing: (node: number) => `${node} starts a ring`,
-    sendJoin: () => 'join sent',
-    findSuccessor: (node: number, successor: number) => `${node} finds ${successor}`,
-    join: (node: number) => `${node} joins`,
-    joinFailed: () => 'join failed',
-    leave: (node: number) => `${node} leaves`,
-    adopt: (node: number, other: number) => `${node} adopts ${other}`,
-    drop: (node: number, dead: number) => `${node} drops ${dead}`,
-    ringRepaired: () => 'ring repaired',
-    fingersRepaired: () => 'ring repaired',
-    crash: (node: number) => `node ${node} crashes`,
-    repairNeeded: () => 'ring needs repair',
-    findOwner: (owner: number, hops: number) => `${owner} found, ${hopsText(hops)}`,
-    store: (node: number, key: number) => `${node} stores ${key}`,
-    read: (node: number, key: number) => `${node} has ${key}`,
-    readMissing: (node: number, key: number) => `${node} has no ${key}`,
-    lookupFailed: (key: number) => `no answer for ${key}`,
-    lookupTimeout: () => 'no answer',
+    createRing: (node: number) => `Ring created`,
+    sendJoin: () => 'Join request sent',
+    findSuccessor: (node: number, successor: number) => `${node}.succ = ${successor}`,
+    join: (node: number) => `Node ${node} joins`,
+    joinFailed: () => 'Join failed',
+    leave: (node: number) => `Node ${node} leaves`,
+    adopt: (node: number, other: number) => `Node ${node} points to ${other}`,
+    drop: (node: number, dead: number) => `Node ${node} marks ${dead} dead`,
+    ringRepaired: () => 'Ring repaired',
+    fingersRepaired: () => 'Fingers correct',
+    crash: (node: number) => `Node ${node} crashes`,
+    repairNeeded: () => 'Pointers out of date',
+    findOwner: (owner: number, hops: number) => `Owner is node ${owner} (${hopsText(hops)})`,
+    store: (node: number, key: number) => `Key ${key} stored on ${node}`,
+    read: (node: number, key: number) => `Key ${key} read from ${node}`,
+    readMissing: (node: number, key: number) => `Key ${key} not on node ${node}`,
+    lookupFailed: (key: number) => `Lookup of key ${key} fails`,
+    lookupTimeout: () => 'Lookup times out',
   },
   RELEASED_LABELS,
 )
 
-/** The ring is ideal again, but lookups use stale fingers. Stored key steps name this step as `ringRepaired()`. */
+// The milestones below differ from an entry of the table only in their label, because stored key steps contain the id.
+
+export const successorChanged = (node: number, successor: number): Milestone => ({
+  ...milestones.adopt(node, successor),
+  label: `${node}.succ = ${successor}`,
+})
+
+export const predecessorChanged = (node: number, predecessor: number): Milestone => ({
+  ...milestones.adopt(node, predecessor),
+  label: `${node}.pred = ${predecessor}`,
+})
+
+/** The ring is ideal again, and only joins had disturbed it. */
+export const JOIN_COMPLETE: Milestone = { ...milestones.ringRepaired(), label: 'Join complete' }
+
+/** The ring is ideal again after a failure or a departure, but lookups use stale fingers. */
 export const IDEAL_WITH_STALE_FINGERS: Milestone = {
   ...milestones.ringRepaired(),
-  label: 'ideal ring, stale fingers',
+  label: 'Ring correct, fingers stale',
 }

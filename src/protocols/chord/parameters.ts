@@ -2,14 +2,14 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from './config.ts'
 
 const VARIANTS = {
-  lecture: 'the protocol of the slides',
-  paper: 'the protocol of the 2003 paper',
-  corrected: 'the protocol corrected by Zave',
+  lecture: 'the protocol from the slides',
+  paper: 'the protocol from the 2003 paper',
+  corrected: 'Zave’s corrected protocol',
 } as const
-const ROUTINGS = { successor: 'lookups by successors', finger: 'lookups by fingers' } as const
+const ROUTINGS = { successor: 'routing by successors', finger: 'routing by finger tables' } as const
 const MODES = {
-  recursive: 'lookups from node to node',
-  iterative: 'lookups asked by the first node',
+  recursive: 'recursive lookups',
+  iterative: 'iterative lookups',
 } as const
 
 /** What a user can set of a Chord scenario, in words. */
@@ -20,8 +20,8 @@ export function parameters({ config }: Scenario): Record<string, string> {
     variant: VARIANTS[variant],
     routing: ROUTINGS[routing],
     mode: MODES[mode],
-    successors: `${successors} ${successors === 1 ? 'successor' : 'successors'} a node`,
-    replicas: `${replicas} ${replicas === 1 ? 'replica' : 'replicas'} a key`,
-    virtualNodes: `${virtualNodes} ${virtualNodes === 1 ? 'identifier' : 'identifiers'} a machine`,
+    successors: `${successors} ${successors === 1 ? 'successor' : 'successors'} per node`,
+    replicas: `${replicas} ${replicas === 1 ? 'replica' : 'replicas'} per key`,
+    virtualNodes: `${virtualNodes} virtual ${virtualNodes === 1 ? 'node' : 'nodes'} per machine`,
   }
 }

@@ -26,7 +26,10 @@ export function periodicMaintenance({ periods }: ChordSettings) {
         const period_ms = longest(periods?.[kind] as Interval)
         ctx.setTimer(TIMERS[kind], fromMilliseconds(1 + ctx.choose(Math.ceil(period_ms))), 'background')
       }
-      ctx.announce?.({ says: say`${node(ctx.self)} starts its periodic maintenance`, routine: true })
+      ctx.announce?.({
+        says: say`Node ${node(ctx.self)} starts the timers for its periodic maintenance`,
+        routine: true,
+      })
     },
 
     again(kind: Kind, ctx: ChordContext): void {

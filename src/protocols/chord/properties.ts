@@ -120,10 +120,10 @@ function beginsWithBase({ variant, nodes, virtualNodes, successors }: ChordConfi
 }
 
 /** What the page says where Zave's assumption about the ring's size does not hold. */
-const TOO_FEW = "fewer than r + 1 members: outside Zave's assumption"
+const TOO_FEW = 'Zave’s proof needs at least r + 1 nodes'
 
-const NO_KEYS = vacuous('no keys')
-const NO_LIVE_NODE = vacuous('no live node')
+const NO_KEYS = vacuous('no keys stored')
+const NO_LIVE_NODE = vacuous('no live nodes')
 
 function keysFound(view: Survey): Verdict {
   const { live, states, moving, leftBehind } = view
@@ -179,32 +179,32 @@ const followFingers = inMotion(({ fingers }) => fingers?.areAllCorrect === true)
 const properties: readonly ChordProperty[] = [
   {
     name: 'AtLeastOneRing',
-    label: 'At least one ring',
-    meaning: 'Some live node reaches itself by following first live successors (Zave 2017).',
+    label: 'At least one ring exists',
+    meaning: 'Following each node’s first live successor leads some node back to itself (Zave 2017).',
     kind: 'always',
     check: ofNodes(({ ring, live }) => (ring.length > 0 ? HOLDS : { holds: false, where: live })),
     follow: inMotion(({ ring }) => ring.cycles > 0),
   },
   {
     name: 'AtMostOneRing',
-    label: 'At most one ring',
-    meaning: 'All nodes that reach themselves are on the same cycle (Zave 2017).',
+    label: 'At most one ring exists',
+    meaning: 'The successor pointers form no more than one cycle (Zave 2017).',
     kind: 'always',
     check: ofNodes(({ cycles }) => holdsUnless(cycles.slice(1).flat())),
     follow: inMotion(({ ring }) => ring.cycles <= 1),
   },
   {
     name: 'OrderedRing',
-    label: 'Ordered ring',
-    meaning: 'No ring member lies between a member and its best successor (Zave 2017).',
+    label: 'The ring is in identifier order',
+    meaning: 'No ring member lies between another member and that member’s first live successor (Zave 2017).',
     kind: 'always',
     check: ofNodes((view) => holdsUnless(disordered(view))),
     follow: inMotion(({ ring }) => ring.isOrdered(true)),
   },
   {
     name: 'ConnectedAppendages',
-    label: 'Joiners connected',
-    meaning: 'From every node that has joined, successors lead to the ring (Zave 2017).',
+    label: 'Every joined node can reach the ring',
+    meaning: 'Following successor pointers from any node that has joined leads to the ring (Zave 2017).',
     kind: 'always',
     check: ofNodes((view) => holdsUnless(lostAppendages(view))),
     // A way that leads to no ring ends at a node without a live successor.
@@ -212,26 +212,26 @@ const properties: readonly ChordProperty[] = [
   },
   {
     name: 'ValidSuccessorList',
-    label: 'Lists without gaps',
+    label: 'Successor lists skip no live node',
     meaning:
-      'No ring member points past another; no list skips a live node that the node before knows (Zave 2012).',
+      'No successor pointer skips a ring member, and no successor list skips a live node that the preceding node knows (Zave 2012).',
     kind: 'always',
     check: ofNodes((view) => holdsUnless(skippingLists(view))),
     follow: inMotion(({ ring, skipsKnownNodes }) => ring.isOrdered(false) && !skipsKnownNodes),
   },
   {
     name: 'OneLiveSuccessor',
-    label: 'One live successor',
-    meaning: 'Every member has a live node in its successor list (Zave 2017, half of her invariant).',
+    label: 'Every node has a live successor',
+    meaning: 'Every member’s successor list contains at least one live node (Zave 2017).',
     kind: 'always',
     check: ofNodes((view) => holdsUnless(cutOff(view))),
     follow: inMotion(({ ring }) => ring.cutOff === 0),
   },
   {
     name: 'SufficientPrincipals',
-    label: 'r + 1 never skipped',
+    label: 'At least r + 1 nodes are never skipped',
     meaning:
-      "No list of r nodes skips any of r + 1 members, her principals (Zave 2017, half of her invariant; not asked of r = 1). A ring that begins with fewer is outside Zave's assumption.",
+      'With successor lists of length r > 1, at least r + 1 members are skipped by no list (Zave 2017, “principals”). Zave’s proof assumes that the ring starts with that many nodes.',
     kind: 'eventually',
     alwaysIn: (config) => beginsWithBase(config as ChordConfig),
     check: ofNodes(baseOf),
@@ -239,33 +239,33 @@ const properties: readonly ChordProperty[] = [
   },
   {
     name: 'EveryKeyFound',
-    label: 'Every key found',
-    meaning: 'Every key that was ever stored is on the ring member where a lookup for it ends.',
+    label: 'Every key can be found',
+    meaning: 'Every stored key is on the node where a lookup for that key ends.',
     kind: 'eventually',
     check: keysFound,
     follow: ({ hasKeys, missesKeys }) => (!hasKeys ? NO_KEYS : missesKeys ? { holds: false } : HOLDS),
   },
   {
     name: 'SuccessorsCorrect',
-    label: 'Successors correct',
-    meaning: 'Every live node points to the next live identifier.',
+    label: 'All successors are correct',
+    meaning: 'Every live node’s successor is the next live node clockwise.',
     kind: 'eventually',
     check: ofNodes((view) => holdsUnless(wrongSuccessors(view))),
     follow: inMotion(({ wrongSuccessors }) => wrongSuccessors.size === 0),
   },
   {
     name: 'PredecessorsCorrect',
-    label: 'Predecessors correct',
-    meaning: 'Every live node knows the live identifier before it.',
+    label: 'All predecessors are correct',
+    meaning: 'Every live node’s predecessor is the next live node counterclockwise.',
     kind: 'eventually',
     check: ofNodes((view) => holdsUnless(wrongPredecessors(view))),
     follow: inMotion(({ wrongPredecessors }) => wrongPredecessors.size === 0),
   },
   {
     name: 'Ideal',
-    label: 'Ideal ring',
+    label: 'The ring is fully stabilized',
     meaning:
-      'Every successor list and every predecessor is the right one (Liben-Nowell et al. 2002; Zave 2017).',
+      'Every successor list and every predecessor is correct. This is called the ideal state (Liben-Nowell et al. 2002; Zave 2017).',
     kind: 'eventually',
     restored: onIdealRestored,
     lost: onIdealLost,
@@ -274,9 +274,8 @@ const properties: readonly ChordProperty[] = [
   },
   {
     name: 'FingersCorrect',
-    label: 'Fingers correct',
-    meaning:
-      'For every live node n and every i, finger i is the first live node at or after n + 2^i (Stoica et al. 2003).',
+    label: 'All fingers are correct',
+    meaning: 'Finger i of every live node n is the first live node at or after n + 2^i (Stoica et al. 2003).',
     kind: 'eventually',
     restored: onFingersRestored,
     lost: onFingersLost,

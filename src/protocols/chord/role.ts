@@ -58,7 +58,10 @@ export function chordNode(settings: ChordSettings): ChordRole {
   ): boolean {
     if (request === undefined) return true
     const leaves = isWaitingFor(n, ['leave'])
-    if (leaves) ctx.explain?.({ says: say`${node(idOf(ctx))} is leaving itself and takes no keys` })
+    if (leaves)
+      ctx.explain?.({
+        says: say`Node ${node(idOf(ctx))} does not accept the keys, because it is leaving the ring too`,
+      })
     else ctx.send(from, { kind: 'ack', request })
     return !leaves
   }
@@ -87,7 +90,10 @@ export function chordNode(settings: ChordSettings): ChordRole {
     const kind = kindOfWait(waiting, settings)
     const timer = ctx.setTimer({ kind: 'patience', request: request as number }, delay_us, kind)
     waitLonger(n, waiting, timer)
-    ctx.announce?.({ says: say`${node(ctx.self)} goes on waiting for ${node(from)}`, routine: true })
+    ctx.announce?.({
+      says: say`Node ${node(ctx.self)} extends its timeout, because node ${node(from)} has asked it to wait`,
+      routine: true,
+    })
   }
 
   /** A list has come: a node that joins takes it over and stabilizes at once; for others it is maintenance. */
@@ -215,6 +221,6 @@ export function chordNode(settings: ChordSettings): ChordRole {
 
   function isDeaf(message: ChordMessage, ctx: ChordContext): void {
     const what = call(label(message))
-    ctx.explain?.({ says: say`${node(idOf(ctx))} is in no ring and does not answer ${what}` })
+    ctx.explain?.({ says: say`Node ${node(idOf(ctx))} ignores ${what}, because it has not joined a ring` })
   }
 }

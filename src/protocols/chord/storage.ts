@@ -22,7 +22,7 @@ export function handOver(n: ChordState, predecessor: Id, settings: ChordSettings
   ctx.explain?.({
     line: 'notify.transfer',
     value: listOfKeys(theirs),
-    sends: say`hands ${call(listOfKeys(theirs))} to ${node(predecessor)}`,
+    sends: say`transfers ${call(listOfKeys(theirs))} to the new owner, node ${node(predecessor)}`,
   })
 }
 
@@ -54,7 +54,7 @@ export function passOn(n: ChordState, k: Id, settings: ChordSettings, ctx: Chord
   ctx.explain?.({
     line: 'notify.transfer',
     value: listOfKeys(keys),
-    sends: say`hands ${call(listOfKeys(keys))} to ${node(predecessor)}, which owns it`,
+    sends: say`transfers ${call(listOfKeys(keys))} to the owner, node ${node(predecessor)}`,
   })
 }
 
@@ -68,7 +68,7 @@ export function receiveKeys(
   storeKeys(n, keys)
   ctx.explain?.({
     line: 'take.store',
-    says: say`${node(ctx.self)} stores ${change(listOfKeys(keys))} from ${node(from)}`,
+    says: say`Node ${node(ctx.self)} receives and stores ${change(listOfKeys(keys))}, which node ${node(from)} has transferred to it`,
   })
   if (settings.replicas > 1) return replicateOwned(n, settings, ctx)
   // A closer predecessor may have come while they were on their way. One that sends them itself is leaving.
@@ -108,7 +108,7 @@ export function replicate(n: ChordState, keys: Store, settings: ChordSettings, c
   ctx.explain?.({
     line: 'replicate.send',
     value: to.join(', '),
-    sends: say`sends copies of ${call(listOfKeys(keys))} to ${to.flatMap((id, i) => (i === 0 ? [node(id)] : [i === to.length - 1 ? ' and ' : ', ', node(id)]))}`,
+    sends: say`replicates ${call(listOfKeys(keys))} to ${to.length === 1 ? 'node' : 'nodes'} ${to.flatMap((id, i) => (i === 0 ? [node(id)] : [i === to.length - 1 ? ' and ' : ', ', node(id)]))}`,
   })
 }
 
@@ -118,8 +118,8 @@ export function keepCopies(n: ChordState, keys: Store, from: Id, ctx: ChordConte
   ctx.announce?.({
     line: 'replicate.keep',
     says: isNew
-      ? say`${node(ctx.self)} ${change(`stores a copy of ${listOfKeys(keys)}`)}, which ${node(from)} owns`
-      : say`${node(ctx.self)} has its copies of ${listOfKeys(keys)} of ${node(from)} already`,
+      ? say`Node ${node(ctx.self)} ${change(`stores a replica of ${listOfKeys(keys)}`)} for the owner, node ${node(from)}`
+      : say`Node ${node(ctx.self)} already has the replica of ${listOfKeys(keys)} that node ${node(from)} sent, so nothing changes`,
     ...(isNew ? {} : { routine: true }),
   })
 }
@@ -136,8 +136,8 @@ export function releaseCopies(n: ChordState, keys: readonly Id[], from: Id, ctx:
     line: 'replicate.release',
     says:
       dropped.length > 0
-        ? say`${node(ctx.self)} ${change(`drops its copies of ${words}`)}: nodes closer to ${node(from)} have them`
-        : say`${node(ctx.self)} has no copies of the keys of ${node(from)}`,
+        ? say`Node ${node(ctx.self)} ${change(`deletes its replica of ${words}`)}, because closer successors of node ${node(from)} now hold the replicas`
+        : say`Node ${node(ctx.self)} is told by node ${node(from)} to delete surplus replicas, but it has none to delete`,
     ...(dropped.length > 0 ? {} : { routine: true }),
   })
 }

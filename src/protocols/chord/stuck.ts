@@ -48,8 +48,12 @@ export function stuck(world: World<ChordState>, config: ChordConfig, trial: Tria
         : repairOf(world, view, wrong, trial, repaired)
   const heal: readonly Action[] = cut ? [{ do: 'heal' }] : []
   const found: Stuck[] = []
-  if (cut) found.push({ says: say`The network is cut`, remedy: { label: 'Heal the network', actions: heal } })
-  if (allDown) found.push(withRemedy(say`Every node is down`, repair))
+  if (cut)
+    found.push({
+      says: say`The network is partitioned`,
+      remedy: { label: 'Heal the network', actions: heal },
+    })
+  if (allDown) found.push(withRemedy(say`All nodes are down`, repair))
   else if (wrong.length > 0) {
     const after = repair && { ...repair, actions: [...heal, ...repair.actions] }
     found.push(withRemedy(whatIsWrong(world, view, wrong, config), after))
@@ -86,11 +90,11 @@ const nameOf = ({ description }: Operation) => {
 
 function whyUnanswered(operation: Operation, world: World<ChordState>): Sentence {
   const { do: verb, key: sought } = operation.description as Asked
-  const what = say`The ${verb} of ${key(sought)} has no answer`
+  const what = say`The ${verb === 'get' ? 'read' : verb === 'put' ? 'write' : verb} of ${key(sought)} got no reply`
   const asked = operation.node
   return world.status(asked) === 'up'
-    ? say`${what}: a message was lost, and ${node(asked)} does not ask again`
-    : say`${what}: ${node(asked)}, which was asked, is gone`
+    ? say`${what}: a message was lost, and node ${node(asked)} does not retry`
+    : say`${what}, because node ${node(asked)}, where it started, is down`
 }
 
 /** The same question once more, to the same node where that lives, after the ring is repaired. */
@@ -103,7 +107,7 @@ function again(
   const asks = members.includes(from) ? from : members[0]
   if (before === undefined || asks === undefined) return undefined
   const action: Action = { do: verb, from: asks, key: sought, ...rest }
-  return { label: `Ask ${asks} again`, actions: [...before, action] }
+  return { label: `Retry from node ${asks}`, actions: [...before, action] }
 }
 
 /** The first thing that is wrong, in words that name the nodes. */
@@ -120,26 +124,25 @@ function whatIsWrong(
   if (lost !== undefined) {
     const dead = states.get(lost)?.successor as Id
     return successors === 1
-      ? say`${node(lost)} knows only ${node(dead)}, which is gone. No ring can heal this with one successor each: give each node a list`
-      : say`${node(lost)} knows no live node any more`
+      ? say`Node ${node(lost)}’s only successor, node ${node(dead)}, is down. The ring needs successor lists to survive this`
+      : say`Every node in node ${node(lost)}’s successor list is down`
   }
-  if (cycles.length > 1)
-    return say`There are ${String(cycles.length)} rings, and no node of one knows another`
-  if (wrong.length > FEW) return say`${String(wrong.length)} nodes have pointers that are not right yet`
+  if (cycles.length > 1) return say`The nodes have split into ${String(cycles.length)} separate rings`
+  if (wrong.length > FEW) return say`${String(wrong.length)} nodes still have incorrect pointers`
   for (const [i, id] of live.entries()) {
     const next = live[(i + 1) % live.length] as Id
     const { successor } = states.get(id) as ChordState
     if (successor === next) continue
     return world.status(successor as Id) === 'up'
-      ? say`${node(id)} does not know ${node(next)} yet`
-      : say`${node(id)} still points to ${node(successor as Id)}, which is gone`
+      ? say`Node ${node(id)} does not point to its correct successor, node ${node(next)}, yet`
+      : say`Node ${node(id)} still points to node ${node(successor as Id)}, which is down`
   }
   for (const [i, id] of live.entries()) {
     const before = live[(i - 1 + live.length) % live.length] as Id
     if (live.length > 1 && states.get(id)?.predecessor !== before)
-      return say`${node(id)} does not know its predecessor ${node(before)} yet`
+      return say`Node ${node(id)} does not point to its correct predecessor, node ${node(before)}, yet`
   }
-  return say`${node(wrong[0] as Id)} has a successor list that is not right yet`
+  return say`Node ${node(wrong[0] as Id)}’s successor list is still out of date`
 }
 
 /** Who joins is told its successor by the node before it; that one may still point to a node that is gone. */
@@ -147,8 +150,8 @@ function whyOutside(outside: Id, world: World<ChordState>, { members, states }: 
   const before = members.findLast((id) => id < outside) ?? members.at(-1)
   const successor = before === undefined ? null : (states.get(before)?.successor ?? null)
   return successor === null || world.status(successor) === 'up'
-    ? say`${node(outside)} has not joined: its join has no answer`
-    : say`${node(outside)} has not joined: ${node(before as Id)} still points to ${node(successor)}, which is gone`
+    ? say`Node ${node(outside)} has not joined, because its join request got no reply`
+    : say`Node ${node(outside)} has not joined, because node ${node(before as Id)} still points to node ${node(successor)}, which is down`
 }
 
 /** Maintains the whole ring after some actions; of a large one no more than has to be. */
@@ -187,17 +190,17 @@ function repairOf(
     const joins = outside.map(
       (id): Action => (id === via ? { do: 'create', node: id } : { do: 'join', node: id, via }),
     )
-    const label = outside.length === 1 ? `Let ${first} join again` : `Let ${outside.length} nodes join again`
+    const joiners = outside.length === 1 ? `node ${first}` : `${outside.length} nodes`
     const found =
-      repaired(label, joins) ??
-      repaired(`Maintain, then l${label.slice(1)}`, [{ do: 'maintain', rounds: 2 }, ...joins]) ??
+      repaired(`Rejoin ${joiners}`, joins) ??
+      repaired(`Stabilize all, then rejoin ${joiners}`, [{ do: 'maintain', rounds: 2 }, ...joins]) ??
       recovery(world, repaired, joins)
     if (found !== undefined) return found
   }
-  if (isLarge(world)) return repaired('Maintain', []) ?? recovery(world, repaired)
+  if (isLarge(world)) return repaired('Stabilize all nodes', []) ?? recovery(world, repaired)
   if (wrong.length <= FEW) {
     const one = wrong
-      .map((id): Remedy => ({ label: `Stabilize ${id}`, actions: [{ do: 'stabilize', node: id }] }))
+      .map((id): Remedy => ({ label: `Stabilize node ${id}`, actions: [{ do: 'stabilize', node: id }] }))
       .find(helps)
     if (one !== undefined) return one
   }
@@ -206,15 +209,15 @@ function repairOf(
       .flatMap((a) => wrong.filter((b) => b !== a).map((b) => [a, b] as const))
       .map(([a, b]): Remedy => {
         const actions = [a, b].map((id): Action => ({ do: 'stabilize', node: id }))
-        return { label: `Stabilize ${a}, then ${b}`, actions }
+        return { label: `Stabilize node ${a}, then node ${b}`, actions }
       })
       .find(helps)
     if (two !== undefined) return two
   }
   return (
-    repaired('Maintain', []) ??
+    repaired('Stabilize all nodes', []) ??
     recovery(world, repaired) ??
-    repaired('Let the others join again', joinedAnew(view))
+    repaired('Rejoin the other nodes', joinedAnew(view))
   )
 }
 
@@ -226,7 +229,7 @@ function recovery(
 ): Remedy | undefined {
   const crashed = (world.addresses as readonly Id[]).filter((id) => world.status(id) === 'crashed')
   if (crashed.length === 0) return undefined
-  const label = crashed.length === 1 ? `Recover ${crashed[0]}` : `Recover ${crashed.length} nodes`
+  const label = crashed.length === 1 ? `Recover node ${crashed[0]}` : `Recover ${crashed.length} nodes`
   const recovers = crashed.map((id): Action => ({ do: 'recover', node: id }))
   return repaired(label, [...recovers, ...joins])
 }

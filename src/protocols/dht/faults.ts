@@ -11,7 +11,7 @@ export type Sound = (path: Path) => boolean
 
 /** The fault of a number that is none of `size` identifiers. */
 export function beyond(size: number, path: Path, found: number): Fault[] {
-  return found < size ? [] : [fault(pathText(path), `an identifier 0..${size - 1}`, found)]
+  return found < size ? [] : [fault(pathText(path), `an identifier from 0 to ${size - 1}`, found)]
 }
 
 /** Each identifier once, and within its range. */
@@ -20,7 +20,8 @@ export function nodeFaults(nodes: readonly Id[], size: number): Fault[] {
   return nodes.flatMap((node, i) => {
     const path = ['config', 'nodes', i]
     const faults = beyond(size, path, node)
-    if (seen.has(node)) faults.push(fault(pathText(path), 'each identifier once', node))
+    if (seen.has(node))
+      faults.push(fault(pathText(path), 'an identifier that is not already in the list', node))
     seen.add(node)
     return faults
   })
@@ -30,7 +31,9 @@ export function keyFaults(keys: Fields, size: number, whole: string): Fault[] {
   const { count } = keys
   if (typeof count !== 'number')
     return Object.keys(keys).flatMap((key) => beyond(size, ['config', 'keys', key], Number(key)))
-  return count > size ? [fault('config.keys.count', `at most ${size}, the size of the ${whole}`, count)] : []
+  return count > size
+    ? [fault('config.keys.count', `at most ${size}, the number of identifiers in the ${whole}`, count)]
+    : []
 }
 
 interface Start {
@@ -71,7 +74,7 @@ export function scriptFaults(
 function rangeFaults(action: Fields, index: number, size: number): Fault[] {
   const faults: Fault[] = []
   const expected = (found: unknown) =>
-    typeof found === 'number' && found >= size ? `an identifier 0..${size - 1}` : undefined
+    typeof found === 'number' && found >= size ? `an identifier from 0 to ${size - 1}` : undefined
   for (const field of ['node', 'via', 'from', 'key']) {
     const words = expected(action[field])
     if (words !== undefined) faults.push(fault(pathText(['actions', index, field]), words, action[field]))
@@ -104,7 +107,7 @@ function membershipFaults(
     if (field === 'node' && ARRIVALS.includes(action.do)) {
       return present.has(found) && !joined.has(found) ? `a node that is not in the ${whole} yet` : undefined
     }
-    return present.has(found) ? undefined : `a node that is in the ${whole} by then`
+    return present.has(found) ? undefined : `a node that is in the ${whole} when this action runs`
   }
   const { node } = action
   for (const field of ['node', 'via', 'from']) {

@@ -24,7 +24,7 @@ function* failures(nodes: readonly Id[], world: World<unknown>): Generator<Instr
       i + 1 < nodes.length
         ? { routine: true }
         : {
-            says: say`${count ?? ''} of ${of ?? ''} nodes crash at once`,
+            says: say`${count ?? ''} of the ${of ?? ''} nodes crash at the same time`,
             milestone: milestones.failNodes(nodes.length),
           }
     yield { do: 'crash', node: id, note }

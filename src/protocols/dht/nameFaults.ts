@@ -19,7 +19,7 @@ export function nameFaults(parts: readonly NamedPart[], config: Fields, bits: nu
   const tooMany = parts.flatMap((one) =>
     (['nodes', 'keys'] as const).flatMap((kind) =>
       one[kind].length > MOST_NAMES
-        ? { path: one.path, text: `at most ${MOST_NAMES} ${kind} may have names` }
+        ? { path: one.path, text: `at most ${MOST_NAMES} ${kind} can have names` }
         : [],
     ),
   )
@@ -30,7 +30,7 @@ export function nameFaults(parts: readonly NamedPart[], config: Fields, bits: nu
 
 const clash = (path: string, kind: string, other: string, name: string, bits: number): Fault => ({
   path,
-  text: `the ${kind} ${shown(other)} and ${shown(name)} are both ${idOfName(name, bits)} with ${bits} bits: take more bits, or another name`,
+  text: `the ${kind} ${shown(other)} and ${shown(name)} both hash to identifier ${idOfName(name, bits)} with ${bits} bits. Use more bits or a different name`,
 })
 
 /** A saved file has numbers: they do not follow when somebody changes its bits. */
@@ -44,7 +44,7 @@ function outdated([first]: readonly NamedPart[], bits: number): Fault[] {
   return [
     {
       path: 'config.names',
-      text: `${shown(lost)} is ${idOfName(lost, bits)} with ${bits} bits, which is not there: write the names in place of their numbers`,
+      text: `${shown(lost)} hashes to identifier ${idOfName(lost, bits)} with ${bits} bits, but that identifier is not used here. Write the names instead of their numbers`,
     },
   ]
 }
@@ -71,7 +71,7 @@ function ofNodes(parts: readonly NamedPart[], config: Fields, bits: number): Fau
 }
 
 function unknownNode(path: string, name: string, known: Iterable<string>, bits: number): Fault {
-  const text = `no node is called ${shown(name)}`
+  const text = `there is no node named ${shown(name)}`
   const intended = identifierLookalike(name, { bits })?.intended?.text
   if (intended === undefined) return { path, text, spelling: { given: name, known } }
   return { path, text: `${text}. Did you mean the identifier ${intended}?`, suggestions: [intended] }

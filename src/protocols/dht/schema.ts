@@ -8,25 +8,37 @@ const MAX_ID = 2 ** 32 - 1
 const idNumber = integer(0, MAX_ID, 'an identifier')
 /** An identifier that cannot be a name. The text form is here for editors: it is a number before validation. */
 export const numericId = choice(
-  [idNumber, about('A number such as "0x2c" or "0b101".', v.pipe(v.string(), v.regex(PREFIXED_NUMBER)))],
-  `an identifier 0..${MAX_ID}`,
+  [
+    idNumber,
+    about(
+      'A hexadecimal or binary number, such as "0x2c" or "0b101".',
+      v.pipe(v.string(), v.regex(PREFIXED_NUMBER)),
+    ),
+  ],
+  `an identifier from 0 to ${MAX_ID}`,
   () => 0,
 ) as v.GenericSchema<number>
 const name = v.pipe(v.string(), v.regex(NAME, 'a name'))
 /** A name stands here for editors: it has been hashed before a scenario is checked, so what is read is a number. */
 export const id = choice(
-  [idNumber, about('A number such as "0x2c" or "0b101", or a name: the leading bits of its SHA-1.', name)],
-  `an identifier 0..${MAX_ID}`,
+  [
+    idNumber,
+    about(
+      'A number such as "0x2c" or "0b101", or a name. A name’s identifier is the leading bits of its SHA-1 hash.',
+      name,
+    ),
+  ],
+  `an identifier from 0 to ${MAX_ID}`,
   (value) => (isName(value) ? 1 : 0),
 ) as v.GenericSchema<number>
 
 const nameList = v.pipe(v.array(name), v.maxLength(MOST_NAMES, `at most ${MOST_NAMES} names`))
 export const names = v.optional(
   about(
-    'The names that were hashed to identifiers here; written when a scenario is saved.',
+    'The names that were hashed to produce these identifiers. This field is added when a scenario is saved.',
     fields({
-      nodes: v.optional(about('Of nodes.', nameList)),
-      keys: v.optional(about('Of keys.', nameList)),
+      nodes: v.optional(about('The names of nodes.', nameList)),
+      keys: v.optional(about('The names of keys.', nameList)),
     }),
   ),
 )
@@ -43,18 +55,18 @@ export function withNames<
 }
 
 export const nodeOrAll = choice(
-  [about('One node.', id), about('Every live node, in the order of identifiers.', v.literal('all'))],
+  [about('One node.', id), about('Every live node, in identifier order.', v.literal('all'))],
   'an identifier, or "all"',
   (value) => (typeof value === 'number' || isName(value) ? 0 : value === 'all' ? 1 : undefined),
 )
 const INTEGER = /^(0|[1-9]\d{0,9})$/
 export const keyText = v.pipe(
   v.string(),
-  v.regex(new RegExp(`${INTEGER.source}|${PREFIXED_NUMBER.source}`), 'a key: an integer written as text'),
+  v.regex(new RegExp(`${INTEGER.source}|${PREFIXED_NUMBER.source}`), 'a key (an integer in quotes)'),
 )
 const keyOrName = v.pipe(
   v.string(),
-  v.regex(new RegExp(`${INTEGER.source}|${NAME.source}`), 'a key: an integer written as text, or a name'),
+  v.regex(new RegExp(`${INTEGER.source}|${NAME.source}`), 'a key (an integer in quotes, or a name)'),
 )
 const value = v.pipe(v.string(), v.maxLength(200, 'at most 200 characters'))
 
@@ -65,9 +77,12 @@ export const nodes = choice(
       v.pipe(v.array(id), v.maxLength(LIMITS.nodes, `at most ${LIMITS.nodes} nodes`)),
     ),
     fields({
-      count: about('How many machines.', integer(0, LIMITS.nodes)),
+      count: about('The number of machines.', integer(0, LIMITS.nodes)),
       placement: v.optional(
-        about('Where their identifiers lie.', v.picklist(['hash', 'even', 'random'])),
+        about(
+          'How identifiers are chosen: by hashing names, evenly spaced, or at random.',
+          v.picklist(['hash', 'even', 'random']),
+        ),
         'random',
       ),
     }),
@@ -78,24 +93,24 @@ export const nodes = choice(
 
 export const keys = choice(
   [
-    fields({ count: about('How many keys, at random identifiers.', integer(0, LIMITS.nodes)) }),
-    about('Each key with its value.', v.record(keyOrName, value)),
+    fields({ count: about('The number of keys. Their identifiers are random.', integer(0, LIMITS.nodes)) }),
+    about('An object that maps each key to its value.', v.record(keyOrName, value)),
   ],
   'keys with their values, or {"count"}',
   (value) => (!isObject(value) ? undefined : Object.hasOwn(value, 'count') ? 0 : 1),
 )
 
-export const key = about('The key, an identifier like a node.', id)
-export const from = about('The node that the user asks.', id)
+export const key = about('The key. Keys and nodes share one identifier space.', id)
+export const from = about('The node where the request starts.', id)
 
-export const join = action('join', 'A new node joins through a member that it knows.', {
+export const join = action('join', 'A new node joins by contacting an existing node.', {
   node: about('The identifier of the new node.', id),
-  via: about('The member that it knows.', id),
+  via: about('The existing node that the new node contacts.', id),
 })
 
-export const failPart = action('failPart', 'A part of the live nodes, drawn by chance, fails at once.', {
-  percent: about('How many of a hundred.', integer(1, 99)),
-  seed: v.optional(about('The same seed draws the same nodes.', integer(0, 999_999)), 1),
+export const failPart = action('failPart', 'Crashes a random fraction of the live nodes at the same time.', {
+  percent: about('The percentage of live nodes that crash.', integer(1, 99)),
+  seed: v.optional(about('The random seed. The same seed selects the same nodes.', integer(0, 999_999)), 1),
 })
 
 export const get = action('get', 'Reads the value of a key.', { from, key })
@@ -103,7 +118,7 @@ export const get = action('get', 'Reads the value of a key.', { from, key })
 export const put = action('put', 'Stores a value under a key.', {
   from,
   key,
-  value: about('What to store.', value),
+  value: about('The value to store.', value),
 })
 
 /** What every lab knows, done to all nodes at once. */

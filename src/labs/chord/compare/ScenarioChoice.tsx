@@ -26,7 +26,7 @@ export function ScenarioChoice({
   return (
     <DropdownMenu.Root modal={false}>
       <DropdownMenu.Trigger asChild>
-        <Button className={styles.choice} title="The scenario that is compared">
+        <Button className={styles.choice} title="Choose the scenario to compare">
           <span>{chosen?.scenario.title || 'Scenario'}</span>
           <ChevronDown size={16} aria-hidden="true" />
         </Button>
@@ -51,9 +51,9 @@ export function ScenarioChoice({
             <>
               <DropdownMenu.Separator className={menu.separator} />
               <DropdownMenu.Item className={menu.item} onSelect={compareOwn}>
-                This scenario
+                Current scenario
                 <span className={menu.hint}>
-                  {own.scenario.title || 'what is open in the lab'}
+                  {own.scenario.title || 'The scenario that is open in the lab'}
                   {own.branch > 0 && `, branch ${own.branch + 1}`}
                 </span>
               </DropdownMenu.Item>

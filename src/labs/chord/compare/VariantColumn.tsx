@@ -67,15 +67,15 @@ export function VariantColumn({
           {variant.source}
         </span>
         <span className={styles.count}>
-          {waits && <span className={styles.waits}>{cursor < length ? 'waits' : 'has ended'}</span>}
+          {waits && <span className={styles.waits}>{cursor < length ? 'Waiting' : 'Finished'}</span>}
           <span data-aside>
-            step <b>{grouped(cursor)}</b> of {grouped(length)}
-            {!column.recording.complete && ', cut off'}
+            Step <b>{grouped(cursor)}</b> of {grouped(length)}
+            {!column.recording.complete && ', truncated'}
           </span>
         </span>
         {column.notes.length > 0 && (
           <p className={styles.notes} data-aside data-adjustments>
-            Adjusted: {column.notes.join('; ')}.
+            Changed for this version: {column.notes.join('; ')}.
           </p>
         )}
       </header>
@@ -90,7 +90,10 @@ export function VariantColumn({
       />
       <footer className={styles.foot}>
         <p className={styles.rings}>
-          <span className={styles.members} title={goingOn || 'By the first entry of each successor list'}>
+          <span
+            className={styles.members}
+            title={goingOn || 'The rings formed by following each node’s first live successor'}
+          >
             <b>{ringsWords(frame)}</b> {ringMembers(frame)}
           </span>
           {link === undefined ? (
@@ -101,7 +104,7 @@ export function VariantColumn({
             <a
               className={styles.open}
               href={`#${link}`}
-              aria-label={`Open ${variant.id} in the lab`}
+              aria-label={`Open the ${variant.id} version in the lab`}
               data-aside
             >
               Open in the lab

@@ -38,7 +38,7 @@ export function VariantsPage({ rest, keep }: PageProps) {
       data-position={position}
       data-positions={last}
     >
-      <h1 className="visually-hidden">Three variants side by side</h1>
+      <h1 className="visually-hidden">Three versions of Chord compared</h1>
       {comparison && (
         <p className="visually-hidden" aria-live="polite" data-testid="summary">
           {summaryWords(said)}
@@ -55,9 +55,9 @@ export function VariantsPage({ rest, keep }: PageProps) {
         )}
         <label className={styles.switch}>
           <input type="checkbox" checked={asTable} onChange={() => setAsTable(!asTable)} />
-          as a table
+          Table view
         </label>
-        <div className={styles.tabs} role="group" aria-label="Variant">
+        <div className={styles.tabs} role="group" aria-label="Protocol version">
           {VARIANTS.map(({ id }, index) => (
             <button
               key={id}

@@ -19,9 +19,12 @@ export function VerdictTable({ comparison, position }: { comparison: Comparison;
   )
   return (
     <div className={styles.table}>
-      <TwinTable caption="The three variants at this position" titles={['', ...VARIANTS.map(({ id }) => id)]}>
+      <TwinTable
+        caption="The three versions at this point on the timeline"
+        titles={['', ...VARIANTS.map(({ id }) => id)]}
+      >
         <tr>
-          <th scope="row">step</th>
+          <th scope="row">Step</th>
           {columns.map(({ column, cursor }) => (
             <td key={column.variant}>
               {cursor} of {column.recording.length}
@@ -29,7 +32,7 @@ export function VerdictTable({ comparison, position }: { comparison: Comparison;
           ))}
         </tr>
         <tr data-row="rings">
-          <th scope="row">rings</th>
+          <th scope="row">Rings</th>
           {columns.map(({ column, frame }) => (
             <td key={column.variant}>
               {ringsWords(frame)}
@@ -50,12 +53,12 @@ export function VerdictTable({ comparison, position }: { comparison: Comparison;
   )
 }
 
-const STATES = { holds: 'holds', violated: 'violated', pending: 'not yet' } as const
+const STATES = { holds: 'holds', violated: 'violated', pending: 'temporarily false' } as const
 
 function words(standing: Standing | undefined): string {
   if (standing === undefined) return ''
   const { state, since, where } = standing
   const who = where.length === 0 ? '' : `: ${where.slice(0, 6).join(', ')}${where.length > 6 ? ' …' : ''}`
-  const word = state === 'pending' && since !== undefined ? 'no longer' : STATES[state]
+  const word = STATES[state]
   return `${word}${who}${since === undefined ? '' : ` (since step ${since})`}`
 }

@@ -3,7 +3,7 @@ import { grouped } from '../../../ui/timeline/words.ts'
 import type { Standing } from './comparison.ts'
 import styles from './Verdicts.module.css'
 
-const WORDS = { holds: 'holds', violated: 'violated', pending: 'not yet' } as const
+const WORDS = { holds: 'holds', violated: 'violated', pending: 'temporarily false' } as const
 
 /** How each property stands in one variant. One that is violated leads to the step where it broke. */
 export function Verdicts({
@@ -14,7 +14,7 @@ export function Verdicts({
   onStep: (step: number) => void
 }) {
   return (
-    <ul className={styles.list} aria-label="Properties">
+    <ul className={styles.list} aria-label="Invariants">
       {standings.map(({ property, state, since }) => (
         <li
           key={property.name}
@@ -27,16 +27,14 @@ export function Verdicts({
         >
           <PropertyIcon state={state} />
           <span className={styles.label}>{property.label}</span>
-          <span className="visually-hidden">
-            {state === 'pending' && since !== undefined ? 'no longer' : WORDS[state]}
-          </span>
+          <span className="visually-hidden">{WORDS[state]}</span>
           {state === 'violated' && since !== undefined && (
             <button
               type="button"
               className={styles.since}
               data-aside
               onClick={() => onStep(since)}
-              aria-label={`Go to step ${grouped(since)}, where it broke`}
+              aria-label={`Go to step ${grouped(since)}, where the invariant was violated`}
             >
               <span className={styles.word}>step</span>
               <span className={styles.shortWord}>at</span> {grouped(since)}

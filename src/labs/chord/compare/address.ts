@@ -34,7 +34,7 @@ export async function readAddress(rest: string): Promise<Read> {
   try {
     await loadProtocol(LAB)
   } catch {
-    return refuse('The lab of this page cannot be loaded', ['Check the connection, then reload the page.'])
+    return refuse('The Chord lab could not be loaded', ['Check your connection, then reload the page.'])
   }
   if (rest === '') return openChoice(CHOICES[0]?.name ?? '', 0)
   const parsed = parseLink(`/${LAB}/${rest}`)
@@ -54,9 +54,9 @@ export async function readAddress(rest: string): Promise<Read> {
 /** Loads a built-in scenario for the page. */
 export async function openChoice(name: string, position: number): Promise<Read> {
   const loaded = await loadBuiltIn(name)
-  if (!loaded.ok) return refuse(`The scenario ${name} cannot be loaded`, loaded.lines)
+  if (!loaded.ok) return refuse(`The scenario ${name} could not be loaded`, loaded.lines)
   if (loaded.scenario.lab !== LAB) {
-    return refuse(`${name} cannot be compared`, ['It is a scenario of another lab.'])
+    return refuse(`${name} cannot be compared`, ['This page compares only Chord scenarios.'])
   }
   return { ok: true, chosen: { scenario: loaded.scenario, source: { builtIn: name } }, position }
 }

@@ -10,15 +10,27 @@ export interface Choice {
 export const CHOICES: readonly Choice[] = [
   {
     name: 'chord-broken-two-rings',
-    title: 'One ring becomes two',
-    hint: 'Zave 2012: who has a full list when 31 and 19 fail?',
+    title: 'Bug: the ring splits in two',
+    hint: 'Which versions survive when nodes 31 and 19 crash?',
   },
   {
     name: 'chord-broken-no-ring',
-    title: 'The ring gets lost',
-    hint: 'Zave 2012: who asks 10 before adopting it?',
+    title: 'Bug: one crash breaks the ring',
+    hint: 'Which versions check that a new successor is alive?',
   },
-  { name: 'chord-join-50', title: 'join(50)', hint: 'What each variant sends for one join' },
-  { name: 'chord-lost-notify', title: 'A lost notify', hint: 'The same message is lost in all three' },
-  { name: 'chord-replicas-15', title: 'Node 15 fails, key 14 stays', hint: 'How each variant repairs' },
+  {
+    name: 'chord-join-50',
+    title: 'Node 50 joins the ring',
+    hint: 'The messages that each version sends for one join',
+  },
+  {
+    name: 'chord-lost-notify',
+    title: 'A lost notify only delays the join',
+    hint: 'The same message is lost in all three versions',
+  },
+  {
+    name: 'chord-replicas-15',
+    title: 'Replicas survive a crash',
+    hint: 'How each version recovers when node 15 crashes',
+  },
 ]

@@ -114,8 +114,9 @@ function byHand({ actions }: Scenario): Action[] {
 }
 
 function carriedWords(words: string, action: Action, carried: Action | undefined, number: number): string {
-  if (carried !== undefined) return `${words} after step ${carried.at_step} instead of ${action.at_step}`
+  if (carried !== undefined)
+    return `${words} happens after step ${carried.at_step} instead of step ${action.at_step}`
   return number < MAX_CARRIED
-    ? `no ${words}: this run sends no such message`
-    : `no ${words}: ${MAX_CARRIED} actions by hand are carried over`
+    ? `${words} is skipped, because this version does not send that message`
+    : `${words} is skipped, because only ${MAX_CARRIED} manual actions can be replayed`
 }

@@ -4,7 +4,7 @@ import type { Comparison, Standing } from './comparison.ts'
 /** Which of the things that must always hold a column breaks: `breaks At most one ring`. */
 export function brokenWords(standings: readonly Standing[]): string | undefined {
   const labels = standings.flatMap(({ property, state }) => (state === 'violated' ? [property.label] : []))
-  return labels.length === 0 ? undefined : `breaks ${labels.join(', ')}`
+  return labels.length === 0 ? undefined : `violates ${labels.map((label) => `“${label}”`).join(', ')}`
 }
 
 /** One column in the summary. */
@@ -28,7 +28,7 @@ export function areRingsBroken(standings: readonly Standing[]): boolean {
 export function summaryWords(said: readonly Said[]): string {
   const [first] = said
   const isSame = said.every(({ rings, broken }) => rings === first?.rings && broken === first.broken)
-  if (isSame) return `All three: ${first?.rings ?? ''}${first?.broken ? `, ${first.broken}` : ''}.`
+  if (isSame) return `All three versions: ${first?.rings ?? ''}${first?.broken ? `, ${first.broken}` : ''}.`
   return `${said
     .map(({ variant, rings, broken }) => `${variant}: ${rings}${broken === undefined ? '' : `, ${broken}`}`)
     .join('; ')}.`
@@ -38,6 +38,6 @@ export function summaryWords(said: readonly Said[]): string {
 export function placeWords({ alignment, script, protocol }: Comparison, position: number): string {
   const part = alignment.partAt(position)
   const action = script[part - 1]
-  if (position === 0 || action === undefined) return 'the start'
-  return `action ${part} of ${script.length}: ${actionWords(action, protocol, undefined)}`
+  if (position === 0 || action === undefined) return 'Start'
+  return `Action ${part} of ${script.length}: ${actionWords(action, protocol, undefined)}`
 }

@@ -14,7 +14,7 @@ export type Recorded =
   | { readonly state: 'failed'; readonly words: string }
   | { readonly state: 'ready'; readonly comparison: Comparison }
 
-const AT_FIRST: Recorded = { state: 'recording', words: 'The runs are being recorded.' }
+const AT_FIRST: Recorded = { state: 'recording', words: 'Simulating the three versions…' }
 
 /** The three runs of a scenario; recorded while the page stays alive, and given up when it is left. */
 export function useComparison(scenario: Scenario | undefined): Recorded {
@@ -24,19 +24,22 @@ export function useComparison(scenario: Scenario | undefined): Recorded {
     const set = (what: Recorded) => setRecorded({ of: scenario, what })
     const count = nodesIn(scenario)
     if (count > MAX_NODES) {
-      const words = `This ring has ${grouped(count)} nodes. Rings of at most ${MAX_NODES} are compared.`
+      const words = `This ring has ${grouped(count)} nodes, but this page can compare rings of at most ${MAX_NODES} nodes.`
       set({ state: 'failed', words })
       return
     }
     const protocol = protocolOf(scenario.lab)
     return recordVariants(protocol, scenario, {
       progress(variant, steps) {
-        set({ state: 'recording', words: `${variant}: ${grouped(steps)} steps are recorded.` })
+        set({
+          state: 'recording',
+          words: `Simulating the ${variant} version: ${grouped(steps)} steps so far.`,
+        })
       },
       done: (runs) => set({ state: 'ready', comparison: compare(protocol, scenario, runs) }),
       failed(error) {
         const why = error instanceof Error ? error.message : String(error)
-        set({ state: 'failed', words: `The runs cannot be recorded: ${why}` })
+        set({ state: 'failed', words: `The simulation failed: ${why}` })
       },
     })
   }, [scenario])

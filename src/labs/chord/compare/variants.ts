@@ -14,14 +14,14 @@ export function characterOf(variant: Variant, successors: number): string {
   switch (variant) {
     case 'lecture':
       return successors > 1
-        ? 'As on the slides: the reply to stabilize carries a successor list, and the asker concatenates it.'
-        : 'As on the slides: each node knows one successor, and nobody waits for an answer.'
+        ? 'The reply to stabilize() includes a successor list, from which the node rebuilds its own list.'
+        : 'Each node keeps one successor and uses no timeouts.'
     case 'paper':
       return successors > 1
-        ? 'As in 2003, in Zave’s reading: stabilize changes the head of a list, and reconcile copies the rest.'
-        : 'As in 2003: each node knows one successor, and waits for the answers to its questions.'
+        ? 'As Zave reads the paper: stabilize() updates only the first successor, and reconcile() updates the rest.'
+        : 'Each node keeps one successor and uses timeouts to detect crashes.'
     case 'corrected':
-      return 'As in Zave’s proof: lists are always full, and a node asks another for its list before it adopts it.'
+      return 'Successor lists are always full, and a node contacts a new successor before it points to that node.'
   }
 }
 
@@ -57,6 +57,6 @@ export function underVariant(scenario: Scenario, variant: Variant): Adjusted {
       actions: scenario.actions.filter(({ at_step }) => at_step === undefined),
       expect: [],
     },
-    notes: isShort ? [`lists of ${successors} successors instead of ${config.successors}`] : [],
+    notes: isShort ? [`the successor list has length ${successors} instead of ${config.successors}`] : [],
   }
 }

@@ -68,7 +68,7 @@ export function BeadRing({
       ref={box}
       className={styles.figure}
       role="img"
-      aria-label={`Ring of ${after.length} nodes with ${keys.length} keys. Node ${owner} maps ${rangeText(owner, after)}.`}
+      aria-label={`Ring of ${after.length} nodes with ${keys.length} keys. Node ${owner} is responsible for keys ${rangeText(owner, after)}.`}
       onClick={click}
     >
       {layout && marks && size && (
@@ -90,10 +90,10 @@ export function BeadRing({
               />
             ))}
             <text className={styles.centre} y={-10}>
-              key {selected} → node {owner}
+              Key {selected} → node {owner}
             </text>
             <text className={styles.centre} y={14}>
-              {owner} maps {rangeText(owner, after)}
+              Node {owner} owns {rangeText(owner, after)}
             </text>
           </g>
         </svg>
@@ -105,7 +105,7 @@ export function BeadRing({
           items={[
             {
               label: `Remove node ${menu.id}`,
-              hint: `maps ${rangeText(menu.id, after)}`,
+              hint: `It is responsible for keys ${rangeText(menu.id, after)}`,
               disabled: !isPossible(after, { do: 'remove', id: menu.id }),
               run: () => onChange({ do: 'remove', id: menu.id }),
             },

@@ -89,7 +89,7 @@ export function Sign({ kind }: { kind: 'from' | 'key' }) {
   )
 }
 
-const SIGNS = { from: 'a ring', key: 'a diamond' } as const
+const SIGNS = { from: 'a circle', key: 'a diamond' } as const
 const MIDDLE: Point = { x: 9, y: 9 }
 
 function Diamond({ at }: { at: Point }) {

@@ -6,9 +6,9 @@ import { figure, percent } from './scenes.ts'
 import type { Pair } from './useMeasured.ts'
 
 export const TITLES = {
-  directory: 'One directory',
-  successors: 'Ring, successors',
-  fingers: 'Ring, fingers',
+  directory: 'Central directory',
+  successors: 'Successors only',
+  fingers: 'Finger tables',
 } as const satisfies Record<Design, string>
 
 interface Row {
@@ -22,40 +22,40 @@ interface Row {
 }
 
 const ENTRIES = {
-  directory: () => 'in one place',
-  successors: () => 'a node: the next and a spare',
-  fingers: (max) => `a node, at most ${max}`,
+  directory: () => 'all on one machine',
+  successors: () => 'per node (two successors)',
+  fingers: (max) => `per node, at most ${max}`,
 } as const satisfies Record<Design, (max: string) => string>
 
 const ROWS: readonly Row[] = [
   {
     id: 'entries',
-    label: 'entries to keep',
+    label: 'Routing entries',
     text: ({ entries }) => figure(entries.mean),
     note: ({ system, entries }) => ENTRIES[system.design](figure(entries.max)),
   },
   {
     id: 'steps',
-    label: 'steps of a query',
+    label: 'Hops per query',
     text: ({ steps, answered }) => (answered === 0 ? 'no answer' : figure(steps.mean)),
     value: ({ steps }) => steps.mean,
     note: ({ steps, answered }) => (answered === 0 ? '' : `at most ${figure(steps.max)}`),
   },
   {
     id: 'load',
-    label: 'busiest machine',
+    label: 'Peak load',
     text: ({ load }) => percent(load.max),
     value: ({ load }) => load.max,
-    note: ({ load }) => `mean ${percent(load.mean)}`,
+    note: ({ load }) => `of queries; mean ${percent(load.mean)}`,
   },
   {
     id: 'correct',
-    label: 'answered right',
+    label: 'Correct answers',
     text: ({ right }) => percent(right),
     value: ({ right }) => right,
     // By successors a query goes through half of the ring, so fewer of them are measured.
     note: ({ queries, system }) =>
-      `of ${figure(queries)} ${system.design === 'successors' && queries < QUERIES ? 'queries: each is long' : 'queries'}`,
+      `of ${figure(queries)} ${system.design === 'successors' && queries < QUERIES ? 'sampled queries' : 'queries'}`,
   },
 ]
 
@@ -69,7 +69,7 @@ export function DesignTable({
 }) {
   return (
     <table className={styles.table}>
-      <caption className="visually-hidden">What each design costs, measured</caption>
+      <caption className="visually-hidden">Measured cost of each design</caption>
       <colgroup>
         <col className={styles.heads} />
       </colgroup>

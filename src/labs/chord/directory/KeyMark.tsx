@@ -35,7 +35,7 @@ export function KeyMark({
           {id}
         </text>
       )}
-      <title>key {id}</title>
+      <title>Key {id}</title>
     </g>
   )
 }

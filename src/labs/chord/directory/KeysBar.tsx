@@ -30,7 +30,7 @@ export function KeysBar({
         <Button
           disabled={chance.add === undefined}
           onClick={() => chance.add && onChange(chance.add)}
-          title="A node joins, at an identifier by chance"
+          title="Add a node with a random identifier"
         >
           <Plus size={16} aria-hidden="true" />
           Add a node
@@ -38,7 +38,7 @@ export function KeysBar({
         <Button
           disabled={chance.remove === undefined}
           onClick={() => chance.remove && onChange(chance.remove)}
-          title="A node goes, one by chance"
+          title="Remove a random node"
         >
           <Minus size={16} aria-hidden="true" />
           Remove a node
@@ -47,7 +47,7 @@ export function KeysBar({
       <OneNode nodes={nodesAfter(place.changes, place.cursor)} onChange={onChange} />
       <span className={styles.grow} />
       <label className={styles.field}>
-        key
+        Key
         <select value={place.key} onChange={({ target }) => onEdit({ key: Number(target.value) })}>
           {keys.map((key) => (
             <option key={key}>{key}</option>
@@ -55,7 +55,7 @@ export function KeysBar({
         </select>
       </label>
       <Stepper
-        label="keys"
+        label="Keys"
         title="Number of keys"
         value={place.keys}
         min={KEYS.min}
@@ -64,8 +64,8 @@ export function KeysBar({
         onChange={(count) => onEdit({ keys: count })}
       />
       <Stepper
-        label="seed"
-        title="Start of the random numbers: the same seed gives the same keys"
+        label="Seed"
+        title="Random seed. The same seed gives the same keys."
         value={place.seed}
         min={0}
         max={MAX_SEED}
@@ -73,7 +73,7 @@ export function KeysBar({
       />
       <label className={styles.check}>
         <input type="checkbox" checked={asTable} onChange={({ target }) => onTable(target.checked)} />
-        as a table
+        Table view
       </label>
     </>
   )
@@ -81,7 +81,9 @@ export function KeysBar({
 
 /** A change in the row of steps. */
 export function wordsOf({ do: verb, id }: Change) {
-  return verb === 'add' ? { text: `+ ${id}`, words: `${id} joins` } : { text: `− ${id}`, words: `${id} goes` }
+  return verb === 'add'
+    ? { text: `+ ${id}`, words: `Node ${id} joins` }
+    : { text: `− ${id}`, words: `Node ${id} leaves` }
 }
 
 /** A node by its identifier: one that is there goes, one that is not joins. */
@@ -100,14 +102,14 @@ function OneNode({ nodes, onChange }: { nodes: readonly Id[]; onChange(change: C
       }}
     >
       <label className={styles.field}>
-        id
+        ID
         <input
           inputMode="numeric"
           size={3}
           maxLength={2}
           value={text}
           aria-invalid={id === undefined}
-          title={`0 to ${SIZE - 1}`}
+          title={`A node identifier from 0 to ${SIZE - 1}`}
           onChange={({ target }) => setText(target.value)}
         />
       </label>

@@ -63,7 +63,7 @@ export function KeysPart({
       steps={
         <StepRow
           label="Changes"
-          steps={[{ text: 'start', words: 'start' }, ...changes.map(wordsOf)]}
+          steps={[{ text: 'Start', words: 'Start' }, ...changes.map(wordsOf)]}
           current={cursor}
           onGo={go}
         />
@@ -82,9 +82,9 @@ export function KeysPart({
       <div className={`${styles.sides} ${asTable ? styles.asTable : ''}`}>
         <Side
           id="modulo"
-          title="Strawman"
-          rule={`key mod ${count} + 1`}
-          worked={`${key} mod ${count} + 1 = ${moduloNode(key, count)}`}
+          title="Modulo hashing"
+          rule={`(key mod ${count}) + 1`}
+          worked={`(${key} mod ${count}) + 1 = ${moduloNode(key, count)}`}
           count={rule('modulo')}
           hidden={asTable}
         >
@@ -97,7 +97,7 @@ export function KeysPart({
         <Side
           id="hashing"
           title="Consistent hashing"
-          rule="smallest node ≥ key"
+          rule="first node ≥ key"
           worked={`${key} → ${ownerOf(key, after)}`}
           count={rule('hashing')}
           hidden={asTable}

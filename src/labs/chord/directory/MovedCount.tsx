@@ -4,14 +4,14 @@ import type { Moves } from './moves.ts'
 
 /** How many keys one rule moves at a change, beside what is expected, as words and to scale. */
 export function MovedCount({ moves, keys, rule }: { moves: Moves | undefined; keys: number; rule: string }) {
-  if (moves === undefined) return <p className={styles.count}>No node has come or gone yet.</p>
+  if (moves === undefined) return <p className={styles.count}>No node has joined or left yet.</p>
   const [numerator, denominator] = moves.expected
   const moved = moves.moved.size
   return (
     <p className={styles.count} data-moved-by={rule}>
       <BarMark share={moved / keys} expected={numerator / denominator} />
       <span>
-        moved <mark>{moved}</mark> of {keys} ({percent(moved / keys)})
+        <mark>{moved}</mark> of {keys} keys moved ({percent(moved / keys)})
       </span>
       <span data-aside>
         expected {numerator}/{denominator} ({percent(numerator / denominator)})
@@ -20,4 +20,4 @@ export function MovedCount({ moves, keys, rule }: { moves: Moves | undefined; ke
   )
 }
 
-const percent = (share: number) => `${Math.round(share * 100)} %`
+const percent = (share: number) => `${Math.round(share * 100)}%`

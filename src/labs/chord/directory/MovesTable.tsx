@@ -12,8 +12,8 @@ export function MovesTable({ directories }: { directories: Directories }) {
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
     <div className={styles.tables} role="region" aria-label="Tables" tabIndex={0}>
       <TwinTable
-        caption="The node of each key, before → after the change"
-        titles={['key', 'by key mod M + 1', 'on the ring']}
+        caption="The node that stores each key, before → after the change"
+        titles={['Key', 'Modulo hashing', 'Consistent hashing']}
       >
         {keys.map((key) => (
           <tr key={key} data-row={key}>
@@ -23,7 +23,7 @@ export function MovesTable({ directories }: { directories: Directories }) {
           </tr>
         ))}
       </TwinTable>
-      <TwinTable caption="The nodes of the ring" titles={['node', 'maps', 'keys']}>
+      <TwinTable caption="Nodes in the ring" titles={['Node', 'Key range', 'Stored keys']}>
         {after.map((id) => (
           <tr key={id} data-range={id}>
             <th scope="row">{id}</th>

@@ -7,8 +7,8 @@ import type { Place } from './place.ts'
 export type Part = Place['part']
 
 const PARTS: readonly (readonly [Part, string])[] = [
-  ['keys', 'Which keys move'],
-  ['queries', 'Who answers'],
+  ['keys', 'Placing keys'],
+  ['queries', 'Finding keys'],
 ]
 
 /** A part of the page, laid out as a lab is: the sentence on top, the figure, what can be done under it. */
@@ -37,7 +37,7 @@ export function PageFrame({
         <div className={styles.voice}>
           <PageNarration sentence={sentence} />
         </div>
-        <nav data-aside className={styles.parts} aria-label="Parts of this page">
+        <nav data-aside className={styles.parts} aria-label="Sections of this page">
           {PARTS.map(([id, words], i) => (
             <button
               key={id}
@@ -48,8 +48,8 @@ export function PageFrame({
               <span aria-hidden="true">{i + 1}</span> {words}
             </button>
           ))}
-          <a href="#/chord/chord-lookup-37">Step through it: lookup(37)</a>
-          <a href="#/chord/experiments/keys-moved">Measure it on large rings</a>
+          <a href="#/chord/chord-lookup-37">Step through a lookup</a>
+          <a href="#/chord/experiments/keys-moved">Measure larger rings</a>
         </nav>
       </header>
       <div className={styles.figure}>{children}</div>

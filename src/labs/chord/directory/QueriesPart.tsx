@@ -50,7 +50,7 @@ export function QueriesPart({
             <TroubleButton
               place={place}
               trouble="crashed"
-              title="The first machine on the way of the blue query crashes"
+              title="Crash the first machine on the path of the blue query"
               onPlace={onPlace}
             >
               Crash a machine
@@ -58,10 +58,10 @@ export function QueriesPart({
             <TroubleButton
               place={place}
               trouble="wrecked"
-              title="All fingers point to nodes by chance; successors stay right"
+              title="Point every finger to a random node. Successors stay correct."
               onPlace={onPlace}
             >
-              Wreck the fingers
+              Corrupt the fingers
             </TroubleButton>
           </span>
         </>
@@ -69,8 +69,8 @@ export function QueriesPart({
     >
       <div className={styles.part} data-measured={DESIGNS.every(isCurrent)}>
         <p className={styles.legend}>
-          Blue: the way of one query, from <Sign kind="from" /> to its key <Sign kind="key" />. Bars: the
-          share of all queries that a node handles.
+          The blue line is the path of one query, from its start <Sign kind="from" /> to its key{' '}
+          <Sign kind="key" />. Bars show each node’s share of all queries.
         </p>
         <div className={styles.figures}>
           {DESIGNS.map((one) => (
@@ -101,19 +101,19 @@ export function QueriesPart({
 
 /** @param pair The figures of this place, once they are measured. */
 function sentence(place: QueriesPlace, pair: Pair | undefined): Sentence {
-  return pair ? queriesSentence(place, pair.now, pair.base) : say`Queries are asked to measure each design.`
+  return pair ? queriesSentence(place, pair.now, pair.base) : say`Running queries to measure each design…`
 }
 
 function labelOf(design: QueriesPlace['design'], nodes: number, trouble: Trouble): string {
   const state = trouble === 'crashed' ? ', one machine crashed' : ''
-  return `${TITLES[design]}, ${nodes} nodes${state}: each node's share of the queries as a bar outside the ring`
+  return `${TITLES[design]}, ${nodes} nodes${state}. Bars outside the ring show each node’s share of the queries.`
 }
 
 /** The number of nodes, a power of two. */
 function Nodes({ power, onPower }: { power: number; onPower(power: number): void }) {
   return (
     <label className={bar.field}>
-      nodes
+      Nodes
       <input
         type="range"
         data-own-keys

@@ -35,7 +35,7 @@ export function StrawmanFigure({
       ref={box}
       className={styles.figure}
       role="img"
-      aria-label={`${after.length} nodes with ${keys.length} keys by key mod ${after.length} + 1`}
+      aria-label={`${keys.length} keys placed on ${after.length} nodes by (key mod ${after.length}) + 1`}
     >
       {layout && size && (
         <svg width={size.width} height={size.height} aria-hidden="true">
@@ -54,7 +54,7 @@ export function StrawmanFigure({
                 {state !== 'free' && (
                   <text x={x + 10} y={y + 20}>
                     {node}
-                    {state === 'gone' && ' is gone'}
+                    {state === 'gone' && ' (removed)'}
                   </text>
                 )}
               </g>

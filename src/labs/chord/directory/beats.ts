@@ -9,27 +9,31 @@ export const directoryBeats: PageBeats = {
   beats: [
     {
       rest: 'keys/32/1/14/0/+50-15',
-      claim: 'Eight nodes keep *32 keys*: 14 is on node 7, as 14 mod 8 + 1.',
+      claim:
+        'With 8 nodes, *modulo hashing* puts key 14 on node (14 mod 8) + 1 = 7. Consistent hashing puts it on the next node, 15.',
       check: [
         { path: 'nodes', equals: 8 },
         { path: 'keys', equals: 32 },
         { path: 'modulo.node', equals: 7 },
       ],
-      question: 'A ninth node joins. How many keys have to move?',
+      question: 'How many of the 32 keys must move when a ninth node joins?',
     },
     {
       rest: 'keys/32/1/14/1/+50-15',
-      claim: 'A ninth node joins: *27 of 32 keys* move by key mod M, on the ring only *4*.',
+      claim:
+        'A ninth node joins. Modulo hashing moves 27 of the 32 keys, but *consistent hashing moves only 4*.',
       check: [
         { path: 'nodes', equals: 9 },
         { path: 'modulo.moved', equals: 27 },
         { path: 'ring.moved', equals: 4 },
       ],
-      notes: 'M is in the remainder of every key. On the ring, the new node takes from one neighbour alone.',
+      notes:
+        'Changing M changes the remainder of almost every key. On the ring, the new node takes keys only from its successor.',
     },
     {
       rest: 'keys/32/1/14/2/+50-15',
-      claim: 'Node 15 goes: *27* move again, on the ring the *2* that it had.',
+      claim:
+        'Node 15 leaves. Modulo hashing again moves 27 keys; consistent hashing moves *only the 2 keys of node 15*.',
       check: [
         { path: 'modulo.moved', equals: 27 },
         { path: 'ring.moved', equals: 2 },
@@ -37,7 +41,8 @@ export const directoryBeats: PageBeats = {
     },
     {
       rest: 'keys/64/1/14/1/+50-15',
-      claim: 'Twice as many keys, the same shares: *56 of 64* against *6*.',
+      claim:
+        'More keys do not help: with 64 keys, a join moves 56 under modulo hashing and *6 under consistent hashing*.',
       check: [
         { path: 'keys', equals: 64 },
         { path: 'modulo.moved', equals: 56 },
@@ -46,31 +51,34 @@ export const directoryBeats: PageBeats = {
     },
     {
       rest: 'queries/8/directory/none',
-      claim: 'One directory knows all *256 nodes*: every query asks it.',
+      claim: 'A central directory lists all 256 nodes. Every query must contact it, so it is a *hot spot*.',
       check: [
         { path: 'directory.entries', equals: 256 },
         { path: 'directory.busiest', equals: 1 },
       ],
-      question: 'What if it crashes?',
+      question: 'What happens if the directory crashes?',
     },
     {
       rest: 'queries/8/directory/crashed',
-      claim: 'The directory crashes: *no query* is answered, though every node is up.',
+      claim:
+        'The directory crashes, and no query is answered although all nodes are up. It is a *single point of failure*.',
       check: [{ path: 'directory.answered', equals: 0 }],
-      notes: 'So the nodes have to know each other. How few of the others is enough?',
+      notes:
+        'The lookup service must therefore be distributed. Ask how few other nodes each node needs to know.',
     },
     {
       rest: 'queries/8/fingers/none',
-      claim: 'A directory keeps 256 entries, successors take 127 steps: fingers need *8.6* and *4.8*.',
+      claim:
+        'With finger tables, each of M = 256 nodes keeps 8.6 entries and a lookup takes 4.8 hops on average: *both are O(log M)*.',
       check: [
         { path: 'directory.entries', equals: 256 },
         { path: 'successors.steps', equals: 127 },
         { path: 'fingers.entries', equals: 8.6 },
         { path: 'fingers.steps', equals: 4.8 },
       ],
-      question: 'And with twice as many nodes?',
+      question: 'How do these numbers change with twice as many nodes?',
       notes:
-        'One entry and half a step more. No machine is asked by all: the busiest handles 8 % of the queries.',
+        'Doubling M adds one entry and half a hop. There is no hot spot: the busiest node handles 8% of the queries. With successors only, a lookup takes 127 hops.',
     },
   ],
   draw: async (...of) => (await import('./drawSmall.tsx')).drawSmall(...of),

@@ -76,16 +76,16 @@ export function sentenceOf(
 ): Sentence {
   if (made === undefined) {
     const owner = ownerOf(k, after) as Id
-    return say`${key(k)} is on ${node(moduloNode(k, after.length))} by ${call(`${k} mod ${after.length} + 1`)}. On the ring it is on ${node(owner)}, the smallest identifier that is at least ${k}.`
+    return say`Modulo hashing puts ${key(k)} on node ${node(moduloNode(k, after.length))}. Consistent hashing puts it on node ${node(owner)}, the first node at or after identifier ${k}.`
   }
   // A range stays on one line.
   const range = rangeText(made.id, made.do === 'add' ? after : before).replace(' ', '\u00a0')
   const [byModulo, onRing] = [modulo.moved.size, hashing.moved.size]
-  const strawman = say`${change(`${byModulo} of ${keys.length} keys`)} move in the strawman`
+  const strawman = say`Modulo hashing moves ${change(`${byModulo} of ${keys.length} keys`)}`
   if (made.do === 'add') {
     const giver = ownerOf(made.id, before) as Id
-    return say`${node(made.id)} joins. ${strawman}, ${change(`${onRing}`)} on the ring: those in ${range} go from ${node(giver)} to ${made.id}.`
+    return say`Node ${node(made.id)} joins. ${strawman}. Consistent hashing moves ${change(`${onRing}`)}: the keys in ${range}, from node ${node(giver)} to node ${made.id}.`
   }
   const taker = ownerOf(made.id, after) as Id
-  return say`${node(made.id)} goes. ${strawman}, ${change(`${onRing}`)} on the ring: those in ${range} go from ${made.id} to ${node(taker)}.`
+  return say`Node ${node(made.id)} leaves. ${strawman}. Consistent hashing moves ${change(`${onRing}`)}: the keys in ${range}, from node ${made.id} to node ${node(taker)}.`
 }

@@ -108,7 +108,7 @@ export function readPlace(rest: string): ReadPlace {
   const [part, ...values] = rest.split('/')
   if (part === 'keys') return readKeys(values)
   if (part === 'queries') return readQueries(values)
-  return { place: START, faults: ['It names no part of this page.'] }
+  return { place: START, faults: ['The link does not name a section of this page.'] }
 }
 
 /** A whole number in the digits of an address. */
@@ -122,7 +122,7 @@ function readKeys([count, seed, key, cursor, script = '', ...more]: readonly str
   const faults: string[] = []
   const number = (name: string, text: string | undefined, min: number, max: number, standard: number) => {
     const value = wholeNumber(text, min, max)
-    if (value === undefined) faults.push(`Its ${name} is no number from ${min} to ${max}.`)
+    if (value === undefined) faults.push(`The ${name} in the link must be a number from ${min} to ${max}.`)
     return value ?? standard
   }
   const { keys } = START
@@ -133,7 +133,7 @@ function readKeys([count, seed, key, cursor, script = '', ...more]: readonly str
   }
   const changes = readChanges(script, faults)
   const at = number('step', cursor, 0, changes.length, 0)
-  if (more.length > 0) faults.push('It goes on where it should end.')
+  if (more.length > 0) faults.push('The link has extra text at the end.')
   return { place: { ...START, part: 'keys', keys: { ...place, changes, cursor: at } }, faults }
 }
 
@@ -141,7 +141,7 @@ function readKeys([count, seed, key, cursor, script = '', ...more]: readonly str
 function readChanges(script: string, faults: string[]): readonly Change[] {
   const words = script.match(/[+-]\d{1,2}/g) ?? []
   if (words.join('') !== script || words.length > MAX_CHANGES) {
-    faults.push('Its changes cannot be read.')
+    faults.push('The list of joins and leaves in the link is not valid.')
     return []
   }
   const changes: Change[] = []
@@ -149,7 +149,7 @@ function readChanges(script: string, faults: string[]): readonly Change[] {
   for (const word of words) {
     const change: Change = { do: word.startsWith('+') ? 'add' : 'remove', id: Number(word.slice(1)) }
     if (!isPossible(nodes, change)) {
-      faults.push(`Its change ${word} cannot be made; it and those after it are left out.`)
+      faults.push(`The change ${word} in the link is not possible, so it and all later changes were skipped.`)
       break
     }
     nodes = changed(nodes, change)
@@ -162,11 +162,12 @@ function readQueries([power, design, state = 'none', ...more]: readonly string[]
   const faults: string[] = []
   const { queries } = START
   const exponent = wholeNumber(power, POWERS.min, POWERS.max)
-  if (exponent === undefined) faults.push(`Its ring has no 2^${POWERS.min} to 2^${POWERS.max} nodes.`)
+  if (exponent === undefined)
+    faults.push(`The ring size in the link must be from 2^${POWERS.min} to 2^${POWERS.max} nodes.`)
   const known = DESIGNS.find((one) => one === design)
-  if (known === undefined) faults.push(`It names none of ${DESIGNS.join(', ')}.`)
+  if (known === undefined) faults.push(`The design in the link must be one of: ${DESIGNS.join(', ')}.`)
   const trouble = TROUBLES.find((one) => one === state)
-  if (trouble === undefined || more.length > 0) faults.push('It goes on where it should end.')
+  if (trouble === undefined || more.length > 0) faults.push('The end of the link is not valid.')
   return {
     place: {
       ...START,

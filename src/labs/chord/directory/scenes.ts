@@ -13,12 +13,12 @@ export interface Scene {
 
 /** From one directory to a distributed lookup, then what a crash and wrong fingers do (CS162 slides 11 and 12). */
 export const SCENES: readonly Scene[] = [
-  { design: 'directory', trouble: 'none', text: 'directory', words: 'one directory' },
-  { design: 'successors', trouble: 'none', text: 'successors', words: 'a ring of successors' },
-  { design: 'fingers', trouble: 'none', text: 'fingers', words: 'a ring with fingers' },
-  { design: 'directory', trouble: 'crashed', text: '✕ directory', words: 'the directory crashes' },
-  { design: 'fingers', trouble: 'crashed', text: '✕ node', words: 'a node crashes' },
-  { design: 'fingers', trouble: 'wrecked', text: 'wrong fingers', words: 'all fingers are wrong' },
+  { design: 'directory', trouble: 'none', text: 'Directory', words: 'A central directory' },
+  { design: 'successors', trouble: 'none', text: 'Successors', words: 'A ring with successors only' },
+  { design: 'fingers', trouble: 'none', text: 'Fingers', words: 'A ring with finger tables' },
+  { design: 'directory', trouble: 'crashed', text: '✕ Directory', words: 'The directory crashes' },
+  { design: 'fingers', trouble: 'crashed', text: '✕ Node', words: 'A node crashes' },
+  { design: 'fingers', trouble: 'wrecked', text: 'Wrong fingers', words: 'All fingers are wrong' },
 ]
 
 /** Which step a place is; a place off the row counts as the step of its design. */
@@ -29,8 +29,8 @@ export function sceneOf({ design, trouble }: QueriesPlace): number {
 
 /** A share in percent; only what is whole is called 100. */
 export const percent = (share: number) => {
-  if (share > 0.99 && share < 1) return 'more than 99 %'
-  return share > 0 && share < 0.1 ? `${(share * 100).toPrecision(2)} %` : `${Math.round(share * 100)} %`
+  if (share > 0.99 && share < 1) return 'more than 99%'
+  return share > 0 && share < 0.1 ? `${(share * 100).toPrecision(2)}%` : `${Math.round(share * 100)}%`
 }
 
 /** 3.84 as "3.8", 526.7 as "527". */
@@ -45,19 +45,19 @@ export function queriesSentence({ design, trouble }: QueriesPlace, now: Measured
   const right = percent(now.right)
   const steps = figure(now.steps.mean)
   if (trouble === 'crashed' && design === 'directory') {
-    return say`The directory crashes. ${change(`${percent(now.answered)} of the queries`)} are answered, though every node with its keys is up.`
+    return say`The directory is a single point of failure. After it crashes, ${change(`${percent(now.answered)} of the queries`)} are answered, although all nodes are up.`
   }
   if (trouble === 'crashed') {
-    return say`A node crashes. The one before it turns to its next successor, and ${change(`${right} of the queries`)} get the right answer.`
+    return say`A node crashes. Its predecessor falls back on the next successor, so ${change(`${right} of the queries`)} get the correct answer.`
   }
   if (trouble === 'wrecked' && design === 'fingers') {
-    return say`All fingers point anywhere. Queries take ${change(`${steps} steps`)} instead of ${figure(base.steps.mean)}, and ${right} of them get the right answer: successors decide.`
+    return say`With random fingers, a query takes ${change(`${steps} hops`)} instead of ${figure(base.steps.mean)}. Still, ${right} of the answers are correct, because the successors are correct.`
   }
   if (design === 'directory') {
-    return say`One directory knows all ${figure(now.entries.max)} nodes. Every query asks it: it handles ${change(percent(now.load.max))} of them.`
+    return say`A central directory lists all ${figure(now.entries.max)} nodes. It handles ${change(percent(now.load.max))} of the queries, so it is a hot spot.`
   }
   if (design === 'successors') {
-    return say`Each node knows the next two. A query passes ${change(`${steps} nodes`)} on average, so each handles ${percent(now.load.mean)} of all queries.`
+    return say`Each node knows only its next two successors. A query takes ${change(`${steps} hops`)} on average, so each node handles ${percent(now.load.mean)} of all queries.`
   }
-  return say`Each node knows ${figure(now.entries.mean)} others. A query takes ${change(`${steps} steps`)}, and the busiest node handles ${percent(now.load.max)} of all queries.`
+  return say`With finger tables, a node knows ${figure(now.entries.mean)} others and a query takes ${change(`${steps} hops`)} on average. The busiest node handles ${percent(now.load.max)} of the queries.`
 }

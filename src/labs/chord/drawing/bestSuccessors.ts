@@ -38,7 +38,9 @@ export function goingOnWords(frame: Frame<unknown>): string {
   const { best, states } = survey(frame as World<ChordState>)
   return [...best]
     .flatMap(([id, next]) =>
-      next === null || next === states.get(id)?.successor ? [] : [`${id}’s list goes on to ${next}`],
+      next === null || next === states.get(id)?.successor
+        ? []
+        : [`Node ${id}’s first live successor is node ${next}`],
     )
     .join('; ')
 }

@@ -104,7 +104,7 @@ export function identityOf(machine: number): Machine['identity'] {
   return ((machine % 5) + 1) as Machine['identity']
 }
 
-/** "60 keys, 30 %". */
+/** "60 keys, 30%". */
 export function loadText({ keys, share }: Machine): string {
-  return `${keys} ${keys === 1 ? 'key' : 'keys'}, ${Math.round(100 * share)} %`
+  return `${keys} ${keys === 1 ? 'key' : 'keys'}, ${Math.round(100 * share)}%`
 }

@@ -60,18 +60,18 @@ export function HopsPlot({
       )(sizes) ?? ''
     )
   }
-  const words = measured.map(({ name, hops }) => `${hops.toFixed(2)} by ${name}`).join(', ')
-  const whole = fingers.complete ? 'every node looking up every key' : 'a part of the lookups'
-  const said = measured.map(({ hops }) => hops.toFixed(1)).join(' and ')
+  const words = measured.map(({ name, hops }) => `${hops.toFixed(2)} hops with ${name}`).join(', ')
+  const whole = fingers.complete ? 'measured over all nodes and keys' : 'measured on a sample of lookups'
+  const said = measured.map(({ name, hops }) => `${hops.toFixed(1)} with ${name}`).join(', ')
   return (
     <figure className={styles.plot}>
       <figcaption>Mean hops in a ring of N nodes</figcaption>
       <svg
         viewBox={`0 0 ${width} ${HEIGHT}`}
         role="img"
-        aria-label={`This ring, N = ${n}: ${words}, from ${whole}`}
+        aria-label={`Mean for this ring (N = ${n}): ${words}, ${whole}`}
       >
-        <title>{`N = ${n}: ${words}, from ${whole}`}</title>
+        <title>{`Mean for N = ${n}: ${words}, ${whole}`}</title>
         <path
           className={styles.axis}
           d={`M${left} ${MARGIN.top}V${HEIGHT - MARGIN.bottom}H${width - MARGIN.right}`}
@@ -90,10 +90,10 @@ export function HopsPlot({
         <path className={styles.successors} d={curve(bySuccessors)} />
         <path className={styles.fingers} d={curve(byFingers)} />
         <text className={styles.successorsLabel} x={width} y={y(most) + 12} dy="0.72em" textAnchor="end">
-          successors ½ N
+          Successors: ½ N
         </text>
         <text className={styles.fingersLabel} x={width} y={y(byFingers(MOST_NODES)) - 12} textAnchor="end">
-          fingers ½ log₂ N
+          Fingers: ½ log₂ N
         </text>
         {measured.map(({ name, hops }) => (
           <circle
@@ -108,9 +108,8 @@ export function HopsPlot({
         ))}
       </svg>
       <p className={styles.note}>
-        This ring, N = {n.toLocaleString('en')}: {fingers.complete ? '' : 'about '}
-        {said}
-        {successors.complete ? '' : ' by fingers'}, the last hop to the owner not counted, as in the curves.
+        Mean hops in this ring (N = {n.toLocaleString('en')}): {fingers.complete ? '' : 'about '}
+        {said}. The last hop is not counted.
       </p>
     </figure>
   )

@@ -28,7 +28,7 @@ export function LookupPanel({
   const { lookups, from, key } = comparison
   const { mode } = scenario.config as ChordConfig
   return (
-    <section className={styles.panel} aria-label={`Lookups of key ${key} from ${from}`}>
+    <section className={styles.panel} aria-label={`Lookups of key ${key} from node ${from}`}>
       {lookups.length === 2 && <PathSwitch lookups={lookups} />}
       {lookups.map((lookup) => (
         <div
@@ -49,7 +49,7 @@ export function LookupPanel({
       ))}
       {mode === 'iterative' && (
         <p className={styles.mode} data-iterative={from}>
-          Iterative: {from} asks each node itself.
+          Iterative lookup: node {from} contacts every hop itself.
         </p>
       )}
       {plot && <HopsPlot frame={frame} scenario={scenario} width={plot} />}
@@ -66,7 +66,7 @@ function PathSwitch({ lookups }: { lookups: readonly ShownLookup[] }) {
     ['both', 'Both'],
   ]
   return (
-    <div className={styles.switch} role="group" aria-label="Ways on the ring">
+    <div className={styles.switch} role="group" aria-label="Lookup paths to show">
       {options.map(([value, text]) => (
         <button
           key={value}

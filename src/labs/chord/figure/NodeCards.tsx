@@ -58,7 +58,9 @@ export function NodeCards({
             <span className={styles.head}>
               <NodeId address={id} tone={toneOfStanding(standing)} selected={chosen} />
               <small className={standing === 'member' ? styles.owned : undefined}>
-                {standing === 'member' && <span className={styles.owns}>owns </span>}
+                {standing === 'member' && (
+                  <span className={styles.owns}>{state.predecessor === null ? 'key range ' : 'owns '}</span>
+                )}
                 {standing === 'member' ? ownedWords(id, state, size) : standing}
               </small>
             </span>

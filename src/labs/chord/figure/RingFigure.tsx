@@ -130,7 +130,7 @@ const Keys = memo(function Keys({ keys, layout }: { keys: readonly KeyMark[]; la
             className={sought ? styles.sought : ''}
             d={`M${at.x} ${at.y - reach}l${reach} ${reach}l${-reach} ${reach}l${-reach} ${-reach}z`}
           >
-            <title>key {key}</title>
+            <title>Key {key}</title>
           </path>
         )
       })}
@@ -147,7 +147,7 @@ function Identifier({ id, at: { x, y }, reach }: { id: Id; at: Point; reach: num
       d={`M${x - reach} ${y - reach}l${across} ${across}m0 ${-across}l${-across} ${across}`}
       data-bare={id}
     >
-      <title>identifier {id}: its first node is looked for, no key is stored under it</title>
+      <title>Identifier {id} is the target of the lookup. No key is stored there.</title>
     </path>
   )
 }
@@ -279,7 +279,7 @@ function Newcomer({ mark: { id, at, radius, nameAt }, zoom }: { mark: NewcomerMa
   const size = nameAt === at ? nameSize(radius, zoom) : 15 * zoom
   return (
     <g className={styles.newcomer} data-newcomer={id}>
-      <title>{id} is not in the ring yet</title>
+      <title>Node {id} has not joined the ring yet</title>
       <circle cx={at.x} cy={at.y} r={radius} strokeWidth={1.75 * zoom} />
       <text className={styles.nodeLabel} x={nameAt.x} y={nameAt.y} dy="0.36em" fontSize={size}>
         {id}

@@ -53,15 +53,15 @@ function Share({
             {'; '}
             <a
               href={experimentAddress(scenario, members, down)}
-              title="On many such rings, in Experiments: lookups by fingers, with timeouts"
+              title="Open an experiment that measures lookups on many such rings, with finger tables and timeouts"
             >
-              measure it
+              run the experiment
             </a>
           </>
         )}
       </span>
-      <span title={`${wayText(reach)}, ${howWords(settings)}`}>
-        <b>{shareText(found)}</b> of all lookups would reach the owner
+      <span title={`${wayText(reach)} (${howWords(settings)})`}>
+        <b>{shareText(found)}</b> of lookups would reach the key’s owner
       </span>
     </p>
   )
@@ -69,10 +69,10 @@ function Share({
 
 type How = Pick<ChordSettings, 'routing' | 'successors' | 'waits'>
 
-/** "by successors, lists of 1, no timeouts": what the share depends on. */
+/** "successors only, successor list of 1, no timeouts": what the share depends on. */
 export function howWords({ routing, successors, waits }: How): string {
-  const by = routing === 'finger' ? 'by fingers' : 'by successors'
-  return `${by}, lists of ${successors}, ${waits ? 'with timeouts' : 'no timeouts'}`
+  const by = routing === 'finger' ? 'finger tables' : 'successors only'
+  return `${by}, successor list of ${successors}, ${waits ? 'with timeouts' : 'no timeouts'}`
 }
 
 /** The experiment about such failures: rings of as many nodes, of which as many fail. */
@@ -88,15 +88,14 @@ function experimentAddress(scenario: Scenario, nodes: number, down: number): str
 
 /** How the share was found. */
 export function wayText(reach: Pick<Reach, 'complete'> | undefined): string {
-  const who = reach?.complete
-    ? 'Every live node looks up every key'
-    : 'A part of the live nodes looks up a part of the keys'
-  return `${who}, through the protocol's own steps`
+  return reach?.complete
+    ? 'Measured by simulating a lookup of every key from every live node'
+    : 'Measured by simulating a sample of lookups from the live nodes'
 }
 
 /** "100 %", "97.3 %": only what is whole is called 100 or 0. */
 export function shareText(share: number): string {
-  if (share === 1) return '100 %'
+  if (share === 1) return '100%'
   const percent = Math.min(99.9, Math.max(share === 0 ? 0 : 0.1, 100 * share))
-  return `${percent.toFixed(1)} %`
+  return `${percent.toFixed(1)}%`
 }

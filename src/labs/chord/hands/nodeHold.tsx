@@ -23,7 +23,7 @@ export function nodeHold({ scene: { ground, layout }, keys }: RingMarks, id: Id)
   const { size, zoom, radius, centre } = layout
   const step = Math.max(1, Math.floor((LEAST_STEP * size) / (2 * Math.PI * radius)))
   return {
-    title: `Move ${id} along the ring`,
+    title: `Move node ${id} along the ring`,
     start: id,
     placeOf: ({ to }) =>
       Math.abs(distance(to, centre) - radius) > OFF_RING * zoom ? id : Math.round(idAt(layout, to)) % size,
@@ -33,8 +33,8 @@ export function nodeHold({ scene: { ground, layout }, keys }: RingMarks, id: Id)
       if (indexOf(ground, place) !== undefined) {
         const says =
           place === id
-            ? say`You hold ${node(id)}. Move it along the ring to see which keys would change hands.`
-            : say`${node(place)} is there already: no two nodes have one identifier.`
+            ? say`Move node ${node(id)} along the ring to see which keys would get a new owner.`
+            : say`Identifier ${place} is already taken by node ${node(place)}. Two nodes cannot share an identifier.`
         return { says, actions: [], ghost: tag }
       }
       const moves = keyMoves(ground, id, place)
@@ -65,7 +65,7 @@ export function moveItems(marks: RingMarks | undefined, id: Id): MenuItem[] {
   return [
     {
       label: 'Move along the ring',
-      hint: 'Or drag it: see which keys would move',
+      hint: 'You can also drag the node to see which keys would move',
       run: () => takeHold({ node: id }),
     },
   ]

@@ -45,11 +45,11 @@ export function moveSentence(id: Id, place: Id, moves: readonly KeyMove[]): Sent
     const keys = LIST.format(own.slice(0, MOST_NAMED).map(({ key }) => String(key)))
     const what =
       own.length === 1
-        ? `key ${keys} goes`
+        ? `key ${keys} moves`
         : own.length > MOST_NAMED
-          ? `${own.length} keys go`
-          : `keys ${keys} go`
-    return say`${change(what)} from ${own[0]?.from ?? id} to ${to}`
+          ? `${own.length} keys move`
+          : `keys ${keys} move`
+    return say`${change(what)} from node ${own[0]?.from ?? id} to node ${to}`
   })
-  return say`Let go, and ${node(id)} joins as ${place} and leaves its old place: ${first ?? 'no key changes hands'}${second ? say`, ${second}` : ''}.`
+  return say`Release to move node ${node(id)} to identifier ${place}: ${first ?? 'no keys move'}${second ? say`, and ${second}` : ''}.`
 }

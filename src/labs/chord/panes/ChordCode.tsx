@@ -37,7 +37,7 @@ function ProjectedFingers() {
   return (
     <div className={styles.fingers}>
       <p>
-        Fingers of <NodeId address={id} />
+        Finger table of node <NodeId address={id} />
       </p>
       <FingerTable
         id={id}

@@ -79,7 +79,7 @@ function NodePane() {
       <Pointer name="predecessor" id={id} state={state} focus={focus} />
       <Pointer name="successor" id={id} state={state} focus={focus} />
       {config.successors > 1 && <SuccessorList id={id} state={state} focus={focus} frame={opened.frame} />}
-      <Field title="stored keys" name="keys">
+      <Field title="Stored keys" name="keys">
         <StoredKeys id={id} keys={state.keys} inWords={listOfKeys} focus={focus} />
       </Field>
     </Inspector>

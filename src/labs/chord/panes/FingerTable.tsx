@@ -38,7 +38,7 @@ export function FingerTable({
     <table className={styles.table} data-fingers={id}>
       <caption className="visually-hidden">
         Finger table of node {id}
-        {focus.onArrival && rows.some(isChanged) ? '; changes are those on arrival of the message' : ''}
+        {focus.onArrival && rows.some(isChanged) ? '. The changes shown happen when the message arrives' : ''}
       </caption>
       <thead>
         <tr>
@@ -48,11 +48,11 @@ export function FingerTable({
           </th>
           {decision === undefined && (
             <th scope="col" className={styles.covers}>
-              covers
+              Interval
             </th>
           )}
-          <th scope="col">node</th>
-          {decision !== undefined && <th scope="col">in {decision.interval}?</th>}
+          <th scope="col">Node</th>
+          {decision !== undefined && <th scope="col">In {decision.interval}?</th>}
         </tr>
       </thead>
       <tbody>
@@ -107,6 +107,6 @@ function TriedCell({ tried }: { tried: Tried }) {
 
 function Entry({ row }: { row: FingerRow }) {
   const { before, after } = row
-  if (!isChanged(row)) return <b>{after ?? 'not yet'}</b>
+  if (!isChanged(row)) return <b>{after ?? 'not set'}</b>
   return <Diff before={before ?? 'none'} after={after ?? 'none'} />
 }

@@ -23,7 +23,7 @@ export function MachineBars({ world, scenario }: { world: World<ChordState>; sce
       <h2 className={styles.title}>
         Keys per machine{' '}
         <small>
-          {keys} keys, the most has {mean === 0 ? '0' : (most / mean).toFixed(2)} × the mean
+          {keys} keys; maximum is {mean === 0 ? '0' : (most / mean).toFixed(2)} × the mean
         </small>
       </h2>
       <ul className={styles.bars}>

@@ -33,7 +33,12 @@ export function SuccessorList({
   const shown = countThatFits(after.map(widthOf), ROOM, MORE)
   return (
     <>
-      <Field title="list" name="successors" wraps hint={`successor list: ${after.join(', ') || 'empty'}`}>
+      <Field
+        title="Successor list"
+        name="successors"
+        wraps
+        hint={`Successor list: ${after.join(', ') || 'empty'}`}
+      >
         {changed ? (
           <>
             <Diff before={listText(before, ROOM_OF_TEXT)} after={listText(after, ROOM_OF_TEXT)} />
@@ -50,13 +55,13 @@ export function SuccessorList({
           </>
         )}
       </Field>
-      <Field title="made of" name="concatenation">
+      <Field title="Built from" name="concatenation">
         {pieces === undefined ? (
           <span className={pane.none}>–</span>
         ) : (
           <>
             <b>{pieces.own.join(', ')}</b> + <b>{listText(pieces.list, ROOM_OF_TEXT)}</b>{' '}
-            <small className={pane.none}>the list of {pieces.from}</small>
+            <small className={pane.none}>(node {pieces.from}’s list)</small>
           </>
         )}
       </Field>

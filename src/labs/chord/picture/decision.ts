@@ -51,8 +51,8 @@ export function triedOf(
 }
 
 export const TRIED_TEXT: Readonly<Record<Tried, string>> = {
-  yes: 'yes, stop',
+  yes: 'yes, chosen',
   no: 'no',
-  dead: 'no answer',
-  untried: 'not tried',
+  dead: 'no reply',
+  untried: 'not checked',
 }

@@ -81,7 +81,7 @@ function againWords(frame: Frame<unknown>, first: Operation, second: Operation):
   }
   if (crashed.size === 0) return 'again'
   const [one] = crashed
-  return `again, after ${crashed.size === 1 ? one : `${crashed.size} nodes`} crashed`
+  return `again, after ${crashed.size === 1 ? `node ${one}` : `${crashed.size} nodes`} crashed`
 }
 
 /** The comparison that the page shows: on a ring that is painted, numbered ways lie upon each other. */
@@ -168,7 +168,8 @@ function waitingAt(frame: Frame<unknown>, address: Id): readonly Query[] {
 export function lookupText({ routing, hops, state, wrong, again }: ShownLookup): string {
   const by = routing === 'finger' ? 'Fingers' : 'Successors only'
   const how = again === undefined ? by : `${by} ${again}`
-  if (state === 'failed') return `${how}: no answer after ${hopsText(hops)}`
-  if (wrong !== undefined) return `${how}: ${hopsText(hops)}, wrong: ${wrong.owner} owns ${wrong.key}`
+  if (state === 'failed') return `${how}: failed after ${hopsText(hops)}`
+  if (wrong !== undefined)
+    return `${how}: ${hopsText(hops)}, wrong result (node ${wrong.owner} owns key ${wrong.key})`
   return `${how}: ${hopsText(hops)}${state === 'found' ? '' : ' so far'}`
 }

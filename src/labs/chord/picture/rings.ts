@@ -8,7 +8,7 @@ const COUNTS = ['no ring', 'one ring', 'two rings', 'three rings'] as const
 /** `two rings`: how many cycles the best successors form. */
 export function ringsWords(frame: Frame<unknown>): string {
   const { live, cycles } = survey(frame as World<ChordState>)
-  if (live.length === 0) return 'no node'
+  if (live.length === 0) return 'no live nodes'
   return COUNTS[cycles.length] ?? `${cycles.length} rings`
 }
 

@@ -27,7 +27,7 @@ export function wrongAnswerOf(frame: Frame<unknown>, operation: Operation): Wron
   return owner === undefined || owner === answered ? undefined : { key, answered, owner }
 }
 
-/** "Wrong: 42 answered for key 30, which 38 owns." */
+/** "Wrong result: the lookup of key 30 ended at node 42, but the owner is node 38." */
 export function wrongText({ key, answered, owner }: WrongAnswer): string {
-  return `Wrong: ${answered} answered for key ${key}, which ${owner} owns.`
+  return `Wrong result: the lookup of key ${key} ended at node ${answered}, but the owner is node ${owner}.`
 }
