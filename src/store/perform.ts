@@ -9,12 +9,17 @@ import { useSession } from './session.ts'
  * wrong when it cannot be done, and then changes nothing. Returns whether it was done.
  *
  * @param steps of how many steps the action consists.
+ * @param context sentences to show before the errors.
  */
-export function perform(action: Action | readonly Action[], steps = 1): boolean {
+export function perform(
+  action: Action | readonly Action[],
+  steps = 1,
+  context: readonly string[] = [],
+): boolean {
   usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
   const faults = useSession.getState().act(action, steps)
   if (faults.length === 0) return true
-  const lines = faultSentences(faults)
+  const lines = [...context, ...faultSentences(faults)]
   useNotices.getState().show({
     kind: 'error',
     ofPlace: true,

@@ -67,6 +67,8 @@ export interface Property {
 /** A step that has changed the verdict of a property. */
 export interface VerdictChange {
   readonly event: StepEvent
+  /** The latest event, up to this one, that started or stopped a node, or partitioned or healed the network. */
+  readonly topologyChange: StepEvent | undefined
   readonly config: unknown
   /** Whether the property with this name holds after the step. */
   holds(property: string): boolean

@@ -23,7 +23,7 @@ import { type Explainer, RecordedStep } from './recordedStep.ts'
 import { Recording } from './recording.ts'
 import { rejectSharedState } from './sharedState.ts'
 import { hasRoutine, type MessageRecord } from './step.ts'
-import { milestoneOfStep } from './verdictMilestone.ts'
+import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
 
 /** Where a recorder starts when it does not start at zero: after `cursor` steps of another recording. */
 export interface Fork<S> {
@@ -59,6 +59,7 @@ export class Recorder<S, M, T, C> {
   #verdicts: readonly Verdict[]
   /** The last ones that were given on a whole world. */
   #judged: readonly Verdict[]
+  #topologyChange: StepEvent | undefined
   readonly #inBetween: readonly Verdict[]
   readonly #judge: RunningJudge | undefined
 
@@ -89,6 +90,7 @@ export class Recorder<S, M, T, C> {
     this.#inBetween = protocol.suite.properties.map(() => IN_BETWEEN)
     this.#verdicts = this.recording.steps.at(-1)?.verdicts ?? this.recording.initialVerdicts
     this.#judged = lastJudged(this.recording)
+    this.#topologyChange = this.recording.steps.findLast(changesTopology)
   }
 
   /** Records up to `count` further steps. Returns whether the run has ended. */
@@ -242,10 +244,12 @@ export class Recorder<S, M, T, C> {
     else if (isChanged || lost !== undefined || this.#asks || this.#answered !== undefined) this.#judgeWorld()
     step.verdicts = this.#verdicts
     if (this.#sent !== undefined) step.sent = this.#sent
+    if (changesTopology(step)) this.#topologyChange = step
     const milestone =
       mark ??
       milestoneOfStep(this.#protocol.suite.properties, {
         event: step,
+        topologyChange: this.#topologyChange,
         config: this.#scenario.config,
         before: verdictsBefore,
         after: this.#judged,

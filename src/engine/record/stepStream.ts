@@ -16,7 +16,7 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { nextState } from './draft.ts'
 import { withRemark } from './explainer.ts'
 import type { MessageRecord, Step } from './step.ts'
-import { milestoneOfStep } from './verdictMilestone.ts'
+import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
 
 /** What is told of a message where it is sent. */
 export type SentMessage = Pick<MessageRecord, 'id' | 'to' | 'message' | 'dueAt_us'>
@@ -57,6 +57,7 @@ export class StepStream<S, M, T, C> {
   #after: S | undefined
   #statusBefore: NodeStatus | undefined
   #statusAfter: NodeStatus | undefined
+  #topologyChange: StepEvent | undefined
   #causedBy: number | null = null
   #lost: LossReason | undefined
   #answered: Operation | undefined
@@ -154,6 +155,7 @@ export class StepStream<S, M, T, C> {
     const isOneOfMany = event.kind === 'crash' && this.#notes.some(({ routine }) => routine)
     const verdictsBefore = this.#judged
     if (this.#hasRestorable && isChange && !isOneOfMany) this.#judgeNow()
+    if (changesTopology({ kind: event.kind, statusAfter: this.#statusAfter })) this.#topologyChange = event
     const notes = this.#remarked()
     const step: Step<S> = {
       kind: event.kind,
@@ -176,6 +178,7 @@ export class StepStream<S, M, T, C> {
         mark ??
         milestoneOfStep(this.#protocol.suite.properties, {
           event,
+          topologyChange: this.#topologyChange,
           config: this.#scenario.config,
           before: verdictsBefore,
           after: this.#judged,

@@ -1,10 +1,12 @@
 import { outcomeOf, type Property, type Verdict, type VerdictChange } from '../explore/property.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import type { StepEvent } from '../kernel/tap.ts'
+import type { Step } from './step.ts'
 
 /** A step with the verdicts before and after it. */
 interface CheckedStep {
   readonly event: StepEvent
+  readonly topologyChange: StepEvent | undefined
   readonly config: unknown
   readonly before: readonly Verdict[]
   readonly after: readonly Verdict[]
@@ -12,14 +14,20 @@ interface CheckedStep {
   readonly announced: Milestone | undefined
 }
 
+/** Whether a step starts or stops a node, or partitions or heals the network. */
+export function changesTopology({ kind, statusAfter }: Pick<Step<unknown>, 'kind' | 'statusAfter'>): boolean {
+  return statusAfter !== undefined || kind === 'partition' || kind === 'heal'
+}
+
 /** The milestone of a step: that of a restored property, else the announced one, else that of a lost property. */
 export function milestoneOfStep(
   properties: readonly Property[],
-  { event, config, before, after, announced }: CheckedStep,
+  { event, topologyChange, config, before, after, announced }: CheckedStep,
 ): Milestone | undefined {
   if (before === after) return announced
   const change: VerdictChange = {
     event,
+    topologyChange,
     config,
     holds: (property) => after[properties.findIndex(({ name }) => name === property)]?.holds === true,
   }

@@ -44,7 +44,7 @@ export function ActionBar({
           label="Add a node"
           icon={<Plus size={16} aria-hidden="true" />}
           fields={[{ name: 'node', label: 'Identifier', ...identifierField(config.bits), initial: '0' }]}
-          onSubmit={({ node }) => performNamed({ do: 'create', node: typed(node) }, config.bits)}
+          onSubmit={({ node }) => performNamed({ do: 'create', node: typed(node) }, config.bits, node)}
         />
       ) : (
         <>

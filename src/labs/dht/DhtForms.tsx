@@ -64,7 +64,9 @@ export function DhtForms({
           },
           { name: 'via', label: 'Join through node', ...ask, initial: String(first) },
         ]}
-        onSubmit={({ node, via }) => performNamed({ do: 'join', node: typed(node), via: typed(via) }, bits)}
+        onSubmit={({ node, via }) =>
+          performNamed({ do: 'join', node: typed(node), via: typed(via) }, bits, node)
+        }
       />
       <ActionForm
         {...control('lookup')}

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
 import type { Id } from '../../protocols/dht/identifiers.ts'
 import { hashed, type Named, namesIn } from '../../protocols/dht/names.ts'
-import { isNumeral } from '../../protocols/dht/naming.ts'
+import { isNumeral, isPrefixedNumber } from '../../protocols/dht/naming.ts'
 import { shownScenario } from '../../store/explore/bending.ts'
 import { perform } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
@@ -37,5 +37,16 @@ function askUnlessKnown(text: string, bits: number): FieldQuestion | undefined {
 /** What was typed into such a field. */
 export const typed = (text = ''): Id | string => (isNumeral(text.trim()) ? Number(text) : text.trim())
 
-/** Does an action whose nodes and keys may be names. */
-export const performNamed = (action: Action, bits: number): boolean => perform(hashed(action, bits))
+/** Errors name nodes in decimal, so a node that was typed as "0x2c" needs this explanation. */
+export function describeTypedNumber(text = ''): string[] {
+  const input = text.trim()
+  return isPrefixedNumber(input) ? [`“${input}” is identifier ${Number(input)}.`] : []
+}
+
+/**
+ * Does an action whose nodes and keys may be names.
+ *
+ * @param typedNode the action's node as the user typed it.
+ */
+export const performNamed = (action: Action, bits: number, typedNode?: string): boolean =>
+  perform(hashed(action, bits), 1, describeTypedNumber(typedNode))

@@ -1,4 +1,4 @@
-import { call, change, node, say } from '../../engine/kernel/role.ts'
+import { change, node, say } from '../../engine/kernel/role.ts'
 import { type Id, inHalfOpen } from '../dht/identifiers.ts'
 import { idOf } from '../dht/requests.ts'
 import { fingerNote } from './fingerNote.ts'

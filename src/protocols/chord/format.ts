@@ -86,9 +86,7 @@ function tableFaults(config: ChordConfig, count: number, sound: Sound): Fault[] 
     )
   }
   if (sound(['config', 'virtualNodes']) && (config.virtualNodes ?? 1) > 1 && Array.isArray(config.nodes)) {
-    faults.push(
-      fault('config.virtualNodes', '1 when \`nodes\` is a list of identifiers', config.virtualNodes),
-    )
+    faults.push(fault('config.virtualNodes', '1 when `nodes` is a list of identifiers', config.virtualNodes))
   }
   if (config.variant === 'corrected' && successors < 2) {
     faults.push(fault('config.successors', 'at least 2 in variant "corrected"', successors))

@@ -11,7 +11,6 @@ import {
   type ChordCommand,
   type ChordMessage,
   type ChordState,
-  label,
   type Query,
   queryLabel,
   type Waiting,

@@ -1,8 +1,14 @@
-import { call, change, node, type Segment, say } from '../../engine/kernel/role.ts'
+import { call, change, node, say } from '../../engine/kernel/role.ts'
 import { type Id, inOpen } from '../dht/identifiers.ts'
 import { endWait, idOf } from '../dht/requests.ts'
-import { type ChordState, listOfNodes, type Request, type Waiting } from './messages.ts'
-import { milestones } from './milestones.ts'
+import {
+  becauseBetween,
+  describeNewPredecessor,
+  describePredecessorReply,
+  whySuccessorStays,
+} from './maintenanceSentences.ts'
+import { type ChordState, formatList, listOfNodes, type Request, type Waiting } from './messages.ts'
+import { milestones, predecessorChanged, successorChanged } from './milestones.ts'
 import { type ChordContext, expectAnswer } from './requests.ts'
 import type { ChordSettings } from './settings.ts'
 import { setSuccessors, successorsOf } from './state.ts'

@@ -11,7 +11,9 @@ export function becauseBetween(id: Id, from: Id, to: Id): string {
 export function whySuccessorStays(x: Id | null, self: Id, isBetween: boolean): string {
   if (x === null) return ', because that node has no predecessor'
   if (x === self) return ', because that node already points back to it'
-  return isBetween ? `, although node ${x} lies between them` : `, because node ${x} does not lie between them`
+  return isBetween
+    ? `, although node ${x} lies between them`
+    : `, because node ${x} does not lie between them`
 }
 
 export function describePredecessorReply(
@@ -22,7 +24,8 @@ export function describePredecessorReply(
 ): Sentence {
   const receiver = to === self ? say`itself` : say`node ${node(to)}`
   const list = successors ? `, and sends its successor list ${formatList(successors)}` : ''
-  if (predecessor === null) return say`Node ${node(self)} replies to ${receiver} that it has no predecessor${list}`
+  if (predecessor === null)
+    return say`Node ${node(self)} replies to ${receiver} that it has no predecessor${list}`
   return say`Node ${node(self)} replies to ${receiver} that its predecessor is node ${node(predecessor)}${list}`
 }
 

@@ -6,6 +6,7 @@ import { closestWords } from './hopNote.ts'
 import {
   type ChordMessage,
   type ChordState,
+  formatList,
   listOfKeys,
   listOfNodes,
   type Query,

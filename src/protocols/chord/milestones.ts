@@ -5,7 +5,7 @@ import { RELEASED_LABELS } from './releasedLabels.ts'
 /** The milestones of Chord. */
 export const milestones = defineMilestones(
   {
-    createRing: (node: number) => `Ring created`,
+    createRing: (_node: number) => `Ring created`,
     sendJoin: () => 'Join request sent',
     findSuccessor: (node: number, successor: number) => `${node}.succ = ${successor}`,
     join: (node: number) => `Node ${node} joins`,
@@ -39,8 +39,16 @@ export const predecessorChanged = (node: number, predecessor: number): Milestone
   label: `${node}.pred = ${predecessor}`,
 })
 
-/** The ring is ideal again, and only joins had disturbed it. */
+/** The ring is ideal again, and no crash made a repair necessary. */
+export const RING_STABILIZED: Milestone = { ...milestones.ringRepaired(), label: 'Ring stabilized' }
+
+/** The ring is ideal again after a join. */
 export const JOIN_COMPLETE: Milestone = { ...milestones.ringRepaired(), label: 'Join complete' }
+
+export const JOIN_COMPLETE_WITH_STALE_FINGERS: Milestone = {
+  ...JOIN_COMPLETE,
+  label: 'Join complete, fingers stale',
+}
 
 /** The ring is ideal again after a failure or a departure, but lookups use stale fingers. */
 export const IDEAL_WITH_STALE_FINGERS: Milestone = {

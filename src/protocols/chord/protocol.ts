@@ -13,6 +13,7 @@ import { trialOf } from '../dht/trial.ts'
 import { withAwaitedMaintenance } from './awaitedMaintenance.ts'
 import type { ChordAction, ChordConfig } from './config.ts'
 import { exploring } from './exploring.ts'
+import { fieldLabels } from './fieldLabels.ts'
 import { chordFormat } from './format.ts'
 import { isRightOwner } from './judge.ts'
 import { listing, usesOf } from './listing.ts'
@@ -44,6 +45,7 @@ export const chord: ChordProtocol = {
     'nextFinger',
     ...SEQUENCE_FIELDS,
   ],
+  fieldLabels,
   listing: (scenario) => listing(settingsOf(scenario), usesOf(scenario.actions)),
   parameters,
   behaviour(scenario) {

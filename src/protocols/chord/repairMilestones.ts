@@ -1,16 +1,28 @@
 import type { MilestoneRule } from '../../engine/explore/property.ts'
 import type { Id } from '../dht/identifiers.ts'
 import type { ChordConfig } from './config.ts'
-import { IDEAL_WITH_STALE_FINGERS, milestones } from './milestones.ts'
+import type { ChordCommand } from './messages.ts'
+import {
+  IDEAL_WITH_STALE_FINGERS,
+  JOIN_COMPLETE,
+  JOIN_COMPLETE_WITH_STALE_FINGERS,
+  milestones,
+  RING_STABILIZED,
+} from './milestones.ts'
 
 // The timeline calls a ring repaired only if `Ideal` holds and, where lookups use fingers, `FingersCorrect` holds too.
 
 const usesFingers = (config: unknown): boolean => (config as ChordConfig).routing === 'finger'
 
-export const onIdealRestored: MilestoneRule = ({ config, holds }) =>
-  usesFingers(config) && !holds('FingersCorrect') ? IDEAL_WITH_STALE_FINGERS : milestones.ringRepaired()
+export const onIdealRestored: MilestoneRule = ({ config, holds, topologyChange: cause }) => {
+  const isJoin = cause?.kind === 'command' && (cause.input as ChordCommand).do === 'join'
+  if (usesFingers(config) && !holds('FingersCorrect'))
+    return isJoin ? JOIN_COMPLETE_WITH_STALE_FINGERS : IDEAL_WITH_STALE_FINGERS
+  if (isJoin) return JOIN_COMPLETE
+  return cause?.kind === 'crash' ? milestones.ringRepaired() : RING_STABILIZED
+}
 
-/** Without this milestone, "ring repaired" would remain the last label of a ring that has broken again. */
+/** Without this milestone, "Ring repaired" would remain the last label of a ring that has broken again. */
 export const onIdealLost: MilestoneRule = ({ event }) =>
   event.kind === 'crash' ? milestones.crash(event.node as Id) : milestones.repairNeeded()
 

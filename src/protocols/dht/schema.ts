@@ -96,7 +96,7 @@ export const keys = choice(
     fields({ count: about('The number of keys. Their identifiers are random.', integer(0, LIMITS.nodes)) }),
     about('An object that maps each key to its value.', v.record(keyOrName, value)),
   ],
-  'keys with their values, or {"count"}',
+  'an object of keys and values, or {"count"}',
   (value) => (!isObject(value) ? undefined : Object.hasOwn(value, 'count') ? 0 : 1),
 )
 

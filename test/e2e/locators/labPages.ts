@@ -12,4 +12,4 @@ export const labPages = {
 }
 
 /** The notes beside a ring in which nodes have failed. */
-export const FAILED_RING_NOTES = /nodes down|all lookups/
+export const FAILED_RING_NOTES = /nodes down|of lookups/

@@ -13,7 +13,7 @@ export const actions = {
   crash: button('Crash'),
   recover: button('Recover'),
   stabilize: button('Stabilize'),
-  maintain: button('Maintain'),
+  maintain: button('Stabilize all'),
   leave: button('Leave'),
   join: button('Join'),
   put: button('Put'),
@@ -35,7 +35,7 @@ export const forms = {
   key: byLabel(/key/i),
   value: byLabel(/Value/),
   startNode: byLabel(/Start at/),
-  duplicateNodeError: (scope: Scope, node: number) => scope.getByText(`${node} is in the ring already`),
+  duplicateNodeError: (scope: Scope, node: number) => scope.getByText(`Node ${node} is already in the ring`),
 }
 
 export const dragging = {
@@ -55,7 +55,7 @@ export const dragPreview = {
   arrivesAfter: 'arrives after',
   reordered: /arrives (after|before)/,
   lost: 'is lost',
-  rejoins: (node: number) => `${node} joins as`,
+  rejoins: (node: number) => `${node} to identifier`,
   readsFrom: (replica: string) => `again, from ${replica}`,
   taskOverAgent: 'If H1 goes to S1',
   taskOnAgent: 'You send H1 to S1',

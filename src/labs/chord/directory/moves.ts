@@ -1,5 +1,5 @@
 import { RandomStream } from '../../../engine/kernel/random.ts'
-import { call, change, key, node, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { change, key, node, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { moduloNode, movedByHashing, movedByModulo, rangeOf } from '../../../protocols/chord/directory.ts'
 import { distinct } from '../../../protocols/dht/distinct.ts'
 import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'

@@ -100,7 +100,7 @@ function Pointer({
   const change = changeOf(focus, id, name)
   const shown = (value: unknown) => (typeof value === 'number' ? <NodeId address={value} /> : 'nil')
   return (
-    <Field title={name} name={name}>
+    <Field title={name === 'successor' ? 'Successor' : 'Predecessor'} name={name}>
       {change === undefined ? (
         shown(state[name])
       ) : (

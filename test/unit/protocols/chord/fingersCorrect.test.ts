@@ -5,7 +5,13 @@ import { StepStream } from '../../../../src/engine/record/stepStream.ts'
 import { hiddenProperties } from '../../../../src/labs/chord/hiddenProperties.ts'
 import { FingerTracker } from '../../../../src/protocols/chord/fingerTracker.ts'
 import { IdCircle } from '../../../../src/protocols/chord/idCircle.ts'
-import { IDEAL_WITH_STALE_FINGERS, milestones } from '../../../../src/protocols/chord/milestones.ts'
+import {
+  IDEAL_WITH_STALE_FINGERS,
+  JOIN_COMPLETE,
+  JOIN_COMPLETE_WITH_STALE_FINGERS,
+  milestones,
+  RING_STABILIZED,
+} from '../../../../src/protocols/chord/milestones.ts'
 import { chord } from '../../../../src/protocols/chord/protocol.ts'
 import { ownerOf } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, chordRun, chordScenario, recordedChord } from '../../../support/scenarios.ts'
@@ -109,7 +115,7 @@ describe('the milestones of a repair', () => {
   test('an ideal ring with a stale finger is not called repaired, but stored key steps find it', () => {
     const recording = recordedChord(afterJoin(2))
     const last = recording.milestones.at(-1)
-    expect(last).toMatchObject(IDEAL_WITH_STALE_FINGERS)
+    expect(last).toMatchObject(JOIN_COMPLETE_WITH_STALE_FINGERS)
     expect(last.label).not.toBe(milestones.ringRepaired().label)
     const stored = [{ at: last.id }, { at: milestones.ringRepaired().releasedLabel }]
     expect(resolveKeySteps(recording, stored, false)).toEqual([last.step, last.step])
@@ -121,9 +127,27 @@ describe('the milestones of a repair', () => {
     expect(recording.milestones.at(-1)).toMatchObject({ ...milestones.fingersRepaired(), step: index })
   })
 
+  test.each([
+    ['fail', milestones.ringRepaired()],
+    ['leave', RING_STABILIZED],
+  ])('only a crash makes the stabilization after it a repair (%s)', (verb, expected) => {
+    const later = [
+      { do: verb, node: 8 },
+      { do: 'maintain', rounds: 4 },
+    ]
+    expect(lastMilestone(afterJoin(3, { routing: 'successor', successors: 2 }, later))).toMatchObject(
+      expected,
+    )
+  })
+
+  test('after a departure, an ideal ring can still have stale fingers', () => {
+    const later = [{ do: 'leave', node: 8 }]
+    expect(lastMilestone(afterJoin(3, {}, later))).toMatchObject(IDEAL_WITH_STALE_FINGERS)
+  })
+
   test('stale fingers do not matter if lookups follow successors', () => {
-    expect(lastMilestone(afterJoin(2, { routing: 'successor' }))).toMatchObject(milestones.ringRepaired())
-    expect(lastMilestone(afterJoin(3, { routing: 'successor' }))).toMatchObject(milestones.ringRepaired())
+    expect(lastMilestone(afterJoin(2, { routing: 'successor' }))).toMatchObject(JOIN_COMPLETE)
+    expect(lastMilestone(afterJoin(3, { routing: 'successor' }))).toMatchObject(JOIN_COMPLETE)
   })
 
   test.each(['finger', 'successor'])(
