@@ -86,7 +86,8 @@ export function correctedMaintenance(
     ctx.send(x, { kind: 'askSuccessors', request })
     ctx.explain?.({
       line: 'sfp.query',
-      says: say`Node ${node(x)} may be a closer successor, so node ${node(ctx.self)} asks it for its list`,
+      says: say`It learns of a closer node, ${node(x)}`,
+      sends: say`first asks node ${node(x)} for that node’s successor list`,
     })
   }
 

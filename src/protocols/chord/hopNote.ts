@@ -41,12 +41,15 @@ export function explainHop(
     ...(query.do === 'finger' && query.origin === self ? {} : { says: reason() }),
     sends: asks
       ? say`asks node ${node(next)} for the next hop`
-      : say`${verb} ${call(queryLabel(query))} to node ${node(next)}${owner ? ', the key’s owner' : ''}`,
+      : say`${verb} ${call(queryLabel(query))} to node ${node(next)}${owner && dead.length === 0 ? ', the key’s owner' : ''}`,
   })
 
   function reason(): Sentence {
     // After a timeout the node has been named already.
-    if (dead.length > 0) return say`It picks ${closestWords(n, next)} instead`
+    if (dead.length > 0)
+      return owner || routing === 'successor'
+        ? say`It tries its next successor`
+        : say`It tries the next best node`
     const subject = say`Node ${node(self)}`
     if (owner)
       return say`${subject} finds that ${sought} lies between itself and its successor, node ${node(next)}`

@@ -11,6 +11,7 @@ import {
   type ChordCommand,
   type ChordMessage,
   type ChordState,
+  label,
   type Query,
   queryLabel,
   type Waiting,
@@ -300,7 +301,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     else {
       ctx.send(query.origin, answer)
       ctx.explain?.({
-        sends: say`replies to node ${node(query.origin)}${query.do === 'put' ? '' : ', where the request started'}`,
+        sends: say`replies with ${call(label(answer))} to node ${node(query.origin)}, where the request started`,
       })
     }
     if (query.do !== 'put') return

@@ -22,8 +22,7 @@ export function learned(query: Query, owner: Id, value: string | null): Sentence
 
 /** What the owner does with a query, after "is responsible for key 14". `old`: the value until now. */
 export function servedWords({ do: verb, value }: Query, old: string | undefined): Sentence {
-  if (verb === 'get')
-    return old === undefined ? say`, but has no value for it` : say` and reads its value, ${old}`
+  if (verb === 'get') return old === undefined ? say`, but has no value for it` : say` and reads its value`
   if (verb !== 'put') return []
   if (old === undefined || old === value) return say` and ${change(`stores the value ${value}`)}`
   return say` and changes its value ${change(`from ${old} to ${value}`)}`

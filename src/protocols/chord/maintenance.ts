@@ -60,7 +60,8 @@ export function maintenance(settings: ChordSettings) {
     ctx.announce?.({
       line: 'pred.return',
       value: `${pred}`,
-      says: describePredecessorReply(idOf(ctx), to, n.predecessor, list),
+      says: say`Node ${node(ctx.self)} runs pred()`,
+      sends: describePredecessorReply(idOf(ctx), to, n.predecessor, list),
       ...routine,
     })
   }
@@ -183,7 +184,8 @@ export function maintenance(settings: ChordSettings) {
     ctx.announce?.({
       line: 'list.return',
       value: listOfNodes(list),
-      says: say`Node ${node(ctx.self)} replies to node ${node(to)} with its successor list, ${formatList(list)}`,
+      says: say`Node ${node(ctx.self)} runs get_succ_list()`,
+      sends: say`replies to node ${node(to)} with its successor list, ${formatList(list)}`,
 
       ...routine,
     })
@@ -256,10 +258,8 @@ export function maintenance(settings: ChordSettings) {
   function pong(from: Id, request: number | undefined, ctx: ChordContext): void {
     ctx.send(from, { kind: 'ack', request })
     ctx.announce?.({
-      says:
-        from === ctx.self
-          ? say`Node ${node(ctx.self)} replies to its own ping`
-          : say`Node ${node(ctx.self)} replies to the ping from node ${node(from)} to show that it is alive`,
+      says: say`Node ${node(ctx.self)} receives a ping from ${from === ctx.self ? 'itself' : say`node ${node(from)}`}`,
+      sends: say`replies to show that it is alive`,
       routine: true,
     })
   }

@@ -16,6 +16,7 @@ export function whySuccessorStays(x: Id | null, self: Id, isBetween: boolean): s
     : `, because node ${x} does not lie between them`
 }
 
+/** The `sends` clause of a reply to stabilize(). */
 export function describePredecessorReply(
   self: Id,
   to: Id,
@@ -24,9 +25,8 @@ export function describePredecessorReply(
 ): Sentence {
   const receiver = to === self ? say`itself` : say`node ${node(to)}`
   const list = successors ? `, and sends its successor list ${formatList(successors)}` : ''
-  if (predecessor === null)
-    return say`Node ${node(self)} replies to ${receiver} that it has no predecessor${list}`
-  return say`Node ${node(self)} replies to ${receiver} that its predecessor is node ${node(predecessor)}${list}`
+  if (predecessor === null) return say`replies to ${receiver} that it has no predecessor${list}`
+  return say`replies to ${receiver} that its predecessor is node ${node(predecessor)}${list}`
 }
 
 export function describeNewPredecessor(self: Id, old: Id | null, next: Id, isOldDead: boolean): Sentence {

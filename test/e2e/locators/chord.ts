@@ -14,7 +14,7 @@ const actionForm = (name: string) => ({
 export const dht = {
   node: (scope: Scope, id: number) => scope.locator(`svg [data-node="${id}"]`),
   property: (scope: Scope, name: string) => scope.locator(`[data-property="${name}"]`),
-  protocolButton: button(/^Settings/),
+  protocolButton: button(/^(Settings|Protocol)/),
   lookup: actionForm('Look up'),
   put: actionForm('Put'),
   failHalf: actionForm('Crash half'),

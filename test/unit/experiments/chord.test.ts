@@ -205,7 +205,7 @@ describe('where there is nothing to measure', () => {
     for (const figure of Object.values(summary)) expect(Number.isFinite(figure)).toBe(true)
     expect([series[0]?.points, typeof note]).toEqual([[], 'string'])
     expect(note).toMatchInlineSnapshot(
-      `"No lookup was answered: there is no path to measure, and its figures stand at 0."`,
+      `"No lookup was answered, so the path length could not be measured and is shown as 0."`,
     )
     const answered = await run('chord/failures', { nodes: 100, failed: 0.1, lookups: 20 })
     expect(answered.note).toBeUndefined()

@@ -33,7 +33,7 @@ describe('which keys move (CS162 slides 8 to 10)', () => {
     ])
     expect(nodesIn(sentenceOf(at(1), 14))).toEqual([50, 58])
     expect(plain(sentenceOf(at(1), 14)).replaceAll('\u00a0', ' ')).toMatchInlineSnapshot(
-      `"50 joins. 56 of 64 keys move in the strawman, 6 on the ring: those in [45, 50] go from 58 to 50."`,
+      `"Node 50 joins. Modulo hashing moves 56 of 64 keys. Consistent hashing moves 6: the keys in [45, 50], from node 58 to node 50."`,
     )
   })
 
@@ -42,7 +42,7 @@ describe('which keys move (CS162 slides 8 to 10)', () => {
     expect([modulo.moved.size, [...hashing.moved]]).toEqual([56, [9, 10, 11, 12, 13, 14, 15]])
     expect(nodesIn(sentenceOf(at(2), 14))).toEqual([15, 20])
     expect(plain(sentenceOf(at(2), 14)).replaceAll('\u00a0', ' ')).toMatchInlineSnapshot(
-      `"15 goes. 56 of 64 keys move in the strawman, 7 on the ring: those in [9, 15] go from 15 to 20."`,
+      `"Node 15 leaves. Modulo hashing moves 56 of 64 keys. Consistent hashing moves 7: the keys in [9, 15], from node 15 to node 20."`,
     )
   })
 
@@ -51,7 +51,7 @@ describe('which keys move (CS162 slides 8 to 10)', () => {
     expect([change, modulo.moved.size, hashing.moved.size]).toEqual([undefined, 0, 0])
     expect(nodesIn(sentenceOf(at(0), 14))).toEqual([7, 15])
     expect(plain(sentenceOf(at(0), 14))).toMatchInlineSnapshot(
-      `"key 14 is on 7 by 14 mod 8 + 1. On the ring it is on 15, the smallest identifier that is at least 14."`,
+      `"Modulo hashing puts key 14 on node 7. Consistent hashing puts it on node 15, the first node at or after identifier 14."`,
     )
   })
 

@@ -76,7 +76,7 @@ describe('C4 (CS162 slide 29): a lookup by fingers beside one by successors', ()
     const after = lookups([look, { do: 'fail', node: 20 }, look])
     expect(after.comparison(after.recording.length)?.lookups[1]?.again).toContain('20')
     expect(after.texts(after.recording.length)?.[1]).toMatchInlineSnapshot(
-      `"Fingers again, after 20 crashed: 0 hops so far"`,
+      `"Fingers again, after node 20 crashed: 0 hops so far"`,
     )
   })
 
@@ -167,7 +167,7 @@ describe('which lookups are compared', () => {
       successors: 2,
     })
     expect(progress(recording.length)).toEqual([['successor', 'failed', 1, '80 96']])
-    expect(texts(recording.length)?.[0]).toMatchInlineSnapshot(`"Successors only: no answer after 1 hop"`)
+    expect(texts(recording.length)?.[0]).toMatchInlineSnapshot(`"Successors only: failed after 1 hop"`)
   })
 
   test('while a node waits for an answer that does not come, the lookup stays on the page', () => {

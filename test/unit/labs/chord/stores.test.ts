@@ -126,7 +126,7 @@ describe('machines of a ring with virtual nodes', () => {
     const stored = a?.ids.flatMap((id) => Object.keys(recording.frame(0).state(id)?.keys ?? {}))
     expect(a?.keys).toBe(stored?.length)
     expect(a?.keys).toBe(72)
-    expect(a && loadText(a)).toMatchInlineSnapshot(`"72 keys, 36 %"`)
+    expect(a && loadText(a)).toMatchInlineSnapshot(`"72 keys, 36%"`)
   })
 
   test('replicas count once, and a machine that is down owns nothing', () => {
@@ -173,16 +173,16 @@ describe('half of a ring fails', () => {
   test('only what is whole is called 100 or 0 percent', () => {
     const texts = [1, 0.9999, 0.973, 0.0001, 0].map(shareText)
     expect(texts.map(Number.parseFloat)).toEqual([100, 99.9, 97.3, 0.1, 0])
-    expect(texts.join('; ')).toMatchInlineSnapshot(`"100 %; 99.9 %; 97.3 %; 0.1 %; 0.0 %"`)
+    expect(texts.join('; ')).toMatchInlineSnapshot(`"100%; 99.9%; 97.3%; 0.1%; 0.0%"`)
   })
 })
 
 test('a share of lookups says what it depends on: pointers, lists and timeouts', () => {
   expect(howWords({ routing: 'successor', successors: 1, waits: false })).toMatchInlineSnapshot(
-    `"by successors, lists of 1, no timeouts"`,
+    `"successors only, successor list of 1, no timeouts"`,
   )
   expect(howWords({ routing: 'finger', successors: 4, waits: true })).toMatchInlineSnapshot(
-    `"by fingers, lists of 4, with timeouts"`,
+    `"finger tables, successor list of 4, with timeouts"`,
   )
 })
 

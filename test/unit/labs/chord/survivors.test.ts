@@ -5,10 +5,10 @@ import { wayText } from '../../../../src/labs/chord/figure/Survivors.tsx'
 test('the note on survivors says whether all lookups were walked, or a part of them', () => {
   expect(wayText({ complete: true })).not.toBe(wayText({ complete: false }))
   expect(wayText({ complete: true })).toMatchInlineSnapshot(
-    `"Every live node looks up every key, through the protocol's own steps"`,
+    `"Measured by simulating a lookup of every key from every live node"`,
   )
   expect(wayText({ complete: false })).toMatchInlineSnapshot(
-    `"A part of the live nodes looks up a part of the keys, through the protocol's own steps"`,
+    `"Measured by simulating a sample of lookups from the live nodes"`,
   )
 })
 
@@ -16,7 +16,5 @@ test('a share that is not whole is not called 100 %', () => {
   const texts = [1, 0.995, 0.9999, 0.99, 0.5, 0.04, 0].map(percent)
   expect(texts.map((text) => text.match(/[\d.]+/)?.[0])).toEqual(['100', '99', '99', '99', '50', '4.0', '0'])
   expect(texts[1]).not.toBe(texts[3])
-  expect(texts.join('; ')).toMatchInlineSnapshot(
-    `"100 %; more than 99 %; more than 99 %; 99 %; 50 %; 4.0 %; 0 %"`,
-  )
+  expect(texts.join('; ')).toMatchInlineSnapshot(`"100%; more than 99%; more than 99%; 99%; 50%; 4.0%; 0%"`)
 })

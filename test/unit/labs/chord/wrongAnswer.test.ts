@@ -22,7 +22,9 @@ function wrongAtEnd(actions: readonly Document[]) {
 test('an answer from a node that does not own the key is called wrong, with the owner', () => {
   const wrong = { key: 30, answered: 42, owner: 38 }
   expect(wrongAtEnd([...crashes, lookup])).toEqual(wrong)
-  expect(wrongText(wrong)).toMatchInlineSnapshot(`"Wrong: 42 answered for key 30, which 38 owns."`)
+  expect(wrongText(wrong)).toMatchInlineSnapshot(
+    `"Wrong result: the lookup of key 30 ended at node 42, but the owner is node 38."`,
+  )
   expect(wrongAtEnd([...crashes, { do: 'get', from: 8, key: 30 }])).toEqual(wrong)
 })
 
@@ -44,7 +46,7 @@ test('compared lookups say which one was wrong: by the ring as it was when the a
   expect(lookups.map(lookupText)).toMatchInlineSnapshot(`
     [
       "Fingers: 2 hops",
-      "Fingers again, after 3 nodes crashed: 1 hop, wrong: 38 owns 30",
+      "Fingers again, after 3 nodes crashed: 1 hop, wrong result (node 38 owns key 30)",
     ]
   `)
 })

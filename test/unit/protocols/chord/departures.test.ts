@@ -198,7 +198,7 @@ describe('a part of the ring fails at once (CS162 slide 30)', () => {
     expect(recording.length).toBe(4)
     expect(recording.stopAfter(0)).toBe(4)
     expect(recording.milestones).toMatchObject([{ step: 4, id: 'failNodes(4)' }])
-    expect(recording.milestones[0]?.label).toMatchInlineSnapshot(`"4 nodes fail"`)
+    expect(recording.milestones[0]?.label).toMatchInlineSnapshot(`"4 nodes crash"`)
     expect(recording.frame(4).verdicts.some(({ holds }) => !holds)).toBe(true)
   })
 

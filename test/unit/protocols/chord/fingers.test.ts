@@ -98,7 +98,7 @@ describe('the ring 1, 8, 14, 21, 32, 38, 42, 48, 51, 56 (Stoica et al. 2003, m =
       { from: 56, to: 8, message: { kind: 'answer', owner: 56 } },
     ])
     expect(messages.map(({ message }) => label(message as ChordMessage)).join('; ')).toMatchInlineSnapshot(
-      `"next(54)?; next = 51; next(54)?; next = 56; lookup(54); at 56"`,
+      `"next(54)?; next = 51; next(54)?; next = 56; lookup(54); owner = 56"`,
     )
   })
 

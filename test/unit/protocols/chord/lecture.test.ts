@@ -112,7 +112,7 @@ describe('C1 (CS162 slide 13): lookup(37) by successor pointers', () => {
       [44, 4, 'answer'],
     ])
     const labels = recording.messages.map(({ message }) => label(message as ChordMessage))
-    expect([...new Set(labels)].join('; ')).toMatchInlineSnapshot(`"lookup(37); at 44"`)
+    expect([...new Set(labels)].join('; ')).toMatchInlineSnapshot(`"lookup(37); owner = 44"`)
   })
 
   test('a node answers for its own keys at once, with no message', () => {
@@ -224,7 +224,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
 
   test('the narration at slide 19 tells the change that the arrival of notify(50) will make', () => {
     expect(plain(captionOf(recording.frame(10), chord, ''))).toMatchInlineSnapshot(
-      `"50 sends notify(50) to its successor 58. When it arrives, 58 changes its predecessor from 44 to 50."`,
+      `"Node 50 keeps node 58 as its successor, because node 44 does not lie between them. It sends notify(50) to announce itself to node 58."`,
     )
   })
 
@@ -256,7 +256,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
     expect(new Set(Object.values(others))).toEqual(new Set(['holds']))
     expect(result.expect.map(({ met }) => met)).toEqual(result.expect.map(() => true))
     expect(recording.milestones.at(-1)).toMatchObject({ step: 16, id: 'ringRepaired()' })
-    expect(recording.milestones.at(-1)?.label).toMatchInlineSnapshot(`"ring repaired"`)
+    expect(recording.milestones.at(-1)?.label).toMatchInlineSnapshot(`"Join complete"`)
   })
 
   test('it is ideal at the end only: while 50 joins, a pointer is missing', () => {

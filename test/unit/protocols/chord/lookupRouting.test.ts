@@ -26,10 +26,10 @@ describe('C4 (CS162 slide 29): key 42 from 80, by fingers and by successors on t
     ])
     expect(recording.milestones.map(({ label }) => label)).toMatchInlineSnapshot(`
       [
-        "lookup by fingers",
-        "45 found, 3 hops",
-        "lookup by successors",
-        "45 found, 5 hops",
+        "Lookup with fingers",
+        "Owner is node 45 (3 hops)",
+        "Lookup with successors",
+        "Owner is node 45 (5 hops)",
       ]
     `)
   })
@@ -41,7 +41,7 @@ describe('C4 (CS162 slide 29): key 42 from 80, by fingers and by successors on t
       { line: 'closest.for', fingerIndex: 6 },
       { line: 'closest.return', value: '20' },
     ])
-    expect(notes?.map(({ value }) => value).join('; ')).toMatchInlineSnapshot(`"20 ∈ (80, 42); i is 6; 20"`)
+    expect(notes?.map(({ value }) => value).join('; ')).toMatchInlineSnapshot(`"20 ∈ (80, 42); i = 6; 20"`)
   })
 
   test('20 tries 96, 80 and 45 in vain, each once, before it stops at 32', () => {
@@ -57,14 +57,14 @@ describe('C4 (CS162 slide 29): key 42 from 80, by fingers and by successors on t
   test('the narration names the finger', () => {
     const step = recording.step(1)
     expect(step && narratePlainly(step, chord)).toMatchInlineSnapshot(
-      `"80 finds that its finger 6, 20, is the closest before key 42. It sends lookup(42) to 20."`,
+      `"Node 80 finds that its closest preceding node for key 42 is node 20 (finger 6). It sends lookup(42) to node 20."`,
     )
   })
 
   test('a lookup by successors names the next node beside its line', () => {
     const note = recording.step(6)?.notes.find(({ line }) => line === 'lookup.successor')
     expect(note?.value).toContain('96')
-    expect(note?.value).toMatchInlineSnapshot(`"n′ is 96"`)
+    expect(note?.value).toMatchInlineSnapshot(`"n′ = 96"`)
   })
 
   test('the listing has the line that a lookup by successors runs', () => {
@@ -99,10 +99,10 @@ test('an iterative lookup by fingers names how each node on the way came to its 
     { from: 20, to: 80, message: { kind: 'next', next: 32 } },
   ])
   expect(says[0]).toMatchInlineSnapshot(
-    `"80 finds that its finger 6, 20, is the closest before key 42. It asks 20 which node comes next."`,
+    `"Node 80 finds that its closest preceding node for key 42 is node 20 (finger 6). It asks node 20 for the next hop."`,
   )
   expect(says[1]).toMatchInlineSnapshot(
-    `"20 finds that its successor 32 is the closest before key 42. It answers next = 32 to 80."`,
+    `"Node 20 finds that its closest preceding node for key 42 is node 32 (its successor). It replies to node 80 with next = 32."`,
   )
   expect(recording.step(2)?.notes.some(({ line }) => line === 'closest.if')).toBe(true)
 })
@@ -119,13 +119,13 @@ test('after a timeout the finger that did not answer is passed over, and the sen
   )
   const step = recording.steps.find(({ kind }) => kind === 'timer')
   expect(step && narratePlainly(step, chord)).toMatchInlineSnapshot(
-    `"80 gets no answer from 20 within 31 ms. It finds that its finger 5, 112, is the closest before key 42. It sends lookup(42) to 112."`,
+    `"Node 80 gets no reply from node 20 within 31 ms. It picks node 112 (finger 5) instead. It sends lookup(42) to node 112."`,
   )
   expect(step?.notes.filter(({ line }) => line === 'closest.if')).toMatchObject([
     { candidate: { node: 20, isDead: true }, outcome: false },
     { candidate: { node: 112, key: 42, isDead: false }, outcome: true },
   ])
-  expect(step?.notes.find(({ line }) => line === 'closest.if')?.value).toMatchInlineSnapshot(`"20 answers"`)
+  expect(step?.notes.find(({ line }) => line === 'closest.if')?.value).toMatchInlineSnapshot(`"20 is alive"`)
 })
 
 test('a routing that does not exist is a fault of its field', () => {

@@ -99,7 +99,7 @@ describe('properties on rings made by hand (Zave 2017; Liben-Nowell et al. 2002)
     const found = chordProperties.properties.findIndex(({ name }) => name === 'EveryKeyFound')
     const withoutKeys = verdictsOf(world({ 4: [4, 4] }))[found]
     expect(withoutKeys?.isUndecided).toBe(true)
-    expect(withoutKeys?.outside).toMatchInlineSnapshot(`"no keys"`)
+    expect(withoutKeys?.outside).toMatchInlineSnapshot(`"no keys stored"`)
     // A key that all nodes took with them is lost, not absent.
     expect(where('EveryKeyFound', world({ 4: [4, 4, [2]] }, [4]))).toEqual([2])
   })
@@ -326,8 +326,8 @@ describe('who comes and goes', () => {
     const [during, after] = [7, 8].map((step) => recording.frame(step).verdicts[ideal])
     expect([during?.isUndecided, after?.isUndecided]).toEqual([true, true])
     expect(during?.outside).not.toBe(after?.outside)
-    expect(during?.outside).toMatchInlineSnapshot(`"while nodes crash"`)
-    expect(after?.outside).toMatchInlineSnapshot(`"no live node"`)
+    expect(during?.outside).toMatchInlineSnapshot(`"not checked while nodes are crashing"`)
+    expect(after?.outside).toMatchInlineSnapshot(`"no live nodes"`)
     expect(chordResult(all('fail', 'recover')).properties.Ideal).toBe('holds')
   })
 
@@ -395,7 +395,7 @@ describe('who comes and goes', () => {
     expect(recording.frame(11).verdicts[found]).toEqual({ holds: false, where: [46, 48] })
     expect(recording.step(12)?.kind).toBe('drop')
     expect(recording.frame(12).verdicts[found]?.isUndecided).toBe(true)
-    expect(recording.frame(12).verdicts[found]?.outside).toMatchInlineSnapshot(`"no keys"`)
+    expect(recording.frame(12).verdicts[found]?.outside).toMatchInlineSnapshot(`"no keys stored"`)
   })
 
   test('placement "hash": identifiers are the leading bits of SHA-1 names (Stoica et al. 2003, IV-B)', () => {

@@ -54,7 +54,7 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
       { to: 20, message: { kind: 'askPredecessor' } },
     ])
     expect(timeout && narratePlainly(timeout, chord as never)).toMatchInlineSnapshot(
-      `"8 gets no answer from 15 and changes its successor from 15 to 20. It asks its successor 20 for its predecessor."`,
+      `"Node 8 gets no reply from node 15, so it makes node 20 its successor. It asks its successor, node 20, for node 20’s predecessor."`,
     )
   })
 
@@ -193,9 +193,9 @@ test('slide 13 has no timeouts: a lookup that meets a dead node is lost, and the
   }
   expect(lost(1)).not.toBe(lost(2))
   expect(lost(1)).toMatchInlineSnapshot(
-    `"lookup(42) from 80 is lost: 20 is down. No answer will come: only with a successor list does 80 time out and go on."`,
+    `"lookup(42) from node 80 is lost, because node 20 is down. Node 80 has no successor list, so it will not time out and retry."`,
   )
-  expect(lost(2)).toMatchInlineSnapshot(`"lookup(42) from 80 is lost: 20 is down."`)
+  expect(lost(2)).toMatchInlineSnapshot(`"lookup(42) from node 80 is lost, because node 20 is down."`)
 })
 
 test('a node that answers in the place of a dead owner holds a copy, until it knows the key to be its own', () => {

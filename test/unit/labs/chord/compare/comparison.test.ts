@@ -51,7 +51,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
     ])
     expect(end.map(({ violated }) => violated)).toEqual([[], ['AtMostOneRing', 'ValidSuccessorList'], []])
     expect(summaryWords(end)).toMatchInlineSnapshot(
-      `"lecture: one ring; paper: two rings, breaks At most one ring, Lists without gaps; corrected: one ring."`,
+      `"lecture: one ring; paper: two rings, violates “At most one ring exists”, “Successor lists skip no live node”; corrected: one ring."`,
     )
   })
 
@@ -60,7 +60,9 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
     const [lecture, , corrected] = at(comparison, comparison.alignment.length)
     expect(lecture?.goingOn).toBe('')
     expect(corrected?.goingOn.match(/\d+/g)).toEqual(['25', '60', '60', '25'])
-    expect(corrected?.goingOn).toMatchInlineSnapshot(`"25’s list goes on to 60; 60’s list goes on to 25"`)
+    expect(corrected?.goingOn).toMatchInlineSnapshot(
+      `"Node 25’s first live successor is node 60; Node 60’s first live successor is node 25"`,
+    )
   })
 
   test('only a wrong number of rings is marked; what else is broken is named', async () => {
@@ -72,7 +74,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
       false,
       ['ValidSuccessorList'],
     ])
-    expect(paper?.broken).toMatchInlineSnapshot(`"breaks Lists without gaps"`)
+    expect(paper?.broken).toMatchInlineSnapshot(`"violates “Successor lists skip no live node”"`)
   })
 
   test('Zave’s own invariant is judged under her version alone', async () => {
@@ -93,7 +95,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
     const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
     const breaks = comparison.alignment.positionOf(1, 38)
     expect(actionAt(comparison, breaks)).toMatchObject({ do: 'fail', node: 19 })
-    expect(placeWords(comparison, breaks)).toMatchInlineSnapshot(`"action 8 of 10: fail 19"`)
+    expect(placeWords(comparison, breaks)).toMatchInlineSnapshot(`"Action 8 of 10: fail 19"`)
     expect(at(comparison, breaks - 1).map(({ broken }) => broken)).toEqual([undefined, undefined, undefined])
     const paper = at(comparison, breaks)[1]
     expect(paper?.standings.find(({ property }) => property.name === 'AtMostOneRing')).toMatchObject({
@@ -121,7 +123,7 @@ test('Zave 2012, figure "AtLeastOneRing": the paper has no ring in the end, the 
   expect(end[1]?.rings).toMatchInlineSnapshot(`"no ring"`)
   expect(actionAt(comparison, comparison.columns[1]?.broken[0]?.from)).toBe(comparison.script[7])
   expect(placeWords(comparison, comparison.columns[1]?.broken[0]?.from)).toMatchInlineSnapshot(
-    `"action 8 of 8: stabilize 6"`,
+    `"Action 8 of 8: stabilize 6"`,
   )
 })
 
@@ -129,8 +131,8 @@ test('where all say the same, it is said once', async () => {
   const comparison = await comparisonOf(publicScenario('chord-join-50'))
   const [{ rings }] = at(comparison, 0)
   expect(summaryWords(at(comparison, 0)).split(rings)).toHaveLength(2)
-  expect(summaryWords(at(comparison, 0))).toMatchInlineSnapshot(`"All three: one ring."`)
-  expect(placeWords(comparison, 0)).toMatchInlineSnapshot(`"the start"`)
+  expect(summaryWords(at(comparison, 0))).toMatchInlineSnapshot(`"All three versions: one ring."`)
+  expect(placeWords(comparison, 0)).toMatchInlineSnapshot(`"Start"`)
 })
 
 test('at the last position every run is at its end, routine included', async () => {

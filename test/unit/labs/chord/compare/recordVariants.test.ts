@@ -33,7 +33,7 @@ describe('a scenario under the three variants', () => {
     ]
     expect([configOf(paper).successors, configOf(corrected).successors]).toEqual([1, 2])
     expect([paper.notes.length, corrected.notes.length]).toEqual([0, 1])
-    expect(corrected.notes[0]).toMatchInlineSnapshot(`"lists of 2 successors instead of 1"`)
+    expect(corrected.notes[0]).toMatchInlineSnapshot(`"the successor list has length 2 instead of 1"`)
   })
 
   test('each is a scenario that can be read back, however long its title is', () => {
@@ -86,8 +86,12 @@ describe('what was done by hand', () => {
     expect(dropped.map((step) => step?.index)).toEqual([11, 21, 16])
     for (const step of dropped) expect([step?.from, step?.input]).toMatchObject([50, { kind: 'notify' }])
     expect(runs.map(({ notes }) => notes.length)).toEqual([0, 1, 2])
-    expect(runs[1]?.notes.at(-1)).toMatchInlineSnapshot(`"drop notify(50) after step 20 instead of 10"`)
-    expect(runs[2]?.notes.at(-1)).toMatchInlineSnapshot(`"drop notify(50) after step 15 instead of 10"`)
+    expect(runs[1]?.notes.at(-1)).toMatchInlineSnapshot(
+      `"drop notify(50) happens after step 20 instead of step 10"`,
+    )
+    expect(runs[2]?.notes.at(-1)).toMatchInlineSnapshot(
+      `"drop notify(50) happens after step 15 instead of step 10"`,
+    )
   })
 
   test('the run with it is the run of the scenario that is opened in the lab', async () => {
@@ -107,7 +111,9 @@ describe('what was done by hand', () => {
     expect(own?.recording.messages[0]?.lost).toBe('dropped')
     expect(corrected?.recording.messages).toEqual([])
     expect(corrected?.notes).toHaveLength(1)
-    expect(corrected?.notes[0]).toMatchInlineSnapshot(`"no drop list?: this run sends no such message"`)
+    expect(corrected?.notes[0]).toMatchInlineSnapshot(
+      `"drop successors? is skipped, because this version does not send that message"`,
+    )
     expect(corrected?.scenario.actions).toHaveLength(1)
   })
 
