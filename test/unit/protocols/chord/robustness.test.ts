@@ -219,10 +219,10 @@ test('a node that answers in the place of a dead owner holds a copy, until it kn
   expect(answers).toHaveLength(2)
   expect(answers[0]).not.toBe(answers[1])
   expect(answers[0]).toMatchInlineSnapshot(
-    `"20 holds a copy of key 14 and stores V14 under it. It sends the answer V14 to 4."`,
+    `"Node 20 holds a replica of key 14 and reads its value. It replies with V14 to node 4, where the request started."`,
   )
   expect(answers[1]).toMatchInlineSnapshot(
-    `"20 is responsible for key 14 and stores V14 under it. It sends the answer V14 to 4."`,
+    `"Node 20 is responsible for key 14 and reads its value. It replies with V14 to node 4, where the request started."`,
   )
   expect(recording.milestones.at(-1)?.id).toBe('read(20, 14)')
 })
