@@ -19,40 +19,39 @@ const MEASURED_ms = 2
 const TIMED_ms = 40
 
 const ROUND = `${SHARING} frameworks`
-const SORTED = 'frameworks kept in order'
-const SCANNED = 'every framework looked at'
+const SORTED = 'sorted list of frameworks'
+const SCANNED = 'scan of all frameworks'
 
 /** What one allocation costs the master as the cluster grows (NSDI 2011, section 6.4: scalability). */
 export const allocatorScale: Experiment = {
   name: 'mesos/allocator-scale',
-  title: 'What an allocation costs',
+  title: 'Scalability of the allocator',
   summary:
-    'How long the master takes to give out all agents, and how often it compares two frameworks for each of them.',
+    'Measures how long the master takes to allocate all agents, and how many comparisons between frameworks it needs per agent.',
   parameters: [
-    count('agents', 'Agents that are given out, one after the other.', 2000, 50_000),
-    count('frameworks', 'Frameworks that the summary is about.', 200, 1000),
-    { ...SEED, meaning: 'Draws how large each agent is in the allocation that is timed.' },
+    count('agents', 'Number of agents to allocate in one round.', 2000, 50_000),
+    count('frameworks', 'Number of frameworks used for the summary figures.', 200, 1000),
+    { ...SEED, meaning: 'Random seed for the agent sizes in the timed allocation round.' },
   ],
   figures: {
-    round_ms:
-      'Milliseconds that one allocation of all agents takes on this computer; no two runs measure the same.',
-    comparisons: 'Comparisons of two frameworks for each agent.',
-    scan: 'The same if the master looked at every framework for each agent.',
-    fewest: 'Agents of the framework that gets fewest.',
-    most: 'Agents of the framework that gets most.',
+    round_ms: 'Time for one allocation round on this computer, in milliseconds. It varies from run to run.',
+    comparisons: 'Comparisons between frameworks per agent, when the master keeps the frameworks sorted.',
+    scan: 'Comparisons per agent if the master scanned all frameworks for each agent.',
+    fewest: 'Smallest number of agents that any framework receives.',
+    most: 'Largest number of agents that any framework receives.',
   },
   charts: [
     {
-      title: 'Time of an allocation',
-      x: { label: 'agents', scale: 'log10' },
-      y: { label: 'ms', scale: 'log10' },
+      title: 'Time per allocation round',
+      x: { label: 'Number of agents', scale: 'log10' },
+      y: { label: 'Time (ms)', scale: 'log10' },
       kind: 'line',
       shows: [ROUND],
     },
     {
-      title: 'Comparisons an agent',
-      x: { label: 'frameworks', scale: 'log10' },
-      y: { label: 'comparisons', scale: 'log10' },
+      title: 'Comparisons per agent',
+      x: { label: 'Number of frameworks', scale: 'log10' },
+      y: { label: 'Comparisons', scale: 'log10' },
       kind: 'line',
       shows: [SORTED, SCANNED],
     },

@@ -25,31 +25,33 @@ export const delayScheduling: Experiment = {
   name: 'mesos/delay-scheduling',
   title: 'Delay scheduling',
   summary:
-    'How many tasks run where their input is, on parts of the cluster and on all of it, by how long jobs wait for it.',
+    'Measures data locality, the fraction of tasks that run on an agent that stores their input, as jobs wait longer for such an agent.',
   parameters: [
     {
       kind: 'choice',
       name: 'scheduler',
-      meaning: 'static: each framework on agents of its own. mesos: all on all agents, by offers.',
+      meaning:
+        'static: each framework has its own partition of the agents. mesos: all frameworks share all agents through offers.',
       default: 'mesos',
       options: ['static', 'mesos'],
     },
     {
       kind: 'number',
       name: 'wait_s',
-      meaning: 'Seconds that a job waits for its input; 0: it takes what is offered.',
+      meaning:
+        'Seconds that a job waits for an agent that stores its input. With 0, the job accepts any offer.',
       default: 5,
       min: 0,
       max: 600,
     },
-    count('nodes', 'Agents; each runs four tasks at a time.', 93, 500, REPLICAS),
-    count('frameworks', 'Frameworks that share them.', 16, 20),
-    count('jobs', 'Jobs in all.', 200, 1000),
-    count('tasks', 'Tasks of a job; each reads a block with three copies.', 10, 1000),
+    count('nodes', 'Number of agents. Each agent runs four tasks at a time.', 93, 500, REPLICAS),
+    count('frameworks', 'Number of frameworks that share the agents.', 16, 20),
+    count('jobs', 'Total number of jobs.', 200, 1000),
+    count('tasks', 'Number of tasks per job. Each task reads one block, which has three replicas.', 10, 1000),
     {
       kind: 'number',
       name: 'task_s',
-      meaning: 'Seconds of a task, on average.',
+      meaning: 'Average task duration in seconds.',
       default: 10,
       min: 1,
       max: 1000,
@@ -57,7 +59,7 @@ export const delayScheduling: Experiment = {
     {
       kind: 'number',
       name: 'load',
-      meaning: 'Work that comes, as a share of what the agents can do meanwhile.',
+      meaning: 'Arriving work as a fraction of the cluster’s capacity.',
       default: 0.85,
       min: 0.05,
       max: 2,
@@ -65,24 +67,24 @@ export const delayScheduling: Experiment = {
     SEED,
   ],
   figures: {
-    local: 'Share of the tasks that ran on an agent with their input.',
+    local: 'Fraction of tasks that ran on an agent that stores their input.',
     meanJob_s:
-      'Seconds from a job’s coming to its end, on average. Reading from another agent costs no time here: it shows what waiting costs.',
+      'Average time from a job’s arrival to its completion, in seconds. Remote reads take no extra time here, so this shows only the cost of waiting.',
   },
   published: [{ figure: 'local', value: 0.18, source: SOURCE, when: { scheduler: 'static' } }],
   charts: [JOB_TIMES],
   sweeps: [
     {
-      title: 'Local tasks against the wait',
+      title: 'Data locality vs. waiting time',
       parameter: 'wait_s',
       values: WAITS_s,
       figures: [{ figure: 'local', name: 'measured' }],
-      x: { label: 's that a job waits', scale: 'linear', from: 0 },
-      y: { label: 'share of the tasks', scale: 'linear', from: 0, to: 1 },
+      x: { label: 'Maximum wait for a local agent (s)', scale: 'linear', from: 0 },
+      y: { label: 'Fraction of tasks that are local', scale: 'linear', from: 0, to: 1 },
       // It says above 90 % of the first.
       reference: [
         {
-          name: 'the paper',
+          name: 'Mesos paper',
           source: SOURCE,
           points: [
             [1, 0.9],
@@ -96,7 +98,7 @@ export const delayScheduling: Experiment = {
   faults(values) {
     const most = Math.floor(LIMITS.actions / numberOf(values, 'jobs'))
     return numberOf(values, 'tasks') > most
-      ? [aboveLimit('tasks', `${most} of each of so many jobs`, values.tasks)]
+      ? [aboveLimit('tasks', `${most} tasks per job with this number of jobs`, values.tasks)]
       : []
   },
   async run(values, control) {

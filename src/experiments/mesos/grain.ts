@@ -12,14 +12,14 @@ const GRAINS_s = [10, 20, 50, 100, 200]
 /** Coarse against fine grain: the same jobs, cut into few long tasks or into many short ones (CS162 slide 52). */
 export const grain: Experiment = {
   name: 'mesos/grain',
-  title: 'Coarse against fine grain',
+  title: 'Coarse-grained vs. fine-grained sharing',
   summary:
-    'Large jobs, cut into few long tasks or many short ones: how long small jobs of another framework wait, and what crashes undo.',
+    'Splits large jobs into a few long tasks or many short tasks. Measures how long another framework’s small jobs wait and how much work is lost in crashes.',
   parameters: [
     {
       kind: 'number',
       name: 'task_s',
-      meaning: 'The grain: seconds that a task of a large job takes.',
+      meaning: 'Task granularity: the duration of each task of a large job, in seconds.',
       default: 10,
       min: 1,
       max: 10_000,
@@ -27,43 +27,49 @@ export const grain: Experiment = {
     {
       kind: 'number',
       name: 'job_s',
-      meaning: 'Seconds for which a large job keeps all agents busy.',
+      meaning: 'Size of a large job: the number of seconds for which it keeps all agents busy.',
       default: 200,
       min: 10,
       max: 10_000,
     },
-    count('jobs', 'Large jobs in all; small ones come every 15 s.', 5, 50),
-    count('agents', 'Agents; each runs four tasks at a time.', 20, 500),
-    count('crashes', 'Agents that crash, one after the other; each is back after a minute.', 10, 100, 0),
+    count('jobs', 'Number of large jobs. A small job arrives every 15 s.', 5, 50),
+    count('agents', 'Number of agents. Each agent runs four tasks at a time.', 20, 500),
+    count(
+      'crashes',
+      'Number of agent crashes, one at a time. Each agent recovers after one minute.',
+      10,
+      100,
+      0,
+    ),
     SEED,
   ],
   figures: {
-    meanWait_s: 'Seconds from a small job’s coming to the start of its first task, on average.',
-    meanSmall_s: 'Seconds from a small job’s coming to its end, on average.',
-    meanLarge_s: 'The same of a large job.',
-    lost_s: 'Work that crashes undid, in seconds of one CPU.',
+    meanWait_s: 'Average time from a small job’s arrival to the start of its first task, in seconds.',
+    meanSmall_s: 'Average time from a small job’s arrival to its completion, in seconds.',
+    meanLarge_s: 'Average time from a large job’s arrival to its completion, in seconds.',
+    lost_s: 'Work lost in crashes, in CPU-seconds.',
   },
-  charts: [{ ...JOB_TIMES, title: 'Small jobs done within a time' }],
+  charts: [{ ...JOB_TIMES, title: 'Completion times of small jobs (CDF)' }],
   sweeps: [
     {
-      title: 'Small jobs against the grain of the large ones',
+      title: 'Delay of small jobs vs. task granularity',
       parameter: 'task_s',
       values: GRAINS_s,
       figures: [
-        { figure: 'meanSmall_s', name: 'until it is done' },
-        { figure: 'meanWait_s', name: 'until its first task starts' },
+        { figure: 'meanSmall_s', name: 'until the job finishes' },
+        { figure: 'meanWait_s', name: 'until the first task starts' },
       ],
-      x: { label: 's that a task of a large job takes', scale: 'log10' },
-      y: { label: 's since a small job came, mean', scale: 'linear', from: 0 },
+      x: { label: 'Task duration in large jobs (s)', scale: 'log10' },
+      y: { label: 'Mean time after arrival (s)', scale: 'linear', from: 0 },
       reference: [],
     },
     {
-      title: 'Work lost in crashes against the grain',
+      title: 'Work lost in crashes vs. task granularity',
       parameter: 'task_s',
       values: GRAINS_s,
       figures: [{ figure: 'lost_s', name: 'measured' }],
-      x: { label: 's that a task of a large job takes', scale: 'log10' },
-      y: { label: 's of one CPU', scale: 'linear', from: 0 },
+      x: { label: 'Task duration in large jobs (s)', scale: 'log10' },
+      y: { label: 'Lost work (CPU-seconds)', scale: 'linear', from: 0 },
       reference: [],
     },
   ],
@@ -71,7 +77,7 @@ export const grain: Experiment = {
     const work_s = numberOf(values, 'agents') * SLOTS * numberOf(values, 'job_s')
     const least = Math.ceil(work_s / MESOS_LIMITS.tasks)
     return numberOf(values, 'task_s') < least
-      ? [unmetRequirement('task_s', `at least ${least} for jobs of so much work`, values.task_s)]
+      ? [unmetRequirement('task_s', `at least ${least} for jobs of this size`, values.task_s)]
       : []
   },
   async run(values, control) {

@@ -1,13 +1,13 @@
 import type { Chart, Series } from '../experiment.ts'
 import { ascending } from '../statistics.ts'
 
-const NAME = 'jobs done'
+const NAME = 'completed jobs'
 
 /** How long the jobs of a run took, from their coming to the end of their last task. */
 export const JOB_TIMES: Chart = {
-  title: 'Jobs done within a time',
-  x: { label: 's since the job came', scale: 'linear', from: 0 },
-  y: { label: 'share of the jobs', scale: 'linear', from: 0, to: 1 },
+  title: 'Job completion times (CDF)',
+  x: { label: 'Time since the job arrived (s)', scale: 'linear', from: 0 },
+  y: { label: 'Fraction of jobs completed', scale: 'linear', from: 0, to: 1 },
   kind: 'line',
   shows: [NAME],
 }

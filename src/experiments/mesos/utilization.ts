@@ -7,14 +7,15 @@ import { ARCHITECTURES, type Outcome, outcomeOf } from './utilizationRun.ts'
 /** Static partition, global scheduler, offers and shared state on one workload (CS162 slides 48 to 57). */
 export const utilization: Experiment = {
   name: 'mesos/utilization',
-  title: 'One workload, four architectures',
-  summary: 'How busy a cluster is, and how long tasks wait, by who decides where a task runs.',
+  title: 'Utilization of four scheduler architectures',
+  summary:
+    'Runs the same workload under four scheduler architectures and compares cluster utilization and task waiting time.',
   parameters: [
-    count('nodes', 'Machines; the workload grows with them.', 8, 100, 4),
+    count('nodes', 'Number of machines. The workload grows in proportion.', 8, 100, 4),
     {
       kind: 'choice',
       name: 'scheduler',
-      meaning: 'The architecture that the summary is about; the curves show all four.',
+      meaning: 'The architecture used for the summary figures. The chart shows all four.',
       default: 'mesos',
       options: ARCHITECTURES,
     },
@@ -22,24 +23,25 @@ export const utilization: Experiment = {
       kind: 'choice',
       name: 'load',
       meaning:
-        'bursts: now one framework has much to do, now the other. even: both always have as much. slow: the bursts, but MPI thinks for 8 s instead of 2 s.',
+        'bursts: the two frameworks are busy at different times. even: both have the same load all the time. slow: like bursts, but MPI needs 8 s per scheduling decision instead of 2 s.',
       default: 'bursts',
       options: LOAD_NAMES,
     },
     SEED,
   ],
   figures: {
-    utilization: 'Share of the machines’ time, from the first task to the end of the last, that tasks ran.',
-    meanWait_s: 'Seconds from a task’s coming to its start, on average.',
-    makespan_s: 'Seconds from the first task’s coming to the last one’s end.',
-    decisions: 'How often somebody decided: a plan, a job on one’s own machines, an offer, a commit.',
-    conflicts: 'Tasks that found their machine taken.',
+    utilization: 'Fraction of machine time spent running tasks, until the last task finishes.',
+    meanWait_s: 'Average time from a task’s arrival to its start, in seconds.',
+    makespan_s: 'Time from the arrival of the first task to the end of the last task, in seconds.',
+    decisions:
+      'Number of scheduling decisions: global plans, jobs placed in a partition, answered offers, or commits.',
+    conflicts: 'Number of task placements that failed because another framework had taken the machine.',
   },
   charts: [
     {
-      title: 'Machines at work',
-      x: { label: 's since the first tasks came', scale: 'linear', from: 0 },
-      y: { label: 'share of the machines', scale: 'linear', from: 0, to: 1 },
+      title: 'Utilization over time',
+      x: { label: 'Time since the first tasks arrived (s)', scale: 'linear', from: 0 },
+      y: { label: 'Fraction of machines that are busy', scale: 'linear', from: 0, to: 1 },
       kind: 'line',
       shows: ARCHITECTURES,
     },

@@ -80,16 +80,16 @@ export interface Workload {
 export const loadOf = (load: Workload['load']): Load => ({ ...LOADS, ...GRAINS })[load]
 
 const LOAD_TITLES: Readonly<Record<Workload['load'], string>> = {
-  coarse: 'Few long tasks',
+  coarse: 'A few long tasks',
   fine: 'Many short tasks',
-  bursts: 'Bursts',
-  even: 'An even load',
-  slow: 'Bursts and long thinking',
+  bursts: 'Bursty load',
+  even: 'Even load',
+  slow: 'Bursty load with slow decisions',
 }
 const SCHEDULER_TITLES: Readonly<Record<SchedulerName, string>> = {
-  static: 'static partition',
+  static: 'static partitioning',
   global: 'global scheduler',
-  mesos: 'offers',
+  mesos: 'Mesos offers',
   sharedState: 'shared state',
 }
 

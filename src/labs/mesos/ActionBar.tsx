@@ -24,15 +24,15 @@ const amount = { kind: 'integer', min: 1, max: 1000 } as const
 const seconds = { kind: 'integer', min: 1, max: MESOS_LIMITS.seconds } as const
 /** What a task takes, in the forms. */
 const TASK: readonly ActionField[] = [
-  { name: 'cpus', label: 'CPUs, each', ...amount, initial: '2' },
-  { name: 'mem_gb', label: 'Memory in GB, each', ...amount, initial: '4' },
-  { name: 'duration_s', label: 'Takes, in seconds', ...seconds, initial: '5' },
+  { name: 'cpus', label: 'CPUs per task', ...amount, initial: '2' },
+  { name: 'mem_gb', label: 'Memory per task (GB)', ...amount, initial: '4' },
+  { name: 'duration_s', label: 'Task duration (s)', ...seconds, initial: '5' },
 ]
 /** How a framework may answer offers. */
 const POLICIES: readonly Option[] = [
-  { value: 'greedy', text: 'greedy: takes what fits' },
-  { value: 'delay', text: 'delay: waits for its input' },
-  { value: 'manual', text: 'by hand: you answer' },
+  { value: 'greedy', text: 'Greedy: use any offer that fits' },
+  { value: 'delay', text: 'Delay: wait for data locality' },
+  { value: 'manual', text: 'Manual: you answer the offers' },
 ]
 /** More agents than these do not fit into the form of a task, and are looked for by name. */
 export const MOST_LISTED = 8
@@ -47,7 +47,7 @@ export function AnswerButtons({ world }: { world: World<MesosState> }) {
         Answer for {answer.framework}
       </Button>
       <Button
-        title={`Everything that ${answer.framework} is offered is free for others`}
+        title={`Decline everything offered to ${answer.framework}, so that other frameworks can use it`}
         onClick={() => perform(refusalOf(answer))}
       >
         Decline all
@@ -81,7 +81,7 @@ export function ActionBar({ children }: { children?: ReactNode }) {
               options: live,
               initial: live[0] as string,
             },
-            { name: 'count', label: 'How many', kind: 'integer', min: 1, max: 100, initial: '1' },
+            { name: 'count', label: 'Number of tasks', kind: 'integer', min: 1, max: 100, initial: '1' },
             ...TASK,
             ...preferredField(names),
           ]}
@@ -96,12 +96,12 @@ export function ActionBar({ children }: { children?: ReactNode }) {
       )}
       <ActionForm
         {...control('agent')}
-        label="Add an agent"
+        label="Add agent"
         icon={<Plus size={16} aria-hidden="true" />}
         fields={[
           { name: 'name', label: 'Name', kind: 'text', initial: freeName(world, 'S') },
           { name: 'cpus', label: 'CPUs', ...amount, initial: '8' },
-          { name: 'mem_gb', label: 'Memory in GB', ...amount, initial: '16' },
+          { name: 'mem_gb', label: 'Memory (GB)', ...amount, initial: '16' },
         ]}
         onSubmit={({ name, cpus, mem_gb }) =>
           perform({
@@ -112,18 +112,18 @@ export function ActionBar({ children }: { children?: ReactNode }) {
       />
       <ActionForm
         {...control('framework')}
-        label="Add a framework"
+        label="Add framework"
         icon={<Plus size={16} aria-hidden="true" />}
         fields={[
           { name: 'name', label: 'Name', kind: 'text', initial: freeFrameworkName(world) },
           {
             name: 'policy',
-            label: 'Answers offers',
+            label: 'Scheduling policy',
             kind: 'choice',
             options: POLICIES,
             initial: 'greedy',
           },
-          { name: 'count', label: 'Tasks', kind: 'integer', min: 0, max: 100, initial: '1' },
+          { name: 'count', label: 'Number of tasks', kind: 'integer', min: 0, max: 100, initial: '1' },
           ...TASK,
         ]}
         onSubmit={({ name, policy, ...values }) =>
@@ -143,7 +143,7 @@ export function ActionBar({ children }: { children?: ReactNode }) {
       {names.length > MOST_LISTED && (
         <ActionForm
           {...control('find')}
-          label="Find an agent"
+          label="Find agent"
           fields={[{ name: 'name', label: 'Name', kind: 'text', initial: names[0] as string }]}
           onSubmit={({ name = '' }) => find(name.trim(), names)}
         />
@@ -158,8 +158,10 @@ function find(wanted: string, agents: readonly string[]): boolean {
   const found = agents.find((agent) => agent.toLowerCase() === wanted.toLowerCase())
   if (found !== undefined) useView.getState().select(found)
   else {
-    const lines = [`No agent is called “${wanted}”. They are ${agents[0]} to ${agents.at(-1)}.`]
-    useNotices.getState().show({ kind: 'error', ofPlace: true, ofStep: true, title: 'Not found', lines })
+    const lines = [`There is no agent named “${wanted}”. The agents are ${agents[0]} to ${agents.at(-1)}.`]
+    useNotices
+      .getState()
+      .show({ kind: 'error', ofPlace: true, ofStep: true, title: 'Agent not found', lines })
   }
   return found !== undefined
 }
@@ -171,7 +173,7 @@ function taskOf({ count, cpus, mem_gb, duration_s }: Values) {
 function preferredField(agents: readonly string[]): ActionField[] {
   return agents.length === 0 || agents.length > MOST_LISTED
     ? []
-    : [{ name: 'prefers', label: 'Their input is on', kind: 'set', options: agents, initial: '' }]
+    : [{ name: 'prefers', label: 'Agents that store the input', kind: 'set', options: agents, initial: '' }]
 }
 
 function preferred(agents: string | undefined): { prefers?: string[] } {

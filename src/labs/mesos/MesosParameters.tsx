@@ -19,16 +19,16 @@ export function MesosParameters() {
   return (
     <>
       <Stepper
-        label="agents"
-        title="Machines of the cluster"
+        label="Agents"
+        title="Number of agents (machines) in the cluster"
         value={agentSpecs(config.agents).length}
         min={1}
         max={MESOS_LIMITS.agents}
         onChange={(count) => edit('agents', (old) => withAgents(old, count))}
       />
       <Stepper
-        label="frameworks"
-        title="Frameworks that share the cluster"
+        label="Frameworks"
+        title="Number of frameworks that share the cluster"
         value={config.frameworks.length}
         min={1}
         max={MESOS_LIMITS.frameworks}
@@ -47,8 +47,11 @@ export function MesosParameters() {
 export function AllocationParameters({ config }: { config: MesosConfig }) {
   return (
     <>
-      <label className={styles.choice} title="The allocation module: whom the master offers to next">
-        <span className="visually-hidden">allocation module</span>
+      <label
+        className={styles.choice}
+        title="The allocation module picks the framework that gets the next offer"
+      >
+        <span className="visually-hidden">Allocation module</span>
         <select
           value={config.allocator}
           onChange={({ target }) =>
@@ -64,7 +67,9 @@ export function AllocationParameters({ config }: { config: MesosConfig }) {
       </label>
       <Interval
         config={config}
-        onChange={(seconds) => edit('the interval', (old) => ({ ...old, allocation_interval_s: seconds }))}
+        onChange={(seconds) =>
+          edit('the allocation interval', (old) => ({ ...old, allocation_interval_s: seconds }))
+        }
       />
     </>
   )
@@ -76,8 +81,8 @@ function Interval({ config, onChange }: { config: MesosConfig; onChange(seconds:
   if (fromSeconds(seconds) % fromSeconds(1) !== 0) return null
   return (
     <Stepper
-      label="every, s"
-      title="Seconds between two regular allocations"
+      label="Interval (s)"
+      title="Seconds between periodic allocation rounds"
       value={seconds}
       min={1}
       max={60}

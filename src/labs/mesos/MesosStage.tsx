@@ -83,7 +83,7 @@ function ClusterStage() {
     <Figure
       box={box}
       size={size}
-      label={`${agents.length} agents and ${frameworks.length} frameworks around a master`}
+      label={`Mesos cluster with ${agents.length} agents and ${frameworks.length} frameworks`}
       ids={ids}
       selected={selected}
       menuTitle={(id) => String(id)}
@@ -114,7 +114,7 @@ function ClusterStage() {
       messages={marks?.messages ?? []}
       zoom={layout?.zoom ?? zoom}
       twin={layers.table && <MesosTable world={world} />}
-      empty={agents.length === 0 ? 'There is no agent yet. Add one to begin.' : undefined}
+      empty={agents.length === 0 ? 'The cluster has no agents. Add an agent to begin.' : undefined}
       layers={LAYERS}
       actions={
         <ActionBar>

@@ -16,8 +16,8 @@ export function MesosTable({ world }: { world: World<MesosState> }) {
   return (
     <TwinTables>
       <TwinTable
-        caption={'Agents in the master’s book'}
-        titles={['agent', 'stands', 'has', 'allocated', 'offered', 'free', 'tasks']}
+        caption={'Agents, as recorded by the master'}
+        titles={['Agent', 'Status', 'Capacity', 'Allocated', 'Offered', 'Free', 'Tasks']}
       >
         {agents.map(({ name, total }) => {
           const entry = master.agents[name]
@@ -38,8 +38,8 @@ export function MesosTable({ world }: { world: World<MesosState> }) {
         })}
       </TwinTable>
       <TwinTable
-        caption={'Tasks of the frameworks'}
-        titles={['framework', 'task', ...(hasJobs ? ['job'] : []), 'needs', 'state', 'agent']}
+        caption={'Tasks of each framework'}
+        titles={['Framework', 'Task', ...(hasJobs ? ['Job'] : []), 'Resources', 'State', 'Agent']}
       >
         {frameworks.flatMap((framework) => {
           const state = world.state(framework)

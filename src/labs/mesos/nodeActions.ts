@@ -14,7 +14,7 @@ export function nodeActions(node: string, world: World<MesosState>): MenuItem[] 
 
 const ALLOCATE: MenuItem = {
   label: 'Allocate now',
-  hint: 'Offer what is free without waiting',
+  hint: 'Offer the free resources without waiting for the next allocation round',
   run: () => perform({ do: 'allocate' }),
 }
 
@@ -36,7 +36,7 @@ export function nodeButtons(node: string, world: World<MesosState>): MenuItem[] 
         crash,
         {
           label: 'Remove',
-          hint: 'The operator takes it out of the cluster',
+          hint: 'Remove this agent from the cluster; its tasks are lost',
           run: () => perform({ do: 'removeAgent', agent: node }),
         },
       ]
@@ -46,24 +46,24 @@ export function nodeButtons(node: string, world: World<MesosState>): MenuItem[] 
 }
 
 const RECOVER_HINTS: Readonly<Record<MesosState['role'], string>> = {
-  agent: 'It comes back empty and registers',
-  framework: 'It comes back with what it knew',
-  master: 'It comes back without its book, and learns from the others what runs',
+  agent: 'The agent restarts without tasks and registers again',
+  framework: 'The scheduler restarts with the state that it had before the crash',
+  master: 'The master restarts and rebuilds its state from the agents and frameworks',
 }
 
 function crashHint({ role }: MesosState): string {
-  if (role === 'agent') return 'Its tasks are lost; the master learns it from missing reports'
+  if (role === 'agent') return 'The agent’s tasks are lost; the master detects the crash from missed reports'
   return role === 'framework'
-    ? 'Its tasks go on; the master takes its offers back after a while'
-    : 'Tasks go on; nobody makes offers until a master leads again'
+    ? 'The framework’s tasks keep running; the master later rescinds its offers'
+    : 'Tasks keep running, but no offers are made without a leading master'
 }
 
 function answersOf(framework: string, { offers }: FrameworkState): MenuItem[] {
   if (offers.length === 0) return []
   return [
     {
-      label: 'Decline the offer',
-      hint: 'Everything in it is free for others',
+      label: 'Decline offer',
+      hint: 'Return all offered resources to the master',
       run: () => perform({ do: 'decline', framework }),
     },
   ]
@@ -73,21 +73,21 @@ function answersOf(framework: string, { offers }: FrameworkState): MenuItem[] {
 function policyItem(framework: string, { policy }: FrameworkState): MenuItem {
   return policy === 'manual'
     ? {
-        label: 'Let it answer',
-        hint: 'Its scheduler takes what fits; the run begins anew',
-        run: () => changeFramework(framework, 'the policy', { policy: 'greedy' }),
+        label: 'Schedule automatically',
+        hint: 'Let the framework’s scheduler answer offers; this restarts the run',
+        run: () => changeFramework(framework, 'the scheduling policy', { policy: 'greedy' }),
       }
     : {
-        label: 'Answer for it',
-        hint: 'You take the place of its scheduler; the run begins anew',
-        run: () => changeFramework(framework, 'the policy', { policy: 'manual' }),
+        label: 'Schedule manually',
+        hint: 'Answer this framework’s offers yourself; this restarts the run',
+        run: () => changeFramework(framework, 'the scheduling policy', { policy: 'manual' }),
       }
 }
 
 function removal(framework: string): MenuItem {
   return {
     label: 'Remove',
-    hint: 'The operator ends it; its tasks are killed',
+    hint: 'Remove this framework from the cluster and kill its tasks',
     run: () => perform({ do: 'removeFramework', framework }),
   }
 }

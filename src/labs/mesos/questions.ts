@@ -3,6 +3,7 @@ import { narrateArrival } from '../../engine/record/narrate.ts'
 import { type MesosMessage, shortList } from '../../protocols/mesos/messages.ts'
 import { plus, usable, words } from '../../protocols/mesos/resources.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
+import { theMaster } from '../../protocols/mesos/subjects.ts'
 import { type Asker, nodeChoice, sentBy } from '../../scene/predict/question.ts'
 
 const askOffered: Asker = (step, trace) => {
@@ -12,13 +13,13 @@ const askOffered: Asker = (step, trace) => {
   return {
     kind: 'offered',
     reason: plain(narrateArrival(step, trace.names) ?? []),
-    asks: say`${node(step.node)} has resources to give out. Which framework is offered next?`,
+    asks: say`${theMaster(step.node)} has free resources. Which framework gets the next offer?`,
     choices: Object.entries(master.frameworks).map(([name, { allocated, offered, suppressed }]) => {
       const held = plus(allocated, offered)
       return {
         ...nodeChoice(name, name === offer.to),
         detail: `holds ${usable(held) ? words(held) : 'nothing'}`,
-        ...(suppressed && { whyNot: `${name} has said that it wants no more offers.` }),
+        ...(suppressed && { whyNot: `${name} has suppressed offers, so the master skips it.` }),
       }
     }),
   }
@@ -34,13 +35,14 @@ const askAgent: Asker = (step, trace) => {
   if (launch === undefined || room === undefined) return undefined
   const framework = step.before as MesosState
   const prefers = (framework.role === 'framework' && framework.tasks[launch.task]?.prefers) || []
-  const wish = prefers.length > 0 ? `The task prefers ${shortList(prefers)}` : 'The task prefers no agent'
+  const wish =
+    prefers.length > 0 ? `The task prefers ${shortList(prefers)}` : 'The task has no preferred agent'
   return {
     kind: 'agent',
-    given: `${wish}. The first that has room is taken.`,
-    asks: say`${node(step.node)} gets an offer. On which agent does it put ${launch.task}, which needs ${words(launch)}?`,
+    given: `${wish}. The framework picks the first agent with enough resources.`,
+    asks: say`Framework ${node(step.node)} receives an offer. On which agent does it place ${launch.task}, which needs ${words(launch)}?`,
     choices: offer.parts.map((part) => ({ ...nodeChoice(part.agent, part === room), detail: words(part) })),
-    reason: `The framework chooses, not the master: ${room.agent} is the first ${prefers.includes(room.agent) ? 'that the task prefers' : 'of the offer'} with room for ${words(launch)}.`,
+    reason: `The framework chooses the agent, not the master. ${room.agent} is the first ${prefers.includes(room.agent) ? 'preferred agent' : 'agent in the offer'} with at least ${words(launch)} available.`,
   }
 }
 

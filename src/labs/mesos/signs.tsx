@@ -20,7 +20,7 @@ export const mesosSigns: readonly Sign[] = [
     ),
     name: 'Bars',
     means:
-      'an agent’s CPU and memory, to scale: tasks from the bottom, what is on offer dashed, the rest free',
+      'An agent’s CPU and memory, to scale. Tasks fill a bar from the bottom, offered resources are dashed, and the rest is free.',
   },
   {
     drawing: (
@@ -32,7 +32,7 @@ export const mesosSigns: readonly Sign[] = [
       />
     ),
     name: 'Ticket',
-    means: 'an offer on its way to a framework',
+    means: 'A resource offer from the master to a framework',
   },
   {
     drawing: (
@@ -42,7 +42,7 @@ export const mesosSigns: readonly Sign[] = [
         <rect x="46" y="8" width="16" height="16" rx="2" fill="url(#pattern-cat-3)" />
       </>
     ),
-    name: 'Solid, stripes, dots',
-    means: 'a framework, and its tasks',
+    name: 'Fill patterns',
+    means: 'Each framework and its tasks share one pattern',
   },
 ]

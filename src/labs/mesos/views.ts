@@ -23,7 +23,7 @@ export const mesosViews: LabViews = {
     { id: 'Code', label: 'Code', Content: CodeOrLedger, kind: 'code' },
     { id: 'Shares', label: 'Shares', Content: SharesPane, kind: 'state' },
     { id: 'State', label: 'State', Content: MesosInspector, kind: 'state' },
-    { id: 'Checks', label: 'Checks', Content: Checks, kind: 'state', projected: true },
+    { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', projected: true },
   ],
   glossary,
   signs: mesosSigns,

@@ -11,8 +11,7 @@ export function frameworkWords(
   offers: readonly unknown[],
   identity: Identity,
 ): string {
-  if (offers.length > 0)
-    return policy === 'manual' ? 'an offer waits for your answer' : 'thinks about its tasks'
+  if (offers.length > 0) return policy === 'manual' ? 'waiting for your answer' : 'deciding on an offer'
   const placed = Object.entries(tasks)
     .filter(([, { state }]) => isPlaced(state))
     .map(([name, { agent }]) => `${taskLabel(identity, name)} on ${agent}`)
@@ -29,14 +28,14 @@ export function frameworkWords(
   }
   if (placed.length > 0 && queue.length === 0)
     return `${counted(placed.length, 'task')}: ${shortList(placed)}`
-  if (placed.length > 0) return `${counted(placed.length, 'task')}, ${queue.length} waiting`
+  if (placed.length > 0) return `${placed.length} launched, ${queue.length} waiting`
   if (next !== undefined) {
     return queue.length === 1
-      ? `waits with ${first}: ${words(next)}`
-      : `${queue.length} tasks wait, next: ${words(next)}`
+      ? `${first} waiting: ${words(next)}`
+      : `${queue.length} waiting, next: ${words(next)}`
   }
   const done = Object.values(tasks).filter(({ state }) => state === 'finished').length
-  return done === 0 ? 'no tasks' : `${counted(done, 'task')} done`
+  return done === 0 ? 'no tasks' : `${counted(done, 'task')} finished`
 }
 
 /** How many tasks of each job run: "job 1: 4 tasks, job 2: 3 tasks"; undefined where some have no job. */
@@ -103,12 +102,12 @@ export function freeName(stem: string, world: { status(name: string): unknown })
   return `${stem}${number}`
 }
 
-/** What an agent runs: "Hadoop task 1", or how many tasks. */
+/** What an agent runs: "Hadoop’s task 1", or how many tasks. */
 export function runningWords(tasks: AgentState['tasks']): string {
-  if (tasks.length === 0) return 'no task'
+  if (tasks.length === 0) return 'no tasks'
   const [first] = tasks
   return tasks.length === 1 && first !== undefined
-    ? `${first.framework} ${first.task}`
+    ? `${first.framework}’s ${first.task}`
     : counted(tasks.length, 'task')
 }
 
@@ -121,17 +120,16 @@ export function executorWords({ executors, tasks }: AgentState): string {
   return words.join('; ') || 'none'
 }
 
-/** How the tasks of a framework stand: "1 waits, 2 start, 3 done". */
+/** How the tasks of a framework stand: "1 waiting, 2 starting, 3 done". */
 export function taskCounts(tasks: FrameworkState['tasks']): string {
   const count = (...states: readonly Task['state'][]) =>
     Object.values(tasks).filter(({ state }) => states.includes(state)).length
-  const verb = (number: number, word: string) => `${number} ${number === 1 ? `${word}s` : word}`
   const [waiting, starting, running] = [count('waiting'), count('staging'), count('running')]
   const [done, failed] = [count('finished'), count('killed', 'failed')]
   const parts = [
-    waiting > 0 && verb(waiting, 'wait'),
-    starting > 0 && verb(starting, 'start'),
-    running > 0 && verb(running, 'run'),
+    waiting > 0 && `${waiting} waiting`,
+    starting > 0 && `${starting} starting`,
+    running > 0 && `${running} running`,
     done > 0 && `${done} done`,
     failed > 0 && `${failed} lost`,
   ].filter((part) => part !== false)
@@ -140,13 +138,13 @@ export function taskCounts(tasks: FrameworkState['tasks']): string {
 
 /** Why a framework got nothing in its turn, in the ledger. */
 export const PASSED = {
-  suppressed: 'wants none',
-  filtered: 'declined it',
-  quota: 'has its quota',
-  kept: 'after a quota',
+  suppressed: 'suppressed',
+  filtered: 'declined',
+  quota: 'at quota limit',
+  kept: 'behind a quota',
 } as const
 
-/** Whom an offer went to, and how it stood beside the others: "to MPI, 0%; Hadoop 20%". Who was passed over with the reason. */
+/** Whom an offer went to, and how it stood beside the others: "to MPI (0%); Hadoop 20%". Who was passed over with the reason. */
 export function decisionWords({ picked, standings, passed }: Decision, allocator: AllocatorName): string {
   const module = allocators[allocator]
   const own = standings
@@ -158,7 +156,7 @@ export function decisionWords({ picked, standings, passed }: Decision, allocator
       const because = passed.find(({ framework }) => framework === one.framework)?.because
       return `${one.framework} ${because === undefined ? module.words(one.figure) : PASSED[because]}`
     })
-  const to = [`to ${picked}`, ...own].join(', ')
+  const to = [`to ${picked}`, ...own.map((share) => `(${share})`)].join(' ')
   return others.length === 0 ? to : `${to}; ${shortList(others)}`
 }
 
@@ -167,16 +165,16 @@ export function reasonWords({ reason, standings }: Decision, allocator: Allocato
   if (reason === null)
     return standings.length === 1
       ? 'No other framework had registered.'
-      : 'All others come before it, and got nothing.'
+      : 'All other frameworks ranked higher but were skipped.'
   const { by, first, second } = reason
   const module = allocators[allocator]
   const [one, other] = [first, second].map(({ name }) =>
     standings.some(({ framework }) => framework === name) ? name : `role ${name}`,
   )
   if (by === 'figure')
-    return `${one} has ${module.criterion}${first.weight === second.weight ? '' : ' for its weight'}: ${module.words(first.figure)} against ${module.words(second.figure)} of ${other}.`
-  const even = `${one} and ${other} both have ${module.words(first.figure)}`
+    return `The master chose ${one}, which has ${module.criterion}${first.weight === second.weight ? '' : ' per unit of weight'} (${module.words(first.figure)} vs. ${other}’s ${module.words(second.figure)}).`
+  const even = `There is a tie between ${one} and ${other} at ${module.words(first.figure)}`
   return by === 'allocations'
-    ? `${even}; ${one} was offered fewer agents so far, ${first.allocations} against ${second.allocations}.`
-    : `${even} and were offered as many agents; the first by name is next.`
+    ? `${even}, but ${one} has been offered fewer agents so far (${first.allocations} vs. ${second.allocations}).`
+    : `${even}, and both have been offered equally many agents, so alphabetical order decides.`
 }

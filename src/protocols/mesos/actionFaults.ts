@@ -71,7 +71,7 @@ function namesIn(action: Fields, path: Path, cast: Cast, roleOf: RoleOf): Fault[
     const isNode = found !== undefined || cast.masters.includes(name as string)
     if (role === 'node' ? isNode : found === role) return undefined
     const one = { agent: 'the name of an agent', framework: 'the name of a framework' }
-    return `${role === 'node' ? 'the master, an agent or a framework' : one[role]} that is there by then`
+    return `${role === 'node' ? 'the name of a master, agent or framework' : one[role]} that exists at that time`
   }
   const demand = (name: unknown, role: 'agent' | 'framework' | 'node', where: Path): Fault[] => {
     const words = typeof name === 'string' ? wordsFor(name, role) : undefined

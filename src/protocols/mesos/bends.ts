@@ -2,10 +2,10 @@ import type { Bend, Code } from '../../engine/scenario/bends.ts'
 
 /** Lines of Mesos that can be left out or have another form. */
 export const bends: readonly Bend[] = [
-  { line: 'register.agent', instead: { twice: 'master: twice of it is free' } },
+  { line: 'register.agent', instead: { twice: 'master: count the resources twice' } },
   { line: 'accept.book', canGo: true },
   { line: 'decline.back', canGo: true },
-  { line: 'decline.filter', instead: { forever: 'never again to f' } },
+  { line: 'decline.filter', instead: { forever: 'filter: never re-offer them to f' } },
   { line: 'status.free', canGo: true },
   { line: 'update.requeue', canGo: true },
   { line: 'rescind.back', canGo: true },

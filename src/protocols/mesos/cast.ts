@@ -32,7 +32,7 @@ export class Cast {
   /** Somebody takes part from now on; a fault where the name is taken. */
   enter(name: unknown, role: 'agent' | 'framework', path: Path): Fault[] {
     if (this.#roles.has(name) || this.masters.includes(name as string)) {
-      return [fault(pathText(path), 'a name that nobody else has', name)]
+      return [fault(pathText(path), 'a name that is not already in use', name)]
     }
     this.#roles.set(name, role)
     return []
@@ -81,7 +81,7 @@ export class Cast {
     for (const name of names) known.add(name)
     return twice === undefined
       ? []
-      : [fault(pathText([...path, 'name']), 'each task of a framework once', twice)]
+      : [fault(pathText([...path, 'name']), 'a task name that is unique within the framework', twice)]
   }
 
   /** Faults of a list of agents: each must be one that takes part at some time. */

@@ -31,14 +31,14 @@ function name(what: string) {
 }
 
 const nodeName = name('a name')
-const taskName = name('the name of a task')
+const taskName = name('a task name')
 const isThousandths = (amount: number) => Math.abs(amount * 1000 - Math.round(amount * 1000)) < 1e-6
 
 /** An amount of a resource: positive, in thousandths. Its meaning stands before the rounding, of which the JSON Schema knows nothing. */
 const amount = (meaning: string, max: number) => quantity(meaning, 0.001, max)
 
 function quantity(meaning: string, min: number, max: number) {
-  const words = `a number ${min}..${max}, in thousandths`
+  const words = `a number from ${min} to ${max} with at most 3 decimal places`
   return v.pipe(
     v.number(words),
     v.minValue(min, words),
@@ -49,20 +49,20 @@ function quantity(meaning: string, min: number, max: number) {
   )
 }
 
-const cpus = amount('CPUs; parts of one are possible.', 10_000)
-const mem_gb = amount('Gigabytes of memory.', 1_000_000)
+const cpus = amount('Number of CPUs. Fractions are allowed.', 10_000)
+const mem_gb = amount('Memory in GB.', 1_000_000)
 /** Kinds that most clusters do without. */
 const rare = {
-  gpus: v.optional(quantity('GPUs.', 0, 10_000)),
-  net_mbps: v.optional(quantity('Megabits a second of the network.', 0, 10_000_000)),
+  gpus: v.optional(quantity('Number of GPUs.', 0, 10_000)),
+  net_mbps: v.optional(quantity('Network bandwidth in Mb/s.', 0, 10_000_000)),
 }
 const resources = { cpus, mem_gb, ...rare }
-const weight = about('A weight of 2 means twice the share.', atLeast(0.001, 1000))
+const weight = about('Weight for fair sharing. A weight of 2 gives twice the share.', atLeast(0.001, 1000))
 const seconds = (min: number) => atLeast(min, MESOS_LIMITS.seconds)
 const ROLE_WORDS =
-  'a role: a letter, then letters, digits, spaces, "_", "." or "-", at most 24 characters; "/" before a role within it; or "*"'
+  'a role name of at most 24 characters (a letter, then letters, digits, spaces, "_", "." or "-"), with "/" before each nested role, or "*"'
 const role = about(
-  'The role in the organisation, to which a weight and a quota can be given. "a/b" is a role within "a".',
+  'The role: a group of frameworks that can be given a weight and a quota. "a/b" is a role nested in "a".',
   v.pipe(
     v.string(ROLE_WORDS),
     v.regex(
@@ -73,24 +73,24 @@ const role = about(
   ),
 )
 const topRole = about(
-  'A role that is in no other.',
+  'A top-level role.',
   v.pipe(
     role,
-    v.check((found) => !found.includes('/'), 'a role that is in no other'),
+    v.check((found) => !found.includes('/'), 'a top-level role (without "/")'),
   ),
 )
 
 const quotaFields = {
   role: topRole,
-  cpus: v.optional(quantity('CPUs that are kept for the role.', 0, 10_000)),
-  mem_gb: v.optional(quantity('Gigabytes that are kept for the role.', 0, 1_000_000)),
+  cpus: v.optional(quantity('Number of CPUs guaranteed to the role.', 0, 10_000)),
+  mem_gb: v.optional(quantity('Memory in GB guaranteed to the role.', 0, 1_000_000)),
   ...rare,
   limit: v.optional(
     about(
-      'The most that the role may hold. Without it, all that others leave.',
+      'The maximum resources that the role may hold. If omitted, there is no limit.',
       fields({
-        cpus: v.optional(quantity('CPUs.', 0, 10_000)),
-        mem_gb: v.optional(quantity('Gigabytes.', 0, 1_000_000)),
+        cpus: v.optional(quantity('Number of CPUs.', 0, 10_000)),
+        mem_gb: v.optional(quantity('Memory in GB.', 0, 1_000_000)),
         ...rare,
       }),
     ),
@@ -98,20 +98,20 @@ const quotaFields = {
 }
 
 const agent = fields({
-  name: about('How the agent is called.', nodeName),
+  name: about('The name of the agent.', nodeName),
   ...resources,
-  rack: v.optional(about('Where it stands.', nodeName)),
+  rack: v.optional(about('The rack that contains the agent.', nodeName)),
 })
 
 const agents = choice(
   [
     about(
-      'The agents.',
+      'A list of agents.',
       v.pipe(v.array(agent), v.maxLength(MESOS_LIMITS.agents, `at most ${MESOS_LIMITS.agents} agents`)),
     ),
     about(
-      'Equal agents, called S1, S2, …',
-      fields({ count: about('How many.', integer(0, MESOS_LIMITS.agents)), ...resources }),
+      'Identical agents, named S1, S2, …',
+      fields({ count: about('Number of agents.', integer(0, MESOS_LIMITS.agents)), ...resources }),
     ),
   ],
   'a list of agents, or {"count", "cpus", "mem_gb"}',
@@ -124,71 +124,84 @@ const prefers = v.pipe(
 )
 
 const task = fields({
-  name: v.optional(about('Without a name: task 1, task 2, … of the framework.', taskName)),
-  job: v.optional(about('The job that it belongs to.', taskName)),
+  name: v.optional(
+    about('The name of the task. If omitted, a framework’s tasks are named task 1, task 2, …', taskName),
+  ),
+  job: v.optional(about('The job that the task belongs to.', taskName)),
   ...resources,
-  duration_s: v.optional(about('Without it, the task runs until it is finished by hand.', seconds(0.001))),
-  prefers: v.optional(about('Agents that hold its input.', prefers), []),
+  duration_s: v.optional(
+    about(
+      'Running time in seconds. If omitted, the task runs until a finish action ends it.',
+      seconds(0.001),
+    ),
+  ),
+  prefers: v.optional(about('The agents that store the task’s input.', prefers), []),
   count: v.optional(
-    about('So many equal tasks, numbered on from the name.', integer(1, MESOS_LIMITS.tasks)),
+    about(
+      'Number of identical tasks to create. They are numbered consecutively, starting from the name.',
+      integer(1, MESOS_LIMITS.tasks),
+    ),
     1,
   ),
 })
 
 const tasks = v.pipe(v.array(task), v.maxLength(MESOS_LIMITS.tasks, `at most ${MESOS_LIMITS.tasks} tasks`))
 const refuse_s = about(
-  'Seconds for which resources that it declines are not offered to it again.',
+  'Filter duration: for this many seconds, the master does not offer declined resources to the same framework again.',
   seconds(0),
 )
 
 /** A framework's own say more than those of the cluster. */
 const thinking = {
   decision_s: v.optional(
-    about('Seconds that a scheduler thinks about a job before it places tasks.', seconds(0)),
+    about('Seconds that the scheduler needs per job to decide where the tasks run.', seconds(0)),
   ),
-  per_task_s: v.optional(about('Seconds that it thinks besides for each task of the job.', seconds(0))),
+  per_task_s: v.optional(about('Additional decision time in seconds for each task of the job.', seconds(0))),
 }
 
 const framework = fields({
-  name: about('How the framework is called.', nodeName),
+  name: about('The name of the framework.', nodeName),
   role: v.optional(role, '*'),
   weight: v.optional(weight, 1),
   policy: v.optional(
     about(
-      'greedy: an agent that the task prefers where it can, else any. delay: declines others for a while. manual: you answer.',
+      'How the framework answers offers. greedy: uses a preferred agent if one is offered, otherwise any agent. delay: waits up to wait_s for a preferred agent. manual: the user answers.',
       v.picklist(['greedy', 'delay', 'manual']),
     ),
     'greedy',
   ),
-  wait_s: v.optional(about('Seconds for which delay waits for an agent that a task prefers.', seconds(0)), 5),
+  wait_s: v.optional(
+    about('With the delay policy, the number of seconds that a job waits for a preferred agent.', seconds(0)),
+    5,
+  ),
   refuse_s: v.optional(refuse_s, 5),
   suppresses: v.optional(
     about(
-      'Whether it asks for no more offers while none of its tasks waits. One that does not goes on refusing them.',
+      'Whether the framework suppresses offers while it has no waiting tasks. If false, it keeps receiving and declining offers.',
       v.boolean('true or false'),
     ),
     true,
   ),
   tasksPerOffer: v.optional(
     about(
-      'At most so many launches for an offer; the rest is declined without filter.',
+      'Maximum number of tasks launched per offer. The rest of the offer is declined without a filter.',
       integer(1, MESOS_LIMITS.tasks),
     ),
   ),
   failover_timeout_s: v.optional(
     about(
-      'Seconds for which its tasks go on while its scheduler is gone. Without it, they go on for ever.',
+      'Seconds that the framework’s tasks keep running after its scheduler disconnects. If omitted, they are never killed.',
       seconds(0),
     ),
   ),
-  tasks: v.optional(about('What it has to run, first come first.', tasks), []),
+  tasks: v.optional(about('The framework’s tasks, in queue order.', tasks), []),
   ...thinking,
 })
 
 export const mesosConfigSchema = fields({
   agents: about('The machines of the cluster.', agents),
   frameworks: about(
-    'The frameworks that share it.',
+    'The frameworks that share the cluster.',
     v.pipe(
       v.array(framework),
       v.maxLength(MESOS_LIMITS.frameworks, `at most ${MESOS_LIMITS.frameworks} frameworks`),
@@ -196,41 +209,44 @@ export const mesosConfigSchema = fields({
   ),
   allocator: v.optional(
     about(
-      'Whom the master offers to next. drf: the smallest dominant share. fair: the smallest share of the CPUs. priority: in the order of the list.',
+      'The allocation module, which picks the framework that gets the next offer. drf: lowest dominant share. fair: lowest CPU share. priority: first in the list of frameworks.',
       v.picklist(['drf', 'fair', 'priority']),
     ),
     'drf',
   ),
   allocation_interval_s: v.optional(
     about(
-      'Seconds between two regular allocations; who registers or asks again is offered what is free at once.',
+      'Seconds between periodic allocation rounds. A framework that registers or revives offers triggers an extra round immediately.',
       seconds(0.1),
     ),
     1,
   ),
   offer_timeout_s: v.optional(
-    about('The master takes an offer back that is not answered by then.', seconds(0.001)),
+    about('Seconds after which the master rescinds an unanswered offer.', seconds(0.001)),
   ),
   report_interval_s: v.optional(
     about(
-      'Seconds between two reports of an agent. After five that are missing it is given up.',
+      'Seconds between an agent’s reports. The master marks an agent dead after five missed reports.',
       seconds(0.1),
     ),
     REPORT_INTERVAL_s,
   ),
   quota: v.optional(
     about(
-      'What is kept for roles, whatever others want.',
+      'Resources guaranteed to roles, regardless of the demand from other roles.',
       v.pipe(
         v.array(fields(quotaFields)),
         v.maxLength(MESOS_LIMITS.frameworks, `at most ${MESOS_LIMITS.frameworks} roles`),
       ),
     ),
   ),
-  masters: v.optional(about('The first one leads, the others stand by.', integer(1, 5)), 1),
+  masters: v.optional(
+    about('Number of masters. The first is the leader, and the others are standbys.', integer(1, 5)),
+    1,
+  ),
   scheduler: v.optional(
     about(
-      'Who decides where a task runs. mesos: frameworks, by offers. static: each framework on agents of its own. global: the master, which knows every task beforehand. sharedState: frameworks, which all see what is free; the first commit wins.',
+      'The scheduler architecture. mesos: two-level scheduling with resource offers. static: each framework has its own partition of the agents. global: the master knows all tasks in advance and places them. sharedState: all frameworks see all free resources, and the first commit wins.',
       v.picklist(['mesos', 'static', 'global', 'sharedState']),
     ),
     'mesos',
@@ -238,48 +254,55 @@ export const mesosConfigSchema = fields({
   ...thinking,
 })
 
-const frameworkName = about('The framework.', nodeName)
+const frameworkName = about('The name of the framework.', nodeName)
 const refuse = v.optional(refuse_s)
 
 const launch = fields({
-  task: about('One that waits, or a new one.', taskName),
-  agent: about('An agent of the offer.', nodeName),
+  task: about('The name of a waiting task or of a new task.', taskName),
+  agent: about('An agent that is included in the offer.', nodeName),
   cpus: v.optional(cpus),
   mem_gb: v.optional(mem_gb),
   ...rare,
   duration_s: v.optional(
-    about('For a new task; without it, it runs until it is finished by hand.', seconds(0.001)),
+    about(
+      'Running time of a new task in seconds. If omitted, the task runs until a finish action ends it.',
+      seconds(0.001),
+    ),
   ),
 })
 
 const ownActions = [
-  action('addAgent', 'A machine joins the cluster.', { agent: about('The machine.', agent) }),
-  action('removeAgent', 'The operator takes a machine out; its tasks are lost.', {
-    agent: about('The machine.', nodeName),
+  action('addAgent', 'Adds an agent to the cluster.', { agent: about('The new agent.', agent) }),
+  action('removeAgent', 'Removes an agent from the cluster. Its tasks are lost.', {
+    agent: about('The name of the agent.', nodeName),
   }),
-  action('addFramework', 'A framework begins to share the cluster.', {
-    framework: about('The framework.', framework),
+  action('addFramework', 'Adds a framework to the cluster.', {
+    framework: about('The new framework.', framework),
   }),
-  action('removeFramework', 'The operator takes a framework out; its tasks are killed.', {
+  action('removeFramework', 'Removes a framework from the cluster. Its tasks are killed.', {
     framework: frameworkName,
   }),
-  action('submit', 'The framework gets more tasks.', {
+  action('submit', 'Submits new tasks to a framework.', {
     framework: frameworkName,
-    task: about('The task.', task),
+    task: about('The task to submit.', task),
   }),
-  action('accept', 'Answers the open offers of a framework: launches tasks and declines what is left.', {
-    framework: frameworkName,
-    launches: about(
-      'What runs where.',
-      v.pipe(v.array(launch), v.maxLength(MESOS_LIMITS.tasks, `at most ${MESOS_LIMITS.tasks} launches`)),
-    ),
-    refuse_s: refuse,
-  }),
-  action('decline', 'Refuses the open offers of a framework, or the parts of them on some agents.', {
+  action(
+    'accept',
+    'Accepts a framework’s open offers: launches tasks and declines the remaining resources.',
+    {
+      framework: frameworkName,
+      launches: about(
+        'The tasks to launch, each with its agent.',
+        v.pipe(v.array(launch), v.maxLength(MESOS_LIMITS.tasks, `at most ${MESOS_LIMITS.tasks} launches`)),
+      ),
+      refuse_s: refuse,
+    },
+  ),
+  action('decline', 'Declines a framework’s open offers, either completely or only for some agents.', {
     framework: frameworkName,
     agents: v.optional(
       about(
-        'Without it: everything.',
+        'The agents whose resources are declined. If omitted, all offered resources are declined.',
         v.pipe(
           v.array(nodeName),
           v.minLength(1, 'at least one agent'),
@@ -289,27 +312,26 @@ const ownActions = [
     ),
     refuse_s: refuse,
   }),
-  action('revive', 'The framework wants offers, whatever it declined before.', { framework: frameworkName }),
-  action('suppress', 'The framework wants no offers for now.', { framework: frameworkName }),
-  action('configure', 'The framework answers offers otherwise from now on.', {
+  action('revive', 'Resumes offers to a framework and clears its filters.', { framework: frameworkName }),
+  action('suppress', 'Stops offers to a framework until it revives them.', { framework: frameworkName }),
+  action('configure', 'Changes how a framework answers future offers.', {
     framework: frameworkName,
     refuse_s: refuse,
     suppresses: v.optional(
-      about('Whether it asks for no more offers while none of its tasks waits.', v.boolean('true or false')),
+      about(
+        'Whether the framework suppresses offers while it has no waiting tasks.',
+        v.boolean('true or false'),
+      ),
     ),
   }),
-  action('finish', 'A running task ends now.', {
+  action('finish', 'Finishes a running task immediately.', {
     framework: frameworkName,
-    task: about('The task.', taskName),
+    task: about('The name of the task.', taskName),
   }),
-  action('setWeight', 'Gives the frameworks of a role another weight.', { role, weight }),
-  action(
-    'setQuota',
-    'Keeps resources for the frameworks of a role, and sets the most that they may hold.',
-    quotaFields,
-  ),
-  action('failMaster', 'The master that leads crashes.', {}),
-  action('allocate', 'The master allocates now.', {}),
+  action('setWeight', 'Changes the weight of a role.', { role, weight }),
+  action('setQuota', 'Sets the guaranteed resources of a role and, optionally, its limit.', quotaFields),
+  action('failMaster', 'Crashes the leading master.', {}),
+  action('allocate', 'Makes the master run an allocation round immediately.', {}),
 ] as const
 
 export const mesosActionSchema = v.variant('do', [...ownActions, ...commonActions(nodeName)])

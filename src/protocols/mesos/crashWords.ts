@@ -5,21 +5,22 @@ import { MISSING_REPORTS } from './master/agents.ts'
 import { MISSING_HEARTBEATS } from './master/frameworks.ts'
 import { SESSION_us } from './master/leadership.ts'
 import type { MesosState } from './state.ts'
+import { theMaster } from './subjects.ts'
 
 /** That a node crashes, who will notice, and when. */
 export function crashWords(name: string, world: World<MesosState>): Sentence {
-  const crashes = say`${node(name)} crashes and stops answering`
+  const crashes = say`${node(name)} crashes`
   const leader = leaderOf(world)
   const seconds = (missing: number) => ((missing + 1) * bookOf(world).report_us) / 1e6
   switch (world.state(name)?.role) {
     case 'agent':
-      return say`${crashes}. ${node(leader)} gives it up when ${MISSING_REPORTS} reports are missing, within ${seconds(MISSING_REPORTS)} s`
+      return say`Agent ${crashes}. ${theMaster(leader)} will mark it dead after ${MISSING_REPORTS} missed reports, within ${seconds(MISSING_REPORTS)} s`
     case 'framework':
-      return say`${crashes}. ${node(leader)} notices when ${MISSING_HEARTBEATS} heartbeats have no answer, within ${seconds(MISSING_HEARTBEATS)} s`
+      return say`The scheduler of framework ${crashes}. ${theMaster(leader)} will notice after ${MISSING_HEARTBEATS} unanswered heartbeats, within ${seconds(MISSING_HEARTBEATS)} s`
     default:
-      if (name !== leader) return crashes
+      if (name !== leader) return say`Standby ${crashes}. The leader is not affected`
       return hasSuccessor(world)
-        ? say`${crashes}. The next master leads after ${SESSION_us / 1e6} s; tasks go on meanwhile`
-        : say`${crashes}. Until it is back nobody is offered anything; tasks go on`
+        ? say`${theMaster(name)} crashes. Running tasks continue, and a standby master will take over after ${SESSION_us / 1e6} s`
+        : say`${theMaster(name)} crashes. Running tasks continue, but no offers are made until it recovers`
   }
 }

@@ -35,8 +35,8 @@ export function exploring(
     confirms: (message) => isReliable && confirms(message),
     allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'agent',
     rules: [
-      'Of the nodes only agents crash.',
-      'Agents report, and the master looks who is silent, as often as it takes. What only confirms arrives at once.',
+      'Only agents can crash; masters and frameworks cannot.',
+      'Agent reports and the master’s failure checks repeat as often as needed. Messages that only confirm something are delivered immediately.',
     ],
   }
 }

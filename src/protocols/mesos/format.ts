@@ -68,7 +68,9 @@ function quotaFaults(document: Fields, sound: Sound): Fault[] {
   const set = soundOf(listAt(document, 'actions'), ['actions']).filter(({ quota }) => quota.do === 'setQuota')
   const roles = given.map(({ quota }) => quota.role)
   const repeated = given.flatMap(({ quota: { role }, path }, i) =>
-    roles.indexOf(role) < i ? [fault(pathText([...path, 'role']), 'a role that has no quota yet', role)] : [],
+    roles.indexOf(role) < i
+      ? [fault(pathText([...path, 'role']), 'a role that does not already have a quota', role)]
+      : [],
   )
   return [...repeated, ...[...given, ...set].flatMap(({ quota, path }) => beyondLimit(quota, path))]
 }
@@ -77,7 +79,7 @@ function beyondLimit(quota: Fields, path: Path): Fault[] {
   const limit = (quota.limit ?? {}) as Readonly<Record<string, number>>
   return Object.entries(limit).flatMap(([kind, most]) =>
     Number(quota[kind] ?? 0) > most
-      ? [fault(pathText([...path, kind]), `at most the limit, ${most}`, quota[kind])]
+      ? [fault(pathText([...path, kind]), `at most ${most}, the role’s limit`, quota[kind])]
       : [],
   )
 }
@@ -95,7 +97,7 @@ function preferenceFaults(config: Fields, cast: Cast, sound: Sound): Fault[] {
 function tooMany(cast: Cast): Fault[] {
   const faults: Fault[] = []
   const limit = (path: string, what: string, most: number, found: number) => {
-    if (found > most) faults.push(fault(path, `at most ${most} ${what} in all`, found))
+    if (found > most) faults.push(fault(path, `at most ${most} ${what} in total`, found))
   }
   limit('config.agents', 'agents', MESOS_LIMITS.agents, cast.count('agent'))
   limit('config.frameworks', 'frameworks', MESOS_LIMITS.frameworks, cast.count('framework'))

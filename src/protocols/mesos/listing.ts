@@ -12,16 +12,16 @@ export function mesosListing(config: MesosConfig): readonly Procedure[] {
       name: 'decline',
       signature: 'master.decline(f, resources)',
       lines: [
-        { id: 'decline.back', indent: 1, text: 'the resources are free again' },
-        { id: 'decline.filter', indent: 1, text: 'not to f for the time it says' },
+        { id: 'decline.back', indent: 1, text: 'mark the resources as free' },
+        { id: 'decline.filter', indent: 1, text: 'filter: don’t re-offer to f yet' },
       ],
     },
     {
       name: 'run',
       signature: 'agent.runTask(f, task)',
       lines: [
-        { id: 'run.executor', indent: 1, text: 'if no executor of f: start one' },
-        { id: 'run.start', indent: 1, text: 'the executor runs task' },
+        { id: 'run.executor', indent: 1, text: 'if f has no executor: start one' },
+        { id: 'run.start', indent: 1, text: 'run task in f’s executor' },
       ],
     },
     {
@@ -34,8 +34,8 @@ export function mesosListing(config: MesosConfig): readonly Procedure[] {
       signature: 'master.statusUpdate(f, task)',
       lines: [
         { id: 'status.ended', indent: 1, text: 'if task has ended' },
-        { id: 'status.free', indent: 2, text: 'what it held is free' },
-        { id: 'status.forward', indent: 1, text: 'pass the update on to f' },
+        { id: 'status.free', indent: 2, text: 'free the task’s resources' },
+        { id: 'status.forward', indent: 1, text: 'forward the update to f' },
       ],
     },
     {
@@ -43,68 +43,68 @@ export function mesosListing(config: MesosConfig): readonly Procedure[] {
       signature: 'f.statusUpdate(task, state)',
       lines: [
         { id: 'update.state', indent: 1, text: 'task.state = state; acknowledge' },
-        { id: 'update.requeue', indent: 1, text: 'if lost: queue task again' },
+        { id: 'update.requeue', indent: 1, text: 'if task was lost: requeue it' },
       ],
     },
     {
       name: 'submit',
       signature: 'f.submit(tasks)',
       lines: [
-        { id: 'submit.queue', indent: 1, text: 'queue += tasks' },
-        { id: 'submit.revive', indent: 1, text: 'ask for offers (revive)' },
+        { id: 'submit.queue', indent: 1, text: 'add tasks to the queue' },
+        { id: 'submit.revive', indent: 1, text: 'send revive to master' },
       ],
     },
     {
       name: 'wishes',
       signature: 'master.suppress(f), master.revive(f)',
       lines: [
-        { id: 'suppress.note', indent: 1, text: 'suppress: no offers to f' },
-        { id: 'revive.note', indent: 1, text: 'revive: offers, without filters' },
+        { id: 'suppress.note', indent: 1, text: 'suppress: stop offers to f' },
+        { id: 'revive.note', indent: 1, text: 'revive: resume, clear f’s filters' },
       ],
     },
     {
       name: 'rescind',
       signature: 'master.rescind(offer)',
       lines: [
-        { id: 'rescind.back', indent: 1, text: 'the resources are free again' },
-        { id: 'offer.rescinded', indent: 1, text: 'f: crosses the offer out' },
+        { id: 'rescind.back', indent: 1, text: 'mark the resources as free' },
+        { id: 'offer.rescinded', indent: 1, text: 'f: discard the offer' },
       ],
     },
     {
       name: 'register',
       signature: 'register()',
       lines: [
-        { id: 'register.send', indent: 1, text: 'agent: tells the master what it has' },
-        { id: 'register.agent', indent: 1, text: 'master: all of it is free' },
-        { id: 'register.framework', indent: 1, text: 'framework: asks for offers' },
+        { id: 'register.send', indent: 1, text: 'agent: send resources to master' },
+        { id: 'register.agent', indent: 1, text: 'master: mark them as free' },
+        { id: 'register.framework', indent: 1, text: 'framework: subscribe to offers' },
       ],
     },
     {
       name: 'lead',
-      signature: 'master.lead()',
-      lines: [{ id: 'lead.ask', indent: 1, text: 'ask all to register, with their tasks' }],
+      signature: 'master.takeOver()',
+      lines: [{ id: 'lead.ask', indent: 1, text: 'ask all nodes to re-register' }],
     },
     {
       name: 'report',
       signature: 'agent.report()',
       lines: [
-        { id: 'report.send', indent: 1, text: 'tell the master what runs here' },
-        { id: 'report.note', indent: 1, text: 'master: the agent is alive' },
+        { id: 'report.send', indent: 1, text: 'send running tasks to master' },
+        { id: 'report.note', indent: 1, text: 'master: mark the agent alive' },
       ],
     },
     {
       name: 'watch',
-      signature: 'master.watch()',
+      signature: 'master.detectFailures()',
       lines: [
-        { id: 'watch.if', indent: 1, text: 'if 5 reports of an agent miss' },
-        { id: 'watch.drop', indent: 2, text: 'give it up; its tasks are lost' },
-        { id: 'watch.away', indent: 1, text: 'if 3 heartbeats to f miss: no offers' },
+        { id: 'watch.if', indent: 1, text: 'if an agent misses 5 reports' },
+        { id: 'watch.drop', indent: 2, text: 'mark it dead, its tasks lost' },
+        { id: 'watch.away', indent: 1, text: 'if f misses 3 heartbeats: no offers' },
       ],
     },
     {
       name: 'shutdown',
       signature: 'agent.shutdown()',
-      lines: [{ id: 'shutdown.kill', indent: 1, text: 'kill the tasks' }],
+      lines: [{ id: 'shutdown.kill', indent: 1, text: 'kill the running tasks' }],
     },
   ]
 }

@@ -26,7 +26,7 @@ export function reportFaults(document: Fields, sound: Sound): Fault[] {
   return [
     fault(
       'config.report_interval_s',
-      `at least ${least_s}, for so many agents and so long a run`,
+      `at least ${least_s} for this number of agents and this run length`,
       interval_s,
     ),
   ]

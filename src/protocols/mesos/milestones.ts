@@ -4,22 +4,22 @@ import { RELEASED_LABELS } from './releasedLabels.ts'
 
 export const milestones = defineMilestones(
   {
-    offer: (framework: Address) => `offer to ${framework}`,
-    rescindOffer: (framework: Address) => `offer to ${framework} rescinded`,
-    awaitUser: (framework: Address) => `${framework} is offered resources`,
+    offer: (framework: Address) => `Offer to ${framework}`,
+    rescindOffer: (framework: Address) => `Offer to ${framework} rescinded`,
+    awaitUser: (framework: Address) => `${framework} awaits your answer`,
     accept: (framework: Address) => `${framework} accepts`,
     decline: (framework: Address) => `${framework} declines`,
     finishTask: (framework: Address, task: string) => `${framework}’s ${task} done`,
-    loseTask: (framework: Address, task: string) => `${framework} lost ${task}`,
-    markDead: (agent: Address) => `${agent} given up`,
-    disconnect: (framework: Address) => `${framework} gone`,
+    loseTask: (framework: Address, task: string) => `${framework}’s ${task} lost`,
+    markDead: (agent: Address) => `${agent} marked dead`,
+    disconnect: (framework: Address) => `${framework} marked disconnected`,
     remove: (node: Address) => `${node} removed`,
-    becomeLeader: (master: Address) => `${master} leads`,
-    assignTasks: (framework: Address) => `${framework} is to launch`,
-    offerPartition: (framework: Address) => `own agents to ${framework}`,
-    conflict: (framework: Address) => `conflict of ${framework}`,
+    becomeLeader: (master: Address) => `New leader: ${master}`,
+    assignTasks: (framework: Address) => `Tasks assigned for ${framework}`,
+    offerPartition: (framework: Address) => `${framework} gets its partition`,
+    conflict: (framework: Address) => `Conflict for ${framework}`,
     shareState: (count: number, ...firstFrameworks: string[]) =>
-      `state to ${firstFrameworks.join(', ')}${count > firstFrameworks.length ? ` and ${count - firstFrameworks.length} more` : ''}`,
+      `State sent to ${firstFrameworks.join(', ')}${count > firstFrameworks.length ? ` and ${count - firstFrameworks.length} more` : ''}`,
   },
   RELEASED_LABELS,
 )

@@ -13,10 +13,14 @@ const because = (text: string): Fault[] => [{ path: '', text }]
 /** Why an action that a user asks for by hand cannot be done in the cluster as it is. */
 export function objections(action: Action, world: World<MesosState>): Fault[] {
   if (action.do === 'recover') {
-    return world.status(String(action.node)) === 'crashed' ? [] : because(`${action.node} is not down.`)
+    return world.status(String(action.node)) === 'crashed'
+      ? []
+      : because(`${action.node} cannot recover, because it has not crashed.`)
   }
   if (action.do === 'crash' || action.do === 'fail') {
-    return world.status(String(action.node)) === 'up' ? [] : because(`${action.node} is not up at this step.`)
+    return world.status(String(action.node)) === 'up'
+      ? []
+      : because(`${action.node} is not running at this step.`)
   }
   const own = spellOut(action)
   return own === undefined ? [] : ownObjections(own, world)
@@ -50,7 +54,7 @@ function ownObjections(action: MesosAction, world: World<MesosState>): Fault[] {
         const found = state?.role === 'agent' && world.status(address) === 'up' ? state.tasks : []
         return found.some(({ framework, task }) => framework === action.framework && task === action.task)
       })
-      return runs ? [] : because(`${action.task} of ${action.framework} does not run at this step.`)
+      return runs ? [] : because(`${action.framework}’s ${action.task} is not running at this step.`)
     }
     default:
       return []
@@ -58,7 +62,9 @@ function ownObjections(action: MesosAction, world: World<MesosState>): Fault[] {
 }
 
 function taken(name: string, world: World<MesosState>): Fault[] {
-  return world.status(name) === undefined ? [] : because(`There is ${name} already. Choose another name.`)
+  return world.status(name) === undefined
+    ? []
+    : because(`The name ${name} is already in use. Choose another name.`)
 }
 
 function needsMaster(world: World<MesosState>): Fault[] {
@@ -67,7 +73,7 @@ function needsMaster(world: World<MesosState>): Fault[] {
 
 function needs(role: MesosState['role'], name: string, world: World<MesosState>): Fault[] {
   const isThere = world.state(name)?.role === role && world.status(name) !== 'stopped'
-  return isThere ? [] : because(`There is no ${role} ${name} at this step.`)
+  return isThere ? [] : because(`There is no ${role} named ${name} at this step.`)
 }
 
 type OfFramework = Extract<
@@ -78,21 +84,21 @@ type OfFramework = Extract<
 function frameworkObjections(action: OfFramework, world: World<MesosState>): Fault[] {
   const state = world.state(action.framework)
   if (state?.role !== 'framework' || world.status(action.framework) !== 'up') {
-    return because(`${action.framework} is not a framework that is up at this step.`)
+    return because(`No framework named ${action.framework} is running at this step.`)
   }
   if (action.do === 'submit') {
     const names = taskSpecs([action.task], Object.keys(state.tasks).length).map(({ name }) => name)
     const twice = names.find((name) => state.tasks[name] !== undefined)
     return twice === undefined
       ? []
-      : because(`${action.framework} has ${twice} already. Choose another name.`)
+      : because(`${action.framework} already has a task named “${twice}”. Choose another name.`)
   }
   if (action.do !== 'accept' && action.do !== 'decline') return []
   if (state.offers.length === 0) return because(`${action.framework} has no open offer at this step.`)
   if (action.do === 'accept') return launchObjections(action, state)
   const offered = new Set(state.offers.flatMap(({ parts }) => parts.map(({ agent }) => agent)))
   const strange = action.agents?.find((agent) => !offered.has(agent))
-  return strange === undefined ? [] : because(`${strange} is not in an open offer.`)
+  return strange === undefined ? [] : because(`Agent ${strange} is not included in any open offer.`)
 }
 
 /** The tasks must wait or be described, and what they take together must be in the offers. */
@@ -109,18 +115,20 @@ function launchObjections(
   for (const { task, agent, ...given } of launches) {
     const known = state.tasks[task]
     if ((known !== undefined && known.state !== 'waiting') || named.has(task)) {
-      return because(`${task} of ${framework} does not wait at this step.`)
+      return because(`${framework}’s ${task} is not waiting to be launched at this step.`)
     }
     named.add(task)
     const demand = demandOf(given, known)
     if (demand === undefined) {
-      return because(`${task} is new: say how many CPUs and how much memory it needs.`)
+      return because(`“${task}” is a new task, so you must specify its CPUs and memory.`)
     }
     const offered = left.get(agent)
-    if (offered === undefined) return because(`${agent} is not in an open offer.`)
+    if (offered === undefined) return because(`Agent ${agent} is not included in any open offer.`)
     const together = plus(demands.get(agent) ?? NOTHING, demand)
     if (!fits(together, offered)) {
-      return because(`${words(together)} are more than the offer holds of ${agent}: ${words(offered)}.`)
+      return because(
+        `The tasks need ${words(together)} on agent ${agent}, but the offer contains only ${words(offered)}.`,
+      )
     }
     demands.set(agent, together)
   }

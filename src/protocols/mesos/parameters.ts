@@ -5,9 +5,9 @@ import { words } from './resources.ts'
 import { agentSpecs } from './specs.ts'
 
 const POLICIES = {
-  greedy: 'taking what fits',
-  delay: 'waiting for its data',
-  manual: 'answered by hand',
+  greedy: 'scheduling greedily',
+  delay: 'using delay scheduling',
+  manual: 'scheduled manually',
 } as const
 
 const counted = (count: number, thing: string) => `${count} ${thing}${count === 1 ? '' : 's'}`
@@ -18,7 +18,7 @@ export function parameters({ config }: Scenario): Record<string, string> {
   return {
     agents: counted(agentSpecs(agents).length, 'agent'),
     frameworks: counted(frameworks.length, 'framework'),
-    allocator: `offers by ${allocators[allocator].title}`,
+    allocator: `allocation by ${allocators[allocator].title}`,
     interval: `offers every ${allocation_interval_s} s`,
     ...Object.fromEntries(
       frameworks.map(({ name, policy }) => [`framework ${name}`, `${name} ${POLICIES[policy]}`]),
@@ -26,7 +26,7 @@ export function parameters({ config }: Scenario): Record<string, string> {
     ...Object.fromEntries(
       quota.map(({ role, cpus = 0, mem_gb = 0 }) => [
         `quota ${role}`,
-        `${words({ cpus, mem_gb })} kept for ${role}`,
+        `${words({ cpus, mem_gb })} reserved for ${role}`,
       ]),
     ),
   }

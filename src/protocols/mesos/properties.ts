@@ -16,30 +16,32 @@ const ofAgents = ({ hasAgents }: Standings, ...inTheWay: ReadonlySet<string>[]):
 const properties: readonly (Property & { readonly check: (found: Standings) => Verdict })[] = [
   {
     name: 'NoAgentOverCapacity',
-    label: 'No agent over capacity',
+    label: 'No agent exceeds its capacity',
     meaning:
-      'No agent runs more than it has, and in the master’s book allocated, offered and free add up to it (NSDI 2011, section 3.1).',
+      'An agent’s tasks never use more than its capacity, and the master’s allocated, offered and free amounts add up to that capacity (Mesos paper, NSDI 2011, section 3.1).',
     kind: 'always',
     check: (found) => ofAgents(found, found.overloaded, found.unbalanced),
   },
   {
     name: 'OneOfferAtATime',
-    label: 'Offered to one at a time',
-    meaning: 'No resource that is taken or on offer is offered to a second framework (CS162 slide 60).',
+    label: 'No resource is offered twice',
+    meaning:
+      'A resource that is allocated or offered to one framework is never offered to another at the same time (CS162 slide 60).',
     kind: 'always',
     check: (found) => ofAgents(found, found.offeredTwice),
   },
   {
     name: 'BooksAgree',
-    label: 'Book is up to date',
-    meaning: 'The master’s book has the very tasks that the agents run (NSDI 2011, section 3.2).',
+    label: 'Master’s state matches agents',
+    meaning:
+      'The tasks that the master has recorded are exactly the tasks that the agents are running (Mesos paper, NSDI 2011, section 3.2).',
     kind: 'eventually',
     check: (found) => ofAgents(found, found.unlikeBook),
   },
   {
     name: 'EveryTaskRuns',
     label: 'Every task has started',
-    meaning: 'Each task of a live framework runs or has run: none waits for resources any more.',
+    meaning: 'Every task of a live framework has been launched, so no task is still waiting for resources.',
     kind: 'eventually',
     check: ({ hasTasks, waiting }) => (hasTasks ? holdsUnless([...waiting]) : vacuous('no tasks yet')),
   },

@@ -10,6 +10,7 @@ import { linesOf } from './bends.ts'
 import type { MesosAction, MesosConfig } from './config.ts'
 import { crashWords } from './crashWords.ts'
 import { exploring } from './exploring.ts'
+import { fieldLabels } from './fieldLabels.ts'
 import { mesosFormat } from './format.ts'
 import { frameworkRole } from './framework/role.ts'
 import { bookOf, leaderOf } from './leader.ts'
@@ -60,6 +61,7 @@ export const mesos: MesosProtocol = {
   format: mesosFormat,
   suite: mesosProperties,
   monitors,
+  fieldLabels,
   skipsAction,
   exploring,
   listing: (scenario) => mesosListing(scenario.config as MesosConfig),

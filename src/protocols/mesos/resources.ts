@@ -96,11 +96,10 @@ export function usable({ cpus, mem_gb }: Resources): boolean {
   return cpus >= 0.01 && mem_gb >= 0.032
 }
 
-/** "6 CPU, 4 GB", as narration, tickets and tables write it. */
+/** "<6 CPU, 4 GB>", the notation of the slides. */
 export function words(resources: Resources): string {
-  return kindsOf(resources)
-    .map((kind) => kindWords(kind, amountOf(resources, kind)))
-    .join(', ')
+  const parts = kindsOf(resources).map((kind) => kindWords(kind, amountOf(resources, kind)))
+  return `<${parts.join(', ')}>`
 }
 
 export const UNITS: Readonly<Record<Kind, string>> = {

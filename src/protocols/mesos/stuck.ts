@@ -43,9 +43,9 @@ export function stuck(world: Cluster): Diagnosis[] {
   if (world.status(leaderOf(world)) === 'up') return waiting.map((name) => whyWaits(name, world))
   const kept = waiting.find((name) => unheardEnd(name, world) === undefined)
   const claim = kept === undefined ? claimAbout(first, world) : undefined
-  const what = claim === undefined ? say`The tasks wait` : formatClaim(claim)
+  const what = claim === undefined ? say`Tasks are waiting` : formatClaim(claim)
   const leader = leaderOf(world)
-  return [{ ...recover(leader, say`${what}: the ${node(leader)} is down`), claim }]
+  return [{ ...recover(leader, say`${what}, because ${node(leader)} is down`), claim }]
 }
 
 /** A task that has finished without its framework's knowing; undefined where others are still to run. */
@@ -69,8 +69,8 @@ function claimAbout(framework: string, world: Cluster): TaskClaim {
 
 function formatClaim(claim: TaskClaim): Sentence {
   return claim.kind === 'finishedUnnoticed'
-    ? say`${node(claim.framework)} has not heard that ${claim.task} has finished`
-    : say`The tasks of ${node(claim.framework)} wait`
+    ? say`${node(claim.framework)} does not know that ${claim.task} has finished`
+    : say`${node(claim.framework)}’s tasks are waiting`
 }
 
 /** What parts a node from the master, said of "it", and the action that ends it. */
@@ -78,7 +78,7 @@ function parted(name: string, world: Cluster): { why: string; label: string; act
   if (world.status(name) === 'crashed')
     return { why: 'is down', label: `Recover ${name}`, action: { do: 'recover', node: name } }
   return separates(world.networkPartition, name, leaderOf(world))
-    ? { why: 'is cut off from the master', label: 'Heal', action: { do: 'heal' } }
+    ? { why: 'cannot reach the master', label: 'Heal the network', action: { do: 'heal' } }
     : undefined
 }
 
@@ -88,7 +88,10 @@ function whyWaits(name: string, world: Cluster): Diagnosis {
   const away = parted(name, world)
   if (away !== undefined) {
     const claim = claimAbout(name, world)
-    return { ...help(say`${formatClaim(claim)}: it ${away.why}`, away.label, away.action), claim }
+    return {
+      ...help(say`${formatClaim(claim)}, because ${node(name)} ${away.why}`, away.label, away.action),
+      claim,
+    }
   }
   const [task, needs] = undone(f)[0] as [string, Task]
   const { state, agent } = needs
@@ -98,7 +101,7 @@ function whyWaits(name: string, world: Cluster): Diagnosis {
   const offer = master.offers.find(({ framework }) => framework === name) ?? master.offers[0]
   if (offer !== undefined) return unanswered(offer.framework, offer.id, world)
   if (state !== 'waiting') {
-    const says = say`${node(name)} has not heard what became of ${task} on ${node(agent ?? '')}`
+    const says = say`${node(name)} has no status update for ${task} on agent ${node(agent ?? '')}`
     const host = parted(agent ?? '', world)
     if (host !== undefined) return help(say`${says}, which ${host.why}`, host.label, host.action)
     // Reports go on, and after some that are missing the agent is given up; then the master knows how it stands.
@@ -113,7 +116,7 @@ function whyWaits(name: string, world: Cluster): Diagnosis {
   if (endless === undefined) return askAgain(name)
   const { framework } = endless
   const blocked = help(
-    say`${task} of ${node(name)} waits for ${endless.task} of ${node(framework)}, which has no end`,
+    say`${node(name)}’s ${task} needs resources held by ${node(framework)}’s ${endless.task}, which never ends`,
     `Finish ${endless.task}`,
     { do: 'finish', framework, task: endless.task },
   )
@@ -135,9 +138,9 @@ function keptByQuota(name: string, task: string, world: Cluster): Stuck | undefi
   })
   const own = quotas.find(({ role }) => isIn(group, role))
   if (own !== undefined && !fits(needs, leftOfLimit(own.quota, own.held))) {
-    const says = say`${task} of ${node(name)} needs more than the limit of the role ${own.role} leaves`
+    const says = say`${node(name)}’s ${task} would exceed the quota limit of role ${own.role}`
     const { role, quota } = own
-    return help(says, `Lift the limit of ${role}`, { do: 'setQuota', role, ...quota.guarantee })
+    return help(says, `Remove the limit for ${role}`, { do: 'setQuota', role, ...quota.guarantee })
   }
   const others = quotas.filter((one) => one !== own)
   const spare = minus(sum(left), others.map(({ missing }) => missing).reduce(plus, NOTHING))
@@ -147,8 +150,8 @@ function keptByQuota(name: string, task: string, world: Cluster): Stuck | undefi
   const kept = short.map((kind) => kindWords(kind, sum(keepers.map(({ missing }) => missing))[kind] ?? 0))
   const roles = shortList(keepers.map(({ role }) => role))
   return help(
-    say`${task} of ${node(name)} waits: the quota of ${roles} keeps ${kept.join(', ')} free`,
-    `Keep nothing for ${roles}`,
+    say`${node(name)}’s ${task} is waiting, because ${kept.join(', ')} is reserved by the quota for ${roles}`,
+    `Remove the guarantee for ${roles}`,
     ...keepers.map(({ role, quota }) => ({ do: 'setQuota', role, limit: quota.limit })),
   )
 }
@@ -157,19 +160,23 @@ function keptByQuota(name: string, task: string, world: Cluster): Stuck | undefi
 function unanswered(framework: string, id: number, world: Cluster): Stuck {
   const away = parted(framework, world)
   if (away !== undefined)
-    return help(say`${node(framework)} ${away.why} and keeps what it was offered`, away.label, away.action)
+    return help(
+      say`${node(framework)} ${away.why}, so the resources offered to it stay locked`,
+      away.label,
+      away.action,
+    )
   const f = world.state(framework) as FrameworkState
   const held = f.offers.find((one) => one.id === id)
   if (held === undefined) {
-    const says = say`An offer to ${node(framework)}, or its answer, was lost`
-    return help(says, 'Ask for offers again', { do: 'revive', framework })
+    const says = say`An offer to ${node(framework)}, or the reply to it, was lost`
+    return help(says, 'Request offers again', { do: 'revive', framework })
   }
   const planned = plan({ ...f, policy: 'greedy' }, held.parts)
   const launches = planned.launches.map(({ task, agent }) => ({ task, agent }))
   const says = say`${node(framework)} has not answered its offer`
   return launches.length > 0
-    ? help(says, 'Launch what fits', { do: 'accept', framework, launches })
-    : help(says, 'Decline it', { do: 'decline', framework })
+    ? help(says, 'Launch tasks that fit', { do: 'accept', framework, launches })
+    : help(says, 'Decline the offer', { do: 'decline', framework })
 }
 
 function tooLarge(name: string, task: string, world: Cluster): Stuck {
@@ -180,8 +187,8 @@ function tooLarge(name: string, task: string, world: Cluster): Stuck {
     return state?.role === 'agent' && !isThere && fits(needs, state.total)
   })
   if (away === undefined || world.status(away) === 'stopped')
-    return { says: say`${task} of ${node(name)} is larger than every agent that is there` }
-  const waits = say`${task} of ${node(name)} waits for ${node(away)}, which`
+    return { says: say`${node(name)}’s ${task} is too large for every available agent` }
+  const waits = say`${node(name)}’s ${task} is waiting for agent ${node(away)}, which`
   const why = parted(away, world)
   if (world.status(away) === 'crashed' && why !== undefined)
     return help(say`${waits} ${why.why}`, why.label, why.action)
@@ -191,8 +198,8 @@ function tooLarge(name: string, task: string, world: Cluster): Stuck {
     { do: 'recover', node: away },
   ]
   return why === undefined
-    ? help(say`${waits} the master does not count any more`, `Restart ${away}`, ...restart)
-    : help(say`${waits} ${why.why}`, `${why.label}, restart ${away}`, why.action, ...restart)
+    ? help(say`${waits} the master has marked dead`, `Restart ${away}`, ...restart)
+    : help(say`${waits} ${why.why}`, `${why.label} and restart ${away}`, why.action, ...restart)
 }
 
 /** Others come first in turn and decline each time: they are to wait. */
@@ -203,13 +210,13 @@ function passedOver(name: string, world: Cluster): Stuck {
   )
   if (others.length === 0) return askAgain(name)
   const suppress = others.map((framework) => ({ do: 'suppress', framework }))
-  const says = say`${node(name)} waits while others are offered what they decline`
-  return help(says, `Offer to ${name} alone`, ...suppress, { do: 'revive', framework: name })
+  const says = say`${node(name)} is starving, because the offers go to other frameworks, which decline them`
+  return help(says, `Offer only to ${name}`, ...suppress, { do: 'revive', framework: name })
 }
 
 function askAgain(framework: string): Stuck {
-  const says = say`${node(framework)} has tasks that wait, and gets no offers`
-  return help(says, 'Ask for offers again', { do: 'revive', framework })
+  const says = say`${node(framework)} has waiting tasks but receives no offers`
+  return help(says, 'Request offers again', { do: 'revive', framework })
 }
 
 function recover(address: string, says: Sentence): Stuck {

@@ -20,7 +20,7 @@ export const stack = {
 /** The figure of each layer of `stack-word-count` in its own lab. */
 export const layerFigures = {
   mapreduce: byRole('group', /^Job of 4 maps/),
-  mesos: byRole('group', /^6 agents/),
+  mesos: byRole('group', /^Mesos cluster with 6 agents/),
   hdfs: byRole('group', /^HDFS with 6 datanodes/),
   chord: byRole('group', /^Ring of/),
   quorum: byRole('group', /^6 replicas/),

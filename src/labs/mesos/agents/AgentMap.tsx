@@ -51,7 +51,7 @@ export function AgentMap({
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the map is one tab stop; up and down choose an agent in it
       tabIndex={0}
       role="group"
-      aria-label={`${mapWords(cells)}. Up and down choose an agent.`}
+      aria-label={`${mapWords(cells)}. Use the up and down arrow keys to select an agent.`}
       onClick={choose}
       onKeyDown={chooseByKey}
     >

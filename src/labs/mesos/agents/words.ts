@@ -20,12 +20,12 @@ export function countStates(cells: readonly AgentCell[]): Readonly<Record<CellSt
   return counts
 }
 
-/** An agent in a line: "S17: Hadoop 50%, MPI 25%, offered to Spark". */
+/** An agent in a line: "S17: 50% used by Hadoop, 25% used by MPI, offered to Spark". */
 export function cellWords(cell: AgentCell): string {
   const { name, standing, held, offeredTo, declinedBy } = cell
   if (standing !== 'member') return `${name}: ${standing === 'down' ? 'down' : 'not registered'}`
   const parts = [
-    ...held.map(({ framework, share }) => `${framework} ${percent(share)}`),
+    ...held.map(({ framework, share }) => `${percent(share)} used by ${framework}`),
     ...(offeredTo.length > 0 ? [`offered to ${shortList(offeredTo)}`] : []),
     ...(declinedBy.length > 0 ? [`declined by ${shortList(declinedBy)}`] : []),
   ]

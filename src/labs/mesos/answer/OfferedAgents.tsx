@@ -82,7 +82,7 @@ export function OfferedAgents({
                   // The first one is a stop at all times: from there the keys scroll to the others.
                   tabIndex={isPossible || i === 0 ? 0 : -1}
                   aria-disabled={!isPossible}
-                  aria-label={`${held === undefined ? '' : `Put ${held} on `}${name}: ${words(left.get(name) ?? NOTHING)} left`}
+                  aria-label={`${held === undefined ? 'Agent ' : `Place ${held} on agent `}${name}: ${words(left.get(name) ?? NOTHING)} available`}
                   onPointerEnter={hold}
                   onPointerLeave={release}
                   onFocus={hold}

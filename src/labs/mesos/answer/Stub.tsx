@@ -28,11 +28,11 @@ export function Stub({
       <h2>Your answer</h2>
       <p className={styles.launches}>
         {launches.length === 0
-          ? 'no task yet'
+          ? 'No tasks placed yet'
           : launches.map(([task, agent]) => `${labelOf(task)} on ${agent}`).join(', ')}
       </p>
       <table>
-        <caption>goes back</caption>
+        <caption>Resources to decline</caption>
         <tbody>
           {left.length <= MOST_ROWS ? (
             left.map(([agent, room]) => {
@@ -53,7 +53,7 @@ export function Stub({
         </tbody>
       </table>
       <fieldset className={styles.refuse}>
-        <legend>do not offer it again for</legend>
+        <legend>Do not offer these again for</legend>
         {times.map((seconds) => (
           <button
             key={seconds}
@@ -72,7 +72,7 @@ export function Stub({
           if (perform(actionOf(answer, draft))) leaveAnswer()
         }}
       >
-        {launches.length === 0 ? 'Decline it all' : 'Send the answer'}
+        {launches.length === 0 ? 'Decline the offer' : 'Launch tasks'}
       </Button>
     </div>
   )

@@ -21,7 +21,7 @@ export function TaskList({
   return (
     <div className={styles.list}>
       <div className={styles.head}>
-        <h2>Where does each task run?</h2>
+        <h2>Choose an agent for each task</h2>
         <Button weight="quiet" onClick={leaveAnswer}>
           Back
         </Button>
@@ -40,7 +40,7 @@ export function TaskList({
               <span>
                 <b>{labelOf(task)}</b> {words(needs)}
               </span>
-              <span className={styles.agents} role="group" aria-label={`${task} runs on`}>
+              <span className={styles.agents} role="group" aria-label={`Agent for ${task}`}>
                 {shown.map(({ agent, isPossible }) => (
                   <button
                     key={agent}

@@ -46,9 +46,9 @@ export function TaskTray({
     <div className={styles.tray}>
       <div className={styles.trayHead}>
         <h2>Your tasks</h2>
-        <p>Drag one onto an agent, or click it, then the agent.</p>
+        <p>Drag a task onto an agent, or click the task and then the agent.</p>
         <Button weight="quiet" disabled={!isLeft} onClick={onPlaceTheRest}>
-          Place what fits
+          Place automatically
         </Button>
         <Button weight="quiet" onClick={leaveAnswer}>
           Back to the cluster
@@ -88,7 +88,7 @@ export function TaskTray({
             </button>
           </li>
         ))}
-        {more > 0 && <li className={styles.more}>{more} more wait</li>}
+        {more > 0 && <li className={styles.more}>{more} more waiting</li>}
       </ul>
     </div>
   )
@@ -105,7 +105,7 @@ function standingOf(
   const agent = places[name]
   if (agent !== undefined) return `on ${agent}`
   const agents = agentsFor(task, left)
-  if (agents.length === 0) return 'fits nowhere'
+  if (agents.length === 0) return 'fits on no agent'
   const isLost =
     held !== undefined &&
     over !== undefined &&
@@ -114,10 +114,10 @@ function standingOf(
   if (isLost)
     return (
       <mark>
-        fits <s>{agents.length === 1 ? agents[0] : `${agents.length} agents`}</s> → nowhere
+        fits on <s>{agents.length === 1 ? agents[0] : `${agents.length} agents`}</s> → none
       </mark>
     )
-  return task.prefers.length > 0 ? `its input: ${task.prefers.join(', ')}` : ''
+  return task.prefers.length > 0 ? `input on ${task.prefers.join(', ')}` : ''
 }
 
 /** A task as it would stand in the agents' bars. */

@@ -164,7 +164,7 @@ function runningLines(
   const lines = entry.tasks.map(
     (task) =>
       taskLine(task.task, task.job) ??
-      `${taskLabel(identities.get(task.framework), task.task)}: ${words(task)}`,
+      `${taskLabel(identities.get(task.framework), task.task)} ${words(task)}`,
   )
   const more = lines.length - 3
   return more > 0 ? [...lines.slice(0, 2), `and ${more + 1} more tasks`] : lines

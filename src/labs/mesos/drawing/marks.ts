@@ -92,7 +92,7 @@ export function mesosMarks(
     moreRows: Math.max(0, rows.length - layout.rows),
     scheduling:
       master.scheduler === undefined
-        ? `allocation module: ${allocators[master.allocator].title}`
+        ? `Allocation module: ${allocators[master.allocator].title}`
         : WORDS[master.scheduler.kind].inText,
     master: {
       name: leader,

@@ -57,7 +57,7 @@ export const MasterBox = memo(function MasterBox({
           dy="0.34em"
           fontSize={14.5 * zoom}
         >
-          No framework has registered.
+          No frameworks have registered.
         </text>
       )}
       {marks.moreRows > 0 && (

@@ -103,8 +103,8 @@ function Ticket({
 }
 
 function titleOf({ framework, tone, thinks }: TicketMark): string {
-  if (tone !== 'open') return `offer to ${framework}`
-  return thinks ? `${framework} thinks` : `${framework}: your answer?`
+  if (tone !== 'open') return `Offer to ${framework}`
+  return thinks ? `${framework} is deciding` : `Answer for ${framework}`
 }
 
 /** From the master to the ticket, solid, and on to the framework, dotted with a head. An offer that waits has come all the way. */

@@ -39,9 +39,7 @@ export function Comparison({
       <header className={styles.top}>
         <h1 className="visually-hidden">{title}</h1>
         <div className={styles.voice}>
-          <PageNarration
-            sentence={[outcomes ? sentenceAt(outcomes, now_us) : 'The runs are being computed.']}
-          />
+          <PageNarration sentence={[outcomes ? sentenceAt(outcomes, now_us) : 'Computing the runs…']} />
         </div>
         {children && <div data-aside>{children}</div>}
         <p className={styles.why} data-aside>

@@ -10,26 +10,30 @@ import { RUNS, useOutcomes } from './useOutcomes.ts'
 const read = (rest: string): Place => readPlace(rest).place
 
 const LOAD_WORDS: Readonly<Record<LoadName, string>> = {
-  bursts: 'bursts',
-  even: 'the same for both',
-  slow: 'bursts, MPI thinks long',
+  bursts: 'Bursty',
+  even: 'Even',
+  slow: 'Bursty, MPI decides slowly',
 }
 
 /** One workload under four architectures (CS162 slides 48 to 57). */
 export function FourPage({ rest, keep }: PageProps) {
   const [{ load, now_us }, setPlace] = useAddressState(rest, keep, read, formatPlace)
-  useAddressFaults(rest, readPlace, `Loads are ${LOAD_NAMES.join(', ')}; times are seconds.`)
+  useAddressFaults(
+    rest,
+    readPlace,
+    `The workload must be one of ${LOAD_NAMES.join(', ')}. The time is given in seconds.`,
+  )
   const outcomes = useOutcomes(RUNS[load])
   return (
     <Comparison
-      title="One workload, four architectures"
+      title="Four scheduler architectures"
       outcomes={outcomes}
       wanted_us={now_us}
       isReady={outcomes?.[0]?.load === load}
       onGo={(to_us) => setPlace((old) => ({ ...old, now_us: to_us }))}
     >
       <Choice
-        label="Load"
+        label="Workload"
         options={LOAD_WORDS}
         value={load}
         onChange={(chosen) => setPlace(() => ({ load: chosen, now_us: 0 }))}

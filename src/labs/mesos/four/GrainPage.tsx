@@ -13,7 +13,7 @@ export function GrainPage({ rest, keep }: PageProps) {
   const outcomes = useOutcomes(GRAIN_RUNS)
   return (
     <Comparison
-      title="Coarse against fine grain"
+      title="Task granularity"
       outcomes={outcomes}
       wanted_us={now_us}
       isReady={outcomes !== undefined}

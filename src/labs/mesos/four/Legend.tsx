@@ -18,12 +18,12 @@ export function Legend({ outcomes }: { outcomes: readonly Outcome[] }) {
       ))}
       <li>
         <Sample className={marks.hole} />
-        idle, though tasks wait
+        Machine idle while tasks wait
       </li>
       {hasLocked && (
         <li>
           <Sample className={marks.locked} />
-          locked in an offer
+          Locked by an offer
         </li>
       )}
       {hasConflicts && (
@@ -31,12 +31,12 @@ export function Legend({ outcomes }: { outcomes: readonly Outcome[] }) {
           <svg width="12" height="12" aria-hidden="true">
             <path className={marks.conflict} d="M2 2l8 8m0 -8l-8 8" />
           </svg>
-          conflict
+          Conflict
         </li>
       )}
       <li>
         <Sample className={marks.waiting} fill={fillOfFramework('Hadoop')} />
-        under the line: tasks that wait
+        Waiting tasks (below the line)
       </li>
     </ul>
   )

@@ -17,39 +17,39 @@ export const wordsOf = ({ load, scheduler }: Outcome): Words =>
 /** What the architectures and the grains are called on their pages. */
 export const WORDS: Readonly<Record<Outcome['scheduler'] | Grain, Words>> = {
   coarse: {
-    name: 'Coarse grain',
-    inText: 'coarse grain',
-    character: 'Hadoop: 10 tasks of 100 s',
+    name: 'Coarse-grained',
+    inText: 'coarse-grained',
+    character: 'Hadoop runs 10 tasks of 100 s',
     decisions: ({ decisions }) => `${decisions} offers answered`,
   },
   fine: {
-    name: 'Fine grain',
-    inText: 'fine grain',
-    character: 'Hadoop: 100 tasks of 10 s',
+    name: 'Fine-grained',
+    inText: 'fine-grained',
+    character: 'Hadoop runs 100 tasks of 10 s',
     decisions: ({ decisions }) => `${decisions} offers answered`,
   },
   static: {
-    name: 'Static partition',
-    inText: 'static partition',
-    character: 'half of the machines each, for good',
-    decisions: ({ decisions }) => `${decisions} decisions, one for each job`,
+    name: 'Static partitioning',
+    inText: 'static partitioning',
+    character: 'Each framework owns half the machines',
+    decisions: ({ decisions }) => `${decisions} decisions, one per job`,
   },
   global: {
     name: 'Global scheduler',
     inText: 'global scheduler',
-    character: 'knows every task beforehand',
+    character: 'Knows every task in advance',
     decisions: () => '1 plan, made in advance',
   },
   mesos: {
     name: 'Mesos offers',
     inText: 'Mesos offers',
-    character: 'an offer is locked until it is answered',
+    character: 'Resources are locked while offered',
     decisions: ({ decisions }) => `${decisions} offers answered`,
   },
   sharedState: {
     name: 'Shared state',
     inText: 'shared state',
-    character: 'both see all, the first commit wins',
+    character: 'No locks; the first commit wins',
     decisions: ({ decisions, conflicts }) => `${decisions} commits, ${conflicts} conflicts`,
   },
 }

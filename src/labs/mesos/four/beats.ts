@@ -10,7 +10,8 @@ export const fourBeats: PageBeats = {
   beats: [
     {
       rest: 'bursts/2',
-      claim: 'Four machines each: a task of Hadoop waits, and *one of MPI’s* stands idle.',
+      claim:
+        'With *static partitioning*, Hadoop and MPI each own 4 machines. A Hadoop task waits although an MPI machine is idle.',
       check: [
         { path: 'static.waiting.Hadoop', equals: 1 },
         { path: 'static.waiting.MPI', equals: 0 },
@@ -19,17 +20,19 @@ export const fourBeats: PageBeats = {
     },
     {
       rest: 'bursts/12',
-      claim: 'Hadoop has much to do: *5 tasks wait*, and 2 of MPI’s machines stand idle.',
+      claim:
+        'Each partition runs only one framework (*uniprogramming*), so 5 Hadoop tasks wait while 2 of MPI’s machines are idle.',
       check: [
         { path: 'static.waiting.Hadoop', equals: 5 },
         { path: 'static.waiting.MPI', equals: 0 },
         { path: 'static.idle', equals: 2 },
       ],
-      question: 'Would it help to give Hadoop more machines for good?',
+      question: 'Would it help to give Hadoop a larger partition?',
     },
     {
       rest: 'bursts/20',
-      claim: 'Now it is MPI that has too few: *2 tasks wait*, and Hadoop leaves a machine idle.',
+      claim:
+        'A larger Hadoop partition would not help: now *2 MPI tasks wait* while one of Hadoop’s machines is idle.',
       check: [
         { path: 'static.waiting.Hadoop', equals: 0 },
         { path: 'static.waiting.MPI', equals: 2 },
@@ -38,7 +41,8 @@ export const fourBeats: PageBeats = {
     },
     {
       rest: 'bursts/24',
-      claim: '*4 machines* stand idle, and still 2 tasks of MPI wait: they belong to Hadoop.',
+      claim:
+        'Hadoop’s 4 machines are idle, but MPI’s 2 waiting tasks cannot use them. Partitions prevent *statistical multiplexing*.',
       check: [
         { path: 'static.idle', equals: 4 },
         { path: 'static.waiting.MPI', equals: 2 },
@@ -46,27 +50,32 @@ export const fourBeats: PageBeats = {
     },
     {
       rest: 'bursts/33',
-      claim: 'A cluster each keeps machines busy for *56 %* of the time, one for both *74 %*.',
+      claim:
+        'Sharing machines (multiprogramming) raises *utilization* from 56% to 61% with Mesos, and to 74% with a global scheduler.',
       check: [
         { path: 'static.utilization', equals: 0.56 },
         { path: 'global.utilization', equals: 0.735 },
       ],
-      notes: 'Tasks wait 3.7 s on average in the partition, 0.6 s with one scheduler for all.',
+      notes:
+        'Utilization is the fraction of machine time spent running tasks. The mean wait falls from 3.7 s with static partitioning to 0.6 s with a global scheduler.',
     },
     {
       rest: 'slow/0',
-      claim: 'One scheduler for all decides at once: *8 machines* work, elsewhere none yet.',
+      claim:
+        'A *global scheduler* knows every task in advance, so it can plan an optimal schedule. Here it fills all 8 machines at once.',
       check: [
         { path: 'global.running', equals: 8 },
         { path: 'static.running', equals: 0 },
         { path: 'mesos.running', equals: 0 },
         { path: 'sharedState.running', equals: 0 },
       ],
-      notes: 'It has to know what every framework wants, and how each places its tasks.',
+      notes:
+        'The other three architectures are still deciding. A global scheduler needs the organization’s policies and every job’s requirements, execution plan and estimates. This makes it complex and hard to scale.',
     },
     {
       rest: 'slow/5',
-      claim: 'Offers leave the choice to the framework: while MPI thinks, *3 machines* are locked.',
+      claim:
+        'Mesos is a distributed, *two-level scheduler*: frameworks place their own tasks. While MPI decides, its offer locks 3 machines.',
       check: [
         { path: 'mesos.locked', equals: 3 },
         { path: 'mesos.waiting.MPI', equals: 3 },
@@ -74,27 +83,31 @@ export const fourBeats: PageBeats = {
     },
     {
       rest: 'slow/9',
-      claim: 'Shared state locks nothing: *all 8* work while MPI thinks, with offers only 4.',
+      claim:
+        '*Shared state* locks nothing, so all 8 machines are busy while MPI decides. With Mesos offers, 4 machines are locked.',
       check: [
         { path: 'sharedState.running', equals: 8 },
         { path: 'mesos.running', equals: 4 },
         { path: 'mesos.locked', equals: 4 },
       ],
-      question: 'What if both choose the same machine?',
+      question: 'With shared state, what happens if Hadoop and MPI choose the same machine?',
     },
     {
       rest: 'slow/16',
-      claim: 'Both may choose the same machine: *6 tasks* found theirs taken.',
+      claim:
+        'With shared state, two frameworks can choose the same machine, and the slower one must retry: *6 conflicts* so far.',
       check: [{ path: 'sharedState.conflicts', equals: 6 }],
     },
     {
       rest: 'slow/49',
-      claim: 'Who thinks for long makes offers slow: *49 s*, against 25 s with one scheduler for all.',
+      claim:
+        'A slow framework holds up offers: MPI takes 8 s per decision, so Mesos needs *49 s*. The global scheduler needs only 25 s.',
       check: [
         { path: 'mesos.makespan_s', equals: 49 },
         { path: 'global.makespan_s', equals: 25 },
       ],
-      notes: 'With short decisions offers beat the partition: choose “bursts” above.',
+      notes:
+        'This workload is a bad case for Mesos. With faster decisions, Mesos beats static partitioning: choose the “Bursty” workload. Mesos gives up optimal schedules in exchange for a simple, scalable master.',
     },
   ],
   draw: async (...of) => (await import('./drawSmall.tsx')).drawFour(...of),
@@ -109,16 +122,18 @@ export const grainBeats: PageBeats = {
   beats: [
     {
       rest: '20',
-      claim: 'The same work of Hadoop: *10 long tasks*, or *100 short ones*.',
+      claim:
+        'Task granularity: Hadoop runs the same work as *10 long tasks* (coarse-grained) or as *100 short tasks* (fine-grained).',
       check: [
         { path: 'coarse.tasks.Hadoop', equals: 10 },
         { path: 'fine.tasks.Hadoop', equals: 100 },
       ],
-      question: 'MPI comes with two small tasks. When do they run?',
+      question: 'MPI will submit two small tasks. When can they start in each run?',
     },
     {
       rest: '60',
-      claim: 'MPI has come: its *2 tasks wait* among long ones, among short ones none does.',
+      claim:
+        'MPI has submitted 2 tasks. With coarse-grained sharing they are *still waiting*; with fine-grained sharing they have started.',
       check: [
         { path: 'coarse.waiting.MPI', equals: 2 },
         { path: 'fine.waiting.MPI', equals: 0 },
@@ -126,7 +141,8 @@ export const grainBeats: PageBeats = {
     },
     {
       rest: '95',
-      claim: 'Its next job has come, too: *4 wait* until a long task ends.',
+      claim:
+        'MPI has submitted a second job. In the coarse-grained run, *4 MPI tasks* now wait, because no long task has ended yet.',
       check: [
         { path: 'coarse.waiting.MPI', equals: 4 },
         { path: 'fine.waiting.MPI', equals: 0 },
@@ -134,7 +150,8 @@ export const grainBeats: PageBeats = {
     },
     {
       rest: '153',
-      claim: 'Short tasks fill the gaps: all is done after *153 s* instead of 201 s.',
+      claim:
+        'Short tasks spread evenly over the machines, so the fine-grained run finishes in *153 s* instead of 201 s.',
       check: [
         { path: 'fine.makespan_s', equals: 153 },
         { path: 'coarse.makespan_s', equals: 201 },
@@ -142,7 +159,8 @@ export const grainBeats: PageBeats = {
     },
     {
       rest: '201',
-      claim: 'MPI waited for *27 s* on average among long tasks, for *6 s* among short ones.',
+      claim:
+        'MPI’s mean wait is *27.3 s* behind long tasks but only *5.7 s* behind short tasks, which free machines more often.',
       check: [
         { path: 'coarse.meanWait_s', equals: 27 },
         { path: 'fine.meanWait_s', equals: 6 },

@@ -23,7 +23,7 @@ export function sentenceAt(outcomes: readonly Outcome[], now_us: number): string
 function ending(outcomes: readonly Outcome[]): string {
   const order = [...outcomes].sort((a, b) => a.figures.makespan_s - b.figures.makespan_s)
   const said = order.map((one) => `${wordsOf(one).inText} ${one.figures.makespan_s} s`)
-  return `All tasks are done: ${said.join(', ')}.`
+  return `All tasks have finished. Total time: ${said.join(', ')}.`
 }
 
 /** In the partition, one framework's tasks wait while the other's machines stand idle. */
@@ -48,10 +48,8 @@ function wasteOf(
     const full = [...at].filter(([, { running }]) => running === machines.length)
     const [only] = full
     const best =
-      only !== undefined && full.length === 1
-        ? ` Only the ${WORDS[only[0]].inText} has every machine at work.`
-        : ''
-    return `${many(late, `${other} task waits`, `${other} tasks wait`)} in the partition while ${idle} of ${owner}’s machines ${idle === 1 ? 'stands' : 'stand'} idle.${best}`
+      only !== undefined && full.length === 1 ? ` Only the “${WORDS[only[0]].name}” row is fully busy.` : ''
+    return `With static partitioning, ${many(late, `${other} task waits`, `${other} tasks wait`)} while ${idle} of ${owner}’s machines ${idle === 1 ? 'is' : 'are'} idle.${best}`
   }
   return undefined
 }
@@ -59,7 +57,7 @@ function wasteOf(
 function lockedWords(at: ReadonlyMap<Scheduler, Moment>): string | undefined {
   const offers = at.get('mesos')
   if (offers === undefined || offers.locked === 0 || offers.waits === 0) return undefined
-  return `${many(offers.locked, 'machine is', 'machines are')} locked in an offer while ${many(offers.waits, 'task waits', 'tasks wait')}. The global scheduler has ${at.get('global')?.running ?? 0} at work.`
+  return `With Mesos, ${many(offers.locked, 'machine is', 'machines are')} locked by an offer while ${many(offers.waits, 'task waits', 'tasks wait')}. The global scheduler has ${many(at.get('global')?.running ?? 0, 'busy machine')}.`
 }
 
 /** Between long tasks nobody else gets a turn. */
@@ -68,19 +66,19 @@ function grainWords(outcomes: readonly Outcome[], now_us: number): string | unde
   if (coarse === undefined) return undefined
   const { waits, idle } = momentOf(coarse, now_us)
   if (waits > 0)
-    return `${many(waits, 'task', 'tasks')} of MPI ${waits === 1 ? 'waits' : 'wait'} until one of Hadoop’s long tasks ends. Of many short ones, some end every few seconds.`
+    return `In the coarse-grained run, ${many(waits, 'MPI task')} must wait until a long Hadoop task ends. Short tasks free a machine every few seconds.`
   return idle === 0
     ? undefined
-    : `${many(idle, 'machine stands', 'machines stand')} idle at coarse grain: what is left of Hadoop’s work cannot be shared out.`
+    : `In the coarse-grained run, ${many(idle, 'machine is', 'machines are')} idle, because Hadoop’s remaining long tasks cannot be split.`
 }
 
 function atWork(outcomes: readonly Outcome[], now_us: number): string {
-  const said = outcomes.map((one) => `${wordsOf(one).inText} ${momentOf(one, now_us).running}`)
-  return `Machines at work, of ${outcomes[0]?.machines.length ?? 0}: ${said.join(', ')}.`
+  const said = outcomes.map((one) => `${momentOf(one, now_us).running} (${wordsOf(one).inText})`)
+  return `Busy machines out of ${outcomes[0]?.machines.length ?? 0}: ${said.join(', ')}.`
 }
 
 const shareOf = (outcomes: readonly Outcome[], wanted: Scheduler) =>
-  `${Math.round((outcomes.find(({ scheduler }) => scheduler === wanted)?.figures.utilization ?? 0) * 100)} %`
+  `${Math.round((outcomes.find(({ scheduler }) => scheduler === wanted)?.figures.utilization ?? 0) * 100)}%`
 
 /** Why a load suits one of the runs and not the other. */
 export function whyOf(outcomes: readonly Outcome[]): string {
@@ -89,12 +87,12 @@ export function whyOf(outcomes: readonly Outcome[]): string {
   switch (load) {
     case 'coarse':
     case 'fine':
-      return 'Hadoop has the same 1000 s of work in both runs. Small jobs of MPI come in between; the waits are theirs. After each short task, a machine stands idle until the next allocation, for about 1 s.'
+      return 'Hadoop has 1,000 s of work in both runs, and MPI submits small jobs. The waiting times are MPI’s. After each task, a machine is idle for about 1 s, until the next allocation round.'
     case 'bursts':
-      return `Now Hadoop has much to do, now MPI. With offers each can use what the other leaves: ${offers} of the machines’ time instead of ${partition}.`
+      return `Hadoop and MPI are busy at different times. With Mesos, each can use the other’s idle machines, so utilization rises from ${partition} to ${offers}.`
     case 'even':
-      return `Offers lose here, ${offers} against ${partition} with the static partition: both frameworks have the same to do, so sharing gains nothing, and one waits while the other thinks about an offer.`
+      return `Utilization is ${offers} with Mesos and ${partition} with static partitioning. Both frameworks have the same load, so sharing gains nothing, and each must wait while the other holds an offer.`
     case 'slow':
-      return `Offers lose here, ${offers} against ${partition} with the static partition: MPI thinks for ${LOADS.slow.thinks_s.MPI} s, and nobody else may use what it is offered meanwhile.`
+      return `Utilization is ${offers} with Mesos and ${partition} with static partitioning. MPI takes ${LOADS.slow.thinks_s.MPI} s per decision, and the machines offered to it stay locked during that time.`
   }
 }

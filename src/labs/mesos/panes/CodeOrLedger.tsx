@@ -19,8 +19,8 @@ export function CodeOrLedger() {
   const decision = ledger.findLast(({ picked }) => picked === answer.framework)
   if (decision === undefined) return <CodePane />
   return (
-    <section className={styles.pane} aria-label="Why you were asked">
-      <h2>Why you were asked</h2>
+    <section className={styles.pane} aria-label="Why you received this offer">
+      <h2>Why you received this offer</h2>
       <Ledger decision={decision} allocator={allocator} identities={identitiesOf(world)} />
     </section>
   )

@@ -19,30 +19,30 @@ export function FrameworkControls({ name }: { name: string }) {
       <Field title="launches" name="tasksPerOffer">
         <label className={styles.choice}>
           <select
-            aria-label="tasks an offer"
+            aria-label="Tasks per offer"
             value={tasksPerOffer ?? 'all'}
             onChange={({ target }) =>
-              changeFramework(name, 'the tasks an offer', {
+              changeFramework(name, 'the number of tasks per offer', {
                 tasksPerOffer: target.value === 'all' ? undefined : Number(target.value),
               })
             }
           >
-            <option value="all">all that fit an offer</option>
+            <option value="all">all tasks that fit</option>
             {[...new Set([1, 2, 3, 4, tasksPerOffer ?? 1])].map((count) => (
               <option key={count} value={count}>
-                {count === 1 ? '1 task an offer' : `${count} tasks an offer`}
+                {count === 1 ? '1 task per offer' : `${count} tasks per offer`}
               </option>
             ))}
           </select>
         </label>
       </Field>
-      <Field title="refuses for" name="refuse_s">
+      <Field title="filter time" name="refuse_s">
         <label className={styles.choice}>
           <select
-            aria-label="refuses what it declines for"
+            aria-label="Time before declined resources are offered again"
             value={refuse_s}
             onChange={({ target }) =>
-              changeFramework(name, 'the refusal', { refuse_s: Number(target.value) })
+              changeFramework(name, 'the filter time', { refuse_s: Number(target.value) })
             }
           >
             {refusals.map((seconds) => (
@@ -53,8 +53,8 @@ export function FrameworkControls({ name }: { name: string }) {
           </select>
         </label>
         <Stepper
-          label="weight"
-          title="Its weight: twice the weight, twice the share"
+          label="Weight"
+          title="A framework with twice the weight gets twice the share"
           value={weight}
           min={1}
           max={10}

@@ -26,10 +26,10 @@ export function Ledger({
     isWeighed ? `${module.words(figure * weight)}/${weight} = ${module.words(figure)}` : module.words(figure)
   return (
     <>
-      <table className={styles.table} aria-label={`Why ${picked} was offered`}>
+      <table className={styles.table} aria-label={`Why ${picked} received the offer`}>
         <thead>
           <tr>
-            <th scope="col">before it</th>
+            <th scope="col">Before the offer</th>
             <th scope="col">
               {module.title}
               {isWeighed && '/weight'}
@@ -63,8 +63,8 @@ export function Ledger({
       </table>
       <p className={styles.reason}>
         {rows.some(({ isRole }) => isRole) &&
-          'Roles are compared first, then the frameworks in them; who names no role is in role *. '}
-        {reasonWords(decision, allocator)} It was offered {words(sum(parts))} on {agentList(parts)}.
+          'Roles are compared first, then the frameworks within a role. The default role is *. '}
+        {reasonWords(decision, allocator)} {picked} was offered {words(sum(parts))} on {agentList(parts)}.
       </p>
     </>
   )

@@ -27,11 +27,15 @@ export function QuotaField() {
     <Field
       title="quota"
       name="quota"
-      hint="What the master keeps free for a role, whatever others want"
+      hint="Resources that the master reserves for a role, regardless of other demand"
       wraps
     >
       <label className={styles.choice}>
-        <select aria-label="quota for" value={quota.role} onChange={({ target }) => choose(target.value)}>
+        <select
+          aria-label="Role for the quota"
+          value={quota.role}
+          onChange={({ target }) => choose(target.value)}
+        >
           {quotas.map(({ role }) => (
             <option key={role}>{role}</option>
           ))}
@@ -39,7 +43,7 @@ export function QuotaField() {
       </label>
       <label className={styles.choice}>
         <select
-          aria-label="quota"
+          aria-label="Quota"
           value={optionValue(quota.kept)}
           onChange={({ target }) => changeQuota(quota.role, choices.get(target.value))}
         >

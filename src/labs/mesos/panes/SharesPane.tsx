@@ -54,12 +54,12 @@ export function SharesPane() {
         <UsageChart
           {...chart}
           kind="cpus"
-          title={total.cpus === 0 ? 'CPU in use' : `CPU in use, % of ${total.cpus}`}
+          title={total.cpus === 0 ? 'CPU in use' : `CPU use (% of ${total.cpus})`}
         />
         <UsageChart
           {...chart}
           kind="mem_gb"
-          title={total.mem_gb === 0 ? 'Memory in use' : `Memory, % of ${total.mem_gb} GB`}
+          title={total.mem_gb === 0 ? 'Memory in use' : `Memory (% of ${total.mem_gb} GB)`}
         />
       </div>
     </section>
@@ -85,11 +85,11 @@ function Shares({
   return (
     // Many frameworks scroll; the box takes the focus so that the keyboard scrolls it, too.
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
-    <div className={styles.scroll} tabIndex={0} role="region" aria-label="Shares of the frameworks">
+    <div className={styles.scroll} tabIndex={0} role="region" aria-label="Resource shares of each framework">
       <table className={styles.table}>
         <thead>
           <tr>
-            <th scope="col">share of</th>
+            <th scope="col">Share</th>
             {kindsOf(total).map((kind) => (
               <th key={kind} scope="col">
                 {KIND_WORDS[kind]}
@@ -112,7 +112,7 @@ function Shares({
           {names.length === 0 && (
             <tr>
               <td className={styles.none} colSpan={kindsOf(total).length + 2}>
-                No framework has registered.
+                No frameworks have registered.
               </td>
             </tr>
           )}

@@ -48,7 +48,7 @@ export function UsageChart({
       <svg
         viewBox={`0 0 ${SIZE.width} ${SIZE.height}`}
         role="img"
-        aria-label={`${title}. Now: ${words || 'nothing'}.`}
+        aria-label={`${title}. At this step: ${words || 'none in use'}.`}
       >
         {[0, 0.5, 1].map((share) => (
           <g key={share}>

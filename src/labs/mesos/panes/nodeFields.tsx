@@ -29,7 +29,7 @@ export function AgentFields({ name, state, focus }: { name: Address; state: Agen
           {executorWords(state)}
         </span>
       </Field>
-      <Field title="runs" name="tasks">
+      <Field title="running" name="tasks">
         <Changing before={before ?? ''} after={after ?? ''} focus={focus} />
       </Field>
     </>
@@ -37,9 +37,9 @@ export function AgentFields({ name, state, focus }: { name: Address; state: Agen
 }
 
 const POLICIES = {
-  greedy: 'takes what fits',
-  delay: 'waits for its input',
-  manual: 'leaves the answer to you',
+  greedy: 'uses any offer that fits',
+  delay: 'waits for data locality',
+  manual: 'you answer the offers',
 } as const
 
 /** How the tasks of a framework stand, and how it answers offers. */
@@ -63,8 +63,8 @@ export function FrameworkFields({
           focus={focus}
         />
       </Field>
-      <Field title="offers" name="policy">
-        <Text>{state.suppressed ? 'wants none for now' : POLICIES[state.policy]}</Text>
+      <Field title="policy" name="policy">
+        <Text>{state.suppressed ? 'offers suppressed' : POLICIES[state.policy]}</Text>
       </Field>
       {!use(InLayer) && <FrameworkControls name={String(name)} />}
     </>
@@ -91,18 +91,18 @@ export function MasterFields({
             type="button"
             className={styles.earlier}
             aria-expanded={open}
-            aria-label={`Why ${last.picked}, and earlier offers`}
+            aria-label={`Show why ${last.picked} received the offer, and earlier offers`}
             onClick={() => setOpen(!open)}
           >
-            {open ? 'less' : 'why'}
+            {open ? 'Hide' : 'Details'}
           </button>
         )}
       </Field>
       {open && last && (
         <dd ref={showWhole} className={styles.ledger}>
           <Ledger decision={last} allocator={state.allocator} identities={identities} />
-          {earlier.length > 0 && <span>Earlier offers, the last one first:</span>}
-          <ol className={styles.ledger} aria-label="Earlier offers, the last one first">
+          {earlier.length > 0 && <span>Earlier offers, newest first:</span>}
+          <ol className={styles.ledger} aria-label="Earlier offers, newest first">
             {earlier.map((decision) => (
               <EarlierOffer
                 key={decision.offer}
@@ -116,7 +116,7 @@ export function MasterFields({
       )}
       {state.scheduler === undefined && !use(InLayer) && <QuotaField />}
       {!use(InLayer) && (
-        <Field title="allocates by" name="allocator">
+        <Field title="allocation" name="allocator">
           {config && state.scheduler === undefined && <AllocationParameters config={config} />}
           {state.scheduler && <Text>{WORDS[state.scheduler.kind].inText}</Text>}
         </Field>

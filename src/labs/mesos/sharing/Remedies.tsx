@@ -33,8 +33,8 @@ export function Remedies({
   const canApply = tried !== undefined && futures[tried] !== undefined
   return (
     <section className={styles.remedies} aria-labelledby="remedies">
-      <h2 id="remedies">What would help Hadoop</h2>
-      <p className={styles.unit}>its agents, next minute</p>
+      <h2 id="remedies">Remedies for Hadoop</h2>
+      <p className={styles.unit}>Hadoop’s agents (next-minute average)</p>
       <ul className={styles.list}>
         {[undefined, ...REMEDIES].map((remedy) => {
           const done = applied.find((one) => one.remedy === remedy)
@@ -54,7 +54,7 @@ export function Remedies({
             <li key={remedy ?? 'nothing'} data-remedy={remedy ?? 'nothing'}>
               <label>
                 <input type="radio" name="remedy" checked={tried === remedy} onChange={() => onTry(remedy)} />
-                {remedy === undefined ? `Change nothing${last ? ' more' : ''}` : REMEDY_WORDS[remedy]}
+                {remedy === undefined ? (last ? 'No further change' : 'No change') : REMEDY_WORDS[remedy]}
               </label>
               <span className={styles.bar} aria-hidden="true">
                 <span style={{ width: `${((agents ?? 0) / AGENTS) * 100}%` }} />
@@ -66,13 +66,13 @@ export function Remedies({
       </ul>
       <div className={styles.do}>
         <Button weight="solid" disabled={!canApply} onClick={() => tried !== undefined && onApply(tried)}>
-          Apply from {now_s} s
+          Apply at {now_s} s
         </Button>
-        {last && <Button onClick={onUndo}>Undo the one at {last.at_s} s</Button>}
+        {last && <Button onClick={onUndo}>Undo the change at {last.at_s} s</Button>}
       </div>
       <p className={styles.why}>
         {now_s < earliest_s
-          ? `Something can be tried from ${earliest_s} s on.`
+          ? `You can try a remedy from ${earliest_s} s onward.`
           : REASONS[tried ?? last?.remedy ?? 'nothing']}
       </p>
     </section>

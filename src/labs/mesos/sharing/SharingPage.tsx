@@ -52,10 +52,10 @@ export function SharingPage({ rest, keep }: PageProps) {
       data-computed={(history && done) || undefined}
       data-seconds={now_s}
     >
-      <h1 className="visually-hidden">100 agents, shared over time</h1>
+      <h1 className="visually-hidden">Sharing 100 nodes</h1>
       <div className={styles.voice}>
         <PageNarration
-          sentence={[moment ? sentenceOf(moment, applied, now_s) : 'The run is being computed.']}
+          sentence={[moment ? sentenceOf(moment, applied, now_s) : 'Computing the run…']}
           isLive={!playing}
         />
       </div>
@@ -90,7 +90,7 @@ export function SharingPage({ rest, keep }: PageProps) {
                   <svg width="26" height="14" aria-hidden="true">
                     <path className={styles.future} d="M0 7H26" />
                   </svg>
-                  Hadoop, with the remedy
+                  Hadoop with the selected remedy
                 </li>
               )}
             </ul>

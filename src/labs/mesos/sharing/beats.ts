@@ -7,12 +7,13 @@ export const sharingBeats: PageBeats = {
   beats: [
     {
       rest: '20/nothing',
-      claim: 'Hadoop is alone: it holds *all 100 agents*.',
+      claim: 'Hadoop is the only framework on this 100-node cluster, so it gets *all 100 agents*.',
       check: [{ path: 'Hadoop', equals: 100 }],
     },
     {
       rest: '50/nothing',
-      claim: 'MPI has come: it holds *24* and keeps them, Hadoop has the other 76.',
+      claim:
+        'Dynamic resource sharing: as Hadoop’s short tasks end, MPI takes *24 agents*. Hadoop keeps the other 76.',
       check: [
         { path: 'MPI', equals: 24 },
         { path: 'Hadoop', equals: 76 },
@@ -20,23 +21,27 @@ export const sharingBeats: PageBeats = {
     },
     {
       rest: '90/nothing',
-      claim: 'Two notebooks of Spark take what they need now and then: *12* at this moment.',
+      claim:
+        'Two Spark notebooks join as separate frameworks. They run tasks only occasionally and now use *12 agents*.',
       check: [{ path: 'Spark', equals: 12 }],
-      question: 'Six more notebooks open. Who will have less?',
+      question: 'Six more notebooks will open, and they are mostly idle. Which framework will lose agents?',
     },
     {
       rest: '180/nothing',
-      claim: 'Eight notebooks refuse *54 agents*: Hadoop has 9, and 1,014 of its tasks wait.',
+      claim:
+        'Hadoop starves: *54 agents* are offered to idle notebooks, which decline them. Hadoop has 9 agents and 1,014 waiting tasks.',
       check: [
         { path: 'offered', equals: 54 },
         { path: 'Hadoop', equals: 9 },
         { path: 'waiting', equals: 1014 },
       ],
-      notes: 'Offers go to who has least. That is always a notebook, and it wants nothing.',
+      notes:
+        'DRF offers resources to the framework with the lowest share. With eight notebooks, that is nearly always an idle notebook, which declines the offer.',
     },
     {
       rest: '200/nothing/suppress@180',
-      claim: 'Notebooks without work ask for no offers: 20 s later Hadoop holds *64*.',
+      claim:
+        'Idle notebooks now *suppress offers*, so free agents are offered to Hadoop. After 20 s, Hadoop has 64 agents.',
       check: [
         { path: 'Hadoop', equals: 64 },
         { path: 'offered', equals: 0 },

@@ -4,23 +4,23 @@ import { type Applied, LONGER_s, NOTEBOOKS, QUOTA, type Remedy } from './load.ts
 export const USE_WORDS: Readonly<Record<Use, string>> = {
   MPI: 'MPI',
   Hadoop: 'Hadoop',
-  Spark: `Spark notebooks, ${NOTEBOOKS[0]} to ${NOTEBOOKS.at(-1)}`,
-  offered: 'offered and refused',
+  Spark: `Spark notebooks ${NOTEBOOKS[0]} to ${NOTEBOOKS.at(-1)}`,
+  offered: 'Offered but declined',
 }
 
 export const REMEDY_WORDS: Readonly<Record<Remedy, string>> = {
-  refuse: `Notebooks refuse for ${LONGER_s} s`,
-  suppress: 'Notebooks suppress offers when idle',
-  quota: `A quota of ${QUOTA} agents for Hadoop`,
+  refuse: `Notebooks filter offers for ${LONGER_s} s`,
+  suppress: 'Idle notebooks suppress offers',
+  quota: `Hadoop has a quota of ${QUOTA} agents`,
 }
 
 /** Why it helps, or does not. */
 export const REASONS: Readonly<Record<Remedy | 'nothing', string>> = {
   nothing:
-    'What is free is offered once a second, to who has least. With 8 notebooks that refuse for 5 s each, there is always one to ask before Hadoop.',
-  refuse: `Soon all notebooks have refused, and Hadoop is asked. After ${LONGER_s} s the notebooks are asked again.`,
-  suppress: 'A notebook without work is asked no more, until it has some.',
-  quota: `Up to ${QUOTA} agents, Hadoop is asked before all others. What it has no quota for, the notebooks go on refusing.`,
+    'Every second, free agents are offered to the framework with the lowest share. Each of the 8 notebooks filters offers for only 5 s, so one of them is always ahead of Hadoop.',
+  refuse: `Once every notebook has declined, the offers go to Hadoop. After ${LONGER_s} s the filters expire, and the notebooks get offers again.`,
+  suppress: 'An idle notebook receives no offers until it has tasks to run.',
+  quota: `Hadoop gets offers first until it has ${QUOTA} agents. The notebooks keep declining the other agents.`,
 }
 
 /** So many offers refused in a second mean that somebody starves. */
@@ -31,12 +31,14 @@ export function sentenceOf({ counts, waiting }: Moment, applied: readonly Applie
   const { Hadoop, MPI, Spark, offered } = counts
   const starves = offered >= MANY && waiting > 0
   const shares = starves
-    ? `Hadoop holds ${Hadoop} agents while ${waiting.toLocaleString('en')} of its tasks wait.`
-    : `Hadoop holds ${Hadoop} agents, MPI ${MPI}, the notebooks ${Spark}.`
+    ? `Hadoop has ${Hadoop} agents and ${waiting.toLocaleString('en')} waiting tasks.`
+    : `Hadoop has ${Hadoop} agents, MPI has ${MPI}, and the Spark notebooks have ${Spark}.`
   const done = applied.findLast(({ at_s }) => at_s <= now_s)
   if (done !== undefined) {
-    const when = done.at_s === now_s ? `from ${now_s} s on` : `since ${done.at_s} s`
-    return `${REMEDY_WORDS[done.remedy]}, ${when}. ${shares}`
+    const when = done.at_s === now_s ? `From ${now_s} s on` : `Since ${done.at_s} s`
+    return `${when}: ${REMEDY_WORDS[done.remedy]}. ${shares}`
   }
-  return starves ? `${shares} ${offered} agents were just offered to notebooks, which refused them.` : shares
+  return starves
+    ? `${shares} Another ${offered} agents were just offered to notebooks, which declined them.`
+    : shares
 }

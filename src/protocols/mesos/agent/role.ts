@@ -38,7 +38,10 @@ export const agentRole: Role<AgentState, MesosMessage, MesosTimer, MesosCommand>
   onMessage(a, message, from, ctx) {
     if (message.kind === 'newMaster') return follow(a, String(from), message.epoch, ctx)
     if (from !== a.master) {
-      ctx.announce?.({ says: say`${node(ctx.self)} listens to ${node(a.master)} by now`, routine: true })
+      ctx.announce?.({
+        says: say`Agent ${node(ctx.self)} ignores the message, because it now follows ${node(a.master)}`,
+        routine: true,
+      })
       return
     }
     switch (message.kind) {
@@ -102,7 +105,7 @@ function register(a: AgentState, ctx: MesosContext, isRoutine = true): void {
   ctx.announce?.({
     line: 'register.send',
     value: words(a.total),
-    says: say`${node(ctx.self)} has ${words(a.total)} and ${a.tasks.length === 0 ? 'nothing to do' : `runs ${countOf(a.tasks)}`}`,
+    says: say`Agent ${node(ctx.self)} has ${words(a.total)} and is running ${countOf(a.tasks)}`,
     sends: say`registers with the master`,
     ...(isRoutine ? { routine: true as const } : {}),
   })
@@ -123,7 +126,10 @@ function registered(a: AgentState, session: number, ctx: MesosContext): void {
     a.registered = true
     scheduleReport(a, ctx)
   }
-  ctx.announce?.({ says: say`${node(ctx.self)} is registered with the master`, routine: true })
+  ctx.announce?.({
+    says: say`Agent ${node(ctx.self)} receives the master’s confirmation that it is registered`,
+    routine: true,
+  })
 }
 
 function scheduleReport(a: AgentState, ctx: MesosContext): void {
@@ -145,7 +151,8 @@ function report(a: AgentState, ctx: MesosContext): void {
   ctx.announce?.({
     line: 'report.send',
     value: countOf(a.tasks),
-    sends: say`reports to the master that it runs ${countOf(a.tasks)}`,
+    says: say`Agent ${node(ctx.self)} is running ${countOf(a.tasks)}`,
+    sends: say`sends its periodic report to the master`,
     routine: true,
   })
 }
@@ -158,7 +165,9 @@ function runTask(
 ): void {
   const { framework, task, job, attempt, duration_us } = launch
   if (session !== a.session || (a.started[framework]?.[task] ?? 0) >= attempt) {
-    ctx.explain?.({ says: say`${node(ctx.self)} has dealt with ${call(task)} of ${node(framework)} before` })
+    ctx.explain?.({
+      says: say`Agent ${node(ctx.self)} ignores a duplicate or outdated request to run ${node(framework)}’s ${call(task)}`,
+    })
     return
   }
   const isFirst = a.executors[framework] === undefined
@@ -182,16 +191,16 @@ function runTask(
   tell(a, { framework, task, attempt, state: 'running' }, ctx)
   ctx.explain?.({
     line: 'run.executor',
-    value: isFirst ? `none of ${framework}` : `has one`,
+    value: isFirst ? `none for ${framework}` : `already running`,
     outcome: isFirst,
   })
   ctx.explain?.({
     line: 'run.start',
     value: `${framework}, ${task}`,
     says: isFirst
-      ? say`${node(ctx.self)} starts an executor of ${node(framework)}, which ${change(`runs ${taskWords(launch)}`)} on ${words(launch)}`
-      : say`${node(ctx.self)} has the executor of ${node(framework)} ${change(`run ${taskWords(launch)}`)} on ${words(launch)}`,
-    sends: say`tells the master`,
+      ? say`Agent ${node(ctx.self)} starts an executor for ${node(framework)}, which ${change(`runs ${taskWords(launch)}`)} with ${words(launch)}`
+      : say`Agent ${node(ctx.self)} ${change(`runs ${taskWords(launch)}`)} with ${words(launch)} in ${node(framework)}’s existing executor`,
+    sends: say`sends a status update to the master`,
   })
 }
 
@@ -202,8 +211,8 @@ function taskEnds(a: AgentState, task: RunningTask, ctx: MesosContext): void {
   ctx.announce?.({
     line: 'ends.send',
     value: `${task.task} finished`,
-    says: say`${node(ctx.self)} ${change(`finishes ${name}`)}, which held ${words(task)}`,
-    sends: say`sends the status update to the master`,
+    says: say`Agent ${node(ctx.self)} ${change(`finishes ${name}`)}, which used ${words(task)}`,
+    sends: say`sends a status update to the master`,
     milestone: milestones.finishTask(task.framework, task.task),
   })
 }
@@ -225,7 +234,7 @@ function acknowledged(a: AgentState, update: Update, session: number, ctx: Mesos
   if (session === a.session) a.updates = a.updates.filter((one) => !sameAttempt(one, update))
   ctx.announce?.({
     line: 'report.send',
-    says: say`${node(ctx.self)} is done with ${update.task} of ${node(update.framework)}: it is ${update.state}, and ${update.framework} knows it`,
+    says: say`Agent ${node(ctx.self)} receives ${node(update.framework)}’s acknowledgment for ${update.task} (${update.state}), so it need not resend that status update`,
     routine: true,
   })
 }
@@ -238,7 +247,7 @@ function shutdownFramework(a: AgentState, framework: string, ctx: MesosContext):
   ctx.announce?.({
     line: 'shutdown.kill',
     value: shortList(tasks.map(({ task }) => task)),
-    says: say`${node(ctx.self)} stops the executor of ${node(framework)} and ${change(`kills ${countOf(tasks)}`)}`,
+    says: say`Agent ${node(ctx.self)} stops ${node(framework)}’s executor and ${change(`kills ${countOf(tasks)}`)}`,
     ...(tasks.length === 0 ? { routine: true as const } : { sends: say`sends status updates to the master` }),
   })
 }
@@ -250,12 +259,15 @@ function shutdown(
   ctx: MesosContext,
 ): void {
   if (session !== a.session) {
-    ctx.announce?.({ says: say`${node(ctx.self)} has registered anew since`, routine: true })
+    ctx.announce?.({
+      says: say`Agent ${node(ctx.self)} ignores an outdated shutdown message, because it has registered again since then`,
+      routine: true,
+    })
     return
   }
   ctx.explain?.({
     line: 'shutdown.kill',
-    says: say`${node(ctx.self)} does not count for the master any more and ${change(`kills ${countOf(a.tasks)}`)}`,
+    says: say`Agent ${node(ctx.self)} was dropped by the master, so it ${change(`kills ${countOf(a.tasks)}`)}`,
   })
   if (!stop && a.session < MAX_SESSIONS) return beginSession(a, ctx, false)
   for (const task of a.tasks) ctx.reply(task.operation, { state: 'lost' })
@@ -265,7 +277,8 @@ function shutdown(
   ctx.stop()
 }
 
-const countOf = (tasks: readonly unknown[]) => (tasks.length === 1 ? '1 task' : `${tasks.length} tasks`)
+const countOf = ({ length }: readonly unknown[]) =>
+  length === 1 ? '1 task' : `${length === 0 ? 'no' : length} tasks`
 
 function launchOf(running: RunningTask, agent: string): Launch {
   const { framework, task, job, attempt, duration_us } = running

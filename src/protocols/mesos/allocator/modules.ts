@@ -47,8 +47,8 @@ export const allocators: Readonly<Record<AllocatorName, AllocationModule>> = {
   /** Dominant Resource Fairness, weighted (Ghodsi et al., NSDI 2011, sections 4.1 and 4.3). */
   drf: {
     title: 'dominant share',
-    line: 'f = min by dominant_share',
-    criterion: 'the smallest dominant share',
+    line: 'f = lowest dominant share (DRF)',
+    criterion: 'the lowest dominant share',
     figure: (allocated, weight, _rank, total) =>
       comparable(dominantShare(allocated, total).dominant / weight),
     words: percent,
@@ -56,18 +56,18 @@ export const allocators: Readonly<Record<AllocatorName, AllocationModule>> = {
   /** Fair shares of one kind of resource, the CPUs; memory is not looked at. */
   fair: {
     title: 'CPU share',
-    line: 'f = min by cpu_share',
-    criterion: 'the smallest share of the CPUs',
+    line: 'f = lowest CPU share',
+    criterion: 'the lowest CPU share',
     figure: (allocated, weight, _rank, total) => comparable(shareOf(allocated, total, 'cpus') / weight),
     words: percent,
   },
   /** A fixed order: that of the scenario's list. */
   priority: {
     title: 'strict priority',
-    line: 'f = first by priority',
+    line: 'f = highest priority',
     criterion: 'the highest priority',
     figure: (_allocated, _weight, rank) => rank,
-    words: (figure) => `place ${figure + 1}`,
+    words: (figure) => `rank ${figure + 1}`,
   },
 }
 

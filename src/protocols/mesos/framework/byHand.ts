@@ -24,7 +24,7 @@ export function answerByHand(
   if (sent.length > 0) return explainLaunches(sent, false, ctx)
   ctx.explain?.({
     line: 'offer.reply',
-    says: say`${node(ctx.self)} picks no task, as the user says`,
+    says: say`You chose no tasks, so framework ${node(ctx.self)} launches nothing`,
     sends: say`declines the offer`,
   })
 }
@@ -68,12 +68,12 @@ export function declineByHand(
   const what = agents === null ? 'decline' : `decline(${shortList(agents)})`
   ctx.announce?.({
     line: 'offer.reply',
-    says: say`${node(ctx.self)} declines ${change(agents === null ? 'the offer' : shortList(agents))}, as the user says`,
-    sends: say`answers ${call(what)}`,
+    says: say`Framework ${node(ctx.self)} declines ${change(agents === null ? 'the offer' : `the resources on ${shortList(agents)}`)} at your request`,
+    sends: say`sends ${call(what)} to the master`,
     milestone: milestones.decline(ctx.self),
   })
 }
 
 function nothingToAnswer(ctx: MesosContext): void {
-  ctx.explain?.({ says: say`${node(ctx.self)} has no open offer to answer` })
+  ctx.explain?.({ says: say`Framework ${node(ctx.self)} has no open offer to answer` })
 }

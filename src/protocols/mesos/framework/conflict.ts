@@ -16,7 +16,10 @@ export function conflicted(
     task.attempt--
   }
   f.queue.unshift(...back)
-  const says = say`${node(ctx.self)} was too late and ${change(`queues ${shortList(back)} again`)}`
+  const says = say`Framework ${node(ctx.self)} lost a conflict over resources, so it ${change(`requeues ${shortList(back)}`)}`
   if (back.length > 0) return askAgain(f, says, ctx)
-  ctx.announce?.({ says: say`${node(ctx.self)} knows of the conflict`, routine: true })
+  ctx.announce?.({
+    says: say`Framework ${node(ctx.self)} has already handled this conflict and ignores the message`,
+    routine: true,
+  })
 }

@@ -26,14 +26,16 @@ export function heartbeat(
   if (lost.length > 0) {
     ctx.explain?.({
       line: 'offer.reply',
-      says: say`${node(ctx.self)} hears that the master has no answer to its offer`,
-      sends: say`${change('answers again')}`,
+      says: say`Framework ${node(ctx.self)} learns from a heartbeat that the master has not received its reply to an offer`,
+      sends: say`${change('resends the reply')}`,
     })
   } else if (missed.length === 0) {
-    ctx.announce?.({ says: say`${node(ctx.self)} tells the master that it is there`, routine: true })
+    ctx.announce?.({ says: say`Framework ${node(ctx.self)} answers the master’s heartbeat`, routine: true })
   }
   if (missed.length > 0)
-    ctx.explain?.({ says: say`${node(ctx.self)} ${change('hears of an offer')} that it never got` })
+    ctx.explain?.({
+      says: say`A heartbeat brings ${node(ctx.self)} ${change('an offer that it had missed')}`,
+    })
   for (const offer of missed) resourceOffer(f, copyOffer(offer), ctx)
   if (f.queue.length > 0) handOver(f, ctx)
   const { suppressed, wishes, instructed } = f

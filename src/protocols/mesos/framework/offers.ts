@@ -13,7 +13,10 @@ import { noteWaits } from './waits.ts'
 export function resourceOffer(f: FrameworkState, offered: Offered, ctx: MesosContext): void {
   const { offer, parts, tasks } = offered
   if (f.seen.includes(offer)) {
-    ctx.announce?.({ says: say`${node(ctx.self)} has seen this offer before`, routine: true })
+    ctx.announce?.({
+      says: say`Framework ${node(ctx.self)} ignores a duplicate of an earlier offer`,
+      routine: true,
+    })
     return
   }
   remember(f.seen, offer, MEMORY)
@@ -23,7 +26,7 @@ export function resourceOffer(f: FrameworkState, offered: Offered, ctx: MesosCon
     ctx.announce?.({
       line: 'offer.pick',
       value: 'you decide',
-      says: say`${node(ctx.self)} is offered ${change(words(sum(parts)))} on ${agentsInWords(parts)} and leaves the answer to you`,
+      says: say`Framework ${node(ctx.self)} is offered ${change(words(sum(parts)))} on ${agentsInWords(parts)}. You are its scheduler, so you decide how to answer`,
       milestone: milestones.awaitUser(ctx.self),
     })
     return
@@ -34,7 +37,7 @@ export function resourceOffer(f: FrameworkState, offered: Offered, ctx: MesosCon
   ctx.explain?.({
     line: 'offer.think',
     value: `${think_us / 1e6} s`,
-    says: say`${node(ctx.self)} sees ${words(sum(parts))} on ${agentsInWords(parts)} and ${change(`thinks for ${think_us / 1e6} s`)}`,
+    says: say`Framework ${node(ctx.self)} sees ${words(sum(parts))} available on ${agentsInWords(parts)} and ${change(`needs ${think_us / 1e6} s to decide`)}`,
   })
   if (f.offers.length === 1) think(f, ctx)
 }
@@ -90,14 +93,14 @@ function explainDecline(
   const first = f.tasks[waiting[0] ?? '']
   ctx.announce({
     line: 'offer.pick',
-    value: waiting.length > 0 ? 'none is where it prefers' : 'none fits',
+    value: waiting.length > 0 ? 'no preferred agent' : 'no task fits',
     says:
       first !== undefined
-        ? say`${node(ctx.self)} waits for ${first.prefers.join(' or ')}, where the input of ${waiting[0] as string} is`
+        ? say`Framework ${node(ctx.self)} waits for agent ${first.prefers.join(' or ')}, where the input of ${waiting[0] as string} is stored`
         : f.queue.length === 0
-          ? say`${node(ctx.self)} has no task that waits`
-          : say`${node(ctx.self)} has no task that fits ${words(sum(parts))} on ${agentsInWords(parts)}`,
-    sends: say`answers ${refused}`,
+          ? say`Framework ${node(ctx.self)} has no waiting tasks`
+          : say`Framework ${node(ctx.self)} has no task that fits the offer of ${words(sum(parts))} on ${agentsInWords(parts)}`,
+    sends: say`replies with ${refused}`,
     milestone: milestones.decline(ctx.self),
   })
 }

@@ -29,21 +29,29 @@ export function explainLaunches(
   ctx: MesosContext,
   scheduler?: FrameworkState['scheduler'],
 ): void {
-  const list = shortList(launches.map(({ task, agent }) => `${task} on ${agent}`))
+  const list =
+    launches.length > 2
+      ? `${launches.length} tasks on ${shortList([...new Set(launches.map(({ agent }) => agent))])}`
+      : launches.map(({ task, agent }) => `${task} on ${agent}`).join(' and ')
   const value = besideLine(launches)
   ctx.explain?.({ line: 'offer.pick', value })
   ctx.announce?.({
     line: 'offer.reply',
     value,
-    says: say`${node(ctx.self)} picks ${change(list)}`,
-    sends: sendsWords(launches.length === 1 ? 'it' : 'them', isLast, scheduler),
+    says: say`Framework ${node(ctx.self)} places ${change(list)}`,
+    sends: sendsWords(launches.length === 1 ? 'the task' : 'the tasks', isLast, scheduler),
     milestone: milestones.accept(ctx.self),
   })
 }
 
 function sendsWords(what: string, isLast: boolean, scheduler: FrameworkState['scheduler']): Sentence {
-  if (scheduler === undefined) return say`accepts with ${what}${isLast ? ',' : ' and'} declines the rest`
-  return scheduler === 'sharedState' ? say`commits ${what}` : say`launches ${what}`
+  if (scheduler === undefined)
+    return isLast
+      ? say`accepts these resources, declines the rest`
+      : say`accepts these resources and declines the rest of the offer`
+  return scheduler === 'sharedState'
+    ? say`tries to commit ${what} to the shared state`
+    : say`launches ${what}`
 }
 
 /** Puts a task that did not get to its end back at the head of the queue; false when it has failed too often. */
@@ -62,7 +70,8 @@ export function suppress(f: FrameworkState, ctx: MesosContext): void {
   if (f.suppressed) return
   f.suppressed = true
   ctx.send(f.master, { kind: 'suppress', wishes: ++f.wishes })
-  const sends = f.scheduler === undefined ? say`wants no more offers` : say`says that no task waits`
+  const sends =
+    f.scheduler === undefined ? say`suppresses further offers` : say`tells the master that its queue is empty`
   ctx.explain?.({ line: 'offer.suppress', sends })
 }
 
@@ -94,4 +103,6 @@ export function askAgain(f: FrameworkState, says: Sentence, ctx: MesosContext): 
 }
 
 const askWords = ({ scheduler }: FrameworkState) =>
-  scheduler === undefined ? say`asks the master for offers again` : say`tells the master that tasks wait`
+  scheduler === undefined
+    ? say`asks the master to resume offers (revive)`
+    : say`tells the master that it has waiting tasks`

@@ -41,10 +41,14 @@ export const frameworkRole = ({
         return declineByHand(f, command, ctx)
       case 'revive':
         if (!f.registered) return registerAgain(f, ctx)
-        return askAgain(f, say`${node(ctx.self)} wants offers, whatever it declined before`, ctx)
+        return askAgain(
+          f,
+          say`Framework ${node(ctx.self)} wants offers again, including resources that it declined earlier`,
+          ctx,
+        )
       case 'suppress':
         suppress(f, ctx)
-        ctx.explain?.({ says: say`${node(ctx.self)} wants no offers for now` })
+        ctx.explain?.({ says: say`Framework ${node(ctx.self)} does not need resources for now` })
         return
       case 'configure':
         return configure(f, command, ctx)
@@ -55,7 +59,10 @@ export const frameworkRole = ({
     if (message.kind === 'newMaster') return follow(f, String(from), message.epoch, ctx)
     if (message.kind === 'teardown' && message.epoch >= f.epoch) return teardown(f, String(from), ctx)
     if (from !== f.master) {
-      ctx.announce?.({ says: say`${node(ctx.self)} listens to ${node(f.master)} by now`, routine: true })
+      ctx.announce?.({
+        says: say`Framework ${node(ctx.self)} ignores the message, because it now follows ${node(f.master)}`,
+        routine: true,
+      })
       return
     }
     switch (message.kind) {
@@ -104,7 +111,7 @@ function register(f: FrameworkState, failover: boolean, ctx: MesosContext): void
   f.retry = f.tries < MAX_TRIES ? ctx.setTimer({ kind: 'register' }, RETRY_us, 'background') : null
   ctx.announce?.({
     line: 'register.framework',
-    says: say`${node(ctx.self)} has ${tasksInWords(f.queue)} to run`,
+    says: say`Framework ${node(ctx.self)} has ${tasksInWords(f.queue)} waiting to run`,
     sends: say`registers with the master`,
     routine: true,
   })
@@ -138,7 +145,10 @@ function registered(f: FrameworkState, scheduler: FrameworkState['scheduler'], c
   if (f.queue.length > 0) handOver(f, ctx)
   if (f.retry !== null) ctx.cancelTimer(f.retry)
   f.retry = null
-  ctx.announce?.({ says: say`${node(ctx.self)} is registered with the master`, routine: true })
+  ctx.announce?.({
+    says: say`Framework ${node(ctx.self)} receives the master’s confirmation that it is registered`,
+    routine: true,
+  })
 }
 
 /** The framework answers offers otherwise from now on. What it has refused already stays refused for as long as it said. */
@@ -149,11 +159,9 @@ function configure(
 ): void {
   f.refuse_us = refuse_us ?? f.refuse_us
   f.suppresses = suppresses ?? f.suppresses
-  const idle = f.suppresses
-    ? 'wants no offers while it is idle'
-    : 'is offered resources while it is idle, too'
+  const idle = f.suppresses ? 'suppresses offers while it is idle' : 'keeps receiving offers while it is idle'
   ctx.explain?.({
-    says: say`${node(ctx.self)} ${change(`refuses for ${f.refuse_us / 1e6} s`)} from now on and ${idle}`,
+    says: say`Framework ${node(ctx.self)} now ${change(`filters declined resources for ${f.refuse_us / 1e6} s`)} and ${idle}`,
   })
   if (isIdle(f)) suppress(f, ctx)
 }
@@ -168,7 +176,7 @@ function submit(f: FrameworkState, tasks: readonly TaskSpec[], ctx: MesosContext
   ctx.explain?.({
     line: 'submit.queue',
     value: shortList(names),
-    says: say`${node(ctx.self)} gets ${change(names.length === 0 ? 'no new task' : shortList(names))} to run`,
+    says: say`Framework ${node(ctx.self)} adds ${change(names.length === 0 ? 'no new tasks' : shortList(names))} to its queue`,
   })
   if (names.length > 0) wantOffers(f, ctx)
 }
@@ -186,12 +194,12 @@ function rescinded(f: FrameworkState, offer: number, ctx: MesosContext): void {
     line: 'offer.rescinded',
     says:
       back.length === 0
-        ? say`${node(ctx.self)} crosses the offer out`
-        : say`${node(ctx.self)} crosses the offer out and ${change(`queues ${shortList(back)} again`)}`,
+        ? say`Framework ${node(ctx.self)} discards the rescinded offer`
+        : say`Framework ${node(ctx.self)} discards the rescinded offer and ${change(`requeues ${shortList(back)}`)}`,
   })
   if (failed.length > 0) {
     ctx.explain?.({
-      says: say`It gives ${change(shortList(failed))} up: ${MAX_ATTEMPTS} times its answer came after the offer had been taken back`,
+      says: say`It abandons ${change(shortList(failed))}, because ${MAX_ATTEMPTS} launch attempts came too late`,
     })
   }
   if (back.length > 0 || f.scheduler === 'global') wantOffers(f, ctx)
@@ -205,10 +213,12 @@ function teardown(f: FrameworkState, master: string, ctx: MesosContext): void {
   f.queue = []
   f.offers = []
   ctx.send(master, { kind: 'stopped' })
-  ctx.explain?.({ says: say`${node(ctx.self)} is removed from the cluster and stops` })
+  ctx.explain?.({
+    says: say`Framework ${node(ctx.self)} has been removed from the cluster, so its scheduler stops`,
+  })
   ctx.stop()
 }
 
 function tasksInWords(queue: readonly string[]): string {
-  return queue.length === 0 ? 'nothing' : queue.length === 1 ? (queue[0] as string) : `${queue.length} tasks`
+  return queue.length === 1 ? '1 task' : `${queue.length === 0 ? 'no' : queue.length} tasks`
 }

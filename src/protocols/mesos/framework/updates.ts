@@ -19,7 +19,7 @@ export function updated(
   if (isNews) apply(f, task, update, requeues, ctx)
   else {
     ctx.announce?.({
-      says: say`${node(ctx.self)} knows that ${update.task} on ${node(agent)} is ${update.state}`,
+      says: say`Framework ${node(ctx.self)} receives a duplicate or outdated status update for ${update.task} on agent ${node(agent)} (${update.state}), which changes nothing`,
       routine: true,
     })
   }
@@ -49,7 +49,7 @@ function apply(
     ctx.announce?.({
       line: 'update.state',
       value: 'running',
-      says: say`${node(ctx.self)} learns that ${change(`${name} runs`)} on ${where}`,
+      says: say`Framework ${node(ctx.self)} learns that ${change(`${name} is running`)} on agent ${where}`,
       routine: true,
     })
     return
@@ -60,8 +60,8 @@ function apply(
     ctx.explain?.({
       line: 'update.state',
       value: update.state,
-      says: say`${node(ctx.self)} learns that its ${taskWords({ task: name, job: task.job })} on ${where} is ${change(update.state)}`,
-      sends: say`acknowledges the update to the master`,
+      says: say`Framework ${node(ctx.self)} learns that ${taskWords({ task: name, job: task.job })} on agent ${where} ${update.state === 'finished' ? 'has' : 'was'} ${change(update.state)}`,
+      sends: say`acknowledges the status update`,
     })
     return
   }
@@ -72,14 +72,14 @@ function apply(
   if (!requeue(f, name)) {
     ctx.explain?.({
       line: 'update.requeue',
-      says: say`${node(ctx.self)} gives ${change(name)} up after ${MAX_ATTEMPTS} attempts`,
+      says: say`Framework ${node(ctx.self)} abandons ${change(name)} after ${MAX_ATTEMPTS} failed attempts`,
     })
     return
   }
   ctx.announce?.({
     line: 'update.requeue',
     value: name,
-    says: say`${node(ctx.self)} learns that ${name} is lost on ${where} and ${change('queues it again')}`,
+    says: say`Framework ${node(ctx.self)} learns that ${name} was lost on agent ${where}, so it ${change('requeues the task')}`,
     milestone: milestones.loseTask(ctx.self, name),
   })
   wantOffers(f, ctx)

@@ -29,10 +29,13 @@ export function patienceEnds(f: FrameworkState, job: string, ctx: MesosContext):
   const late = f.queue.filter((name) => jobOf(f.tasks[name] as Task) === job)
   if (late.length === 0) {
     delete f.waits[job]
-    ctx.announce?.({ says: say`${node(ctx.self)} has found a place for each of them`, routine: true })
+    ctx.announce?.({
+      says: say`Framework ${node(ctx.self)} stops waiting for data locality, because all tasks of the job are already placed`,
+      routine: true,
+    })
     return
   }
   f.waits[job] = { timer: null }
-  const says = say`${node(ctx.self)} has waited ${f.wait_us / 1e6} s and lets ${shortList(late)} run ${change('anywhere')}`
+  const says = say`Framework ${node(ctx.self)} has waited ${f.wait_us / 1e6} s for data locality and now lets ${shortList(late)} run ${change('on any agent')}`
   askAgain(f, says, ctx)
 }

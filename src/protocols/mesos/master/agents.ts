@@ -12,6 +12,7 @@ import {
   type MasterState,
   sameAttempt,
 } from '../state.ts'
+import { theMaster } from '../subjects.ts'
 import { allocate, rescind, somethingChanged } from './allocation.ts'
 import { isActive, isRemoved, rebook, unbook } from './book.ts'
 import { askFrameworks, awaitFramework } from './frameworks.ts'
@@ -43,8 +44,8 @@ export function registerAgent(
   ctx.send(agent, { kind: 'agentRegistered', session })
   if (known?.session === session && known.state === 'active') {
     ctx.announce?.({
-      says: say`${node(ctx.self)} knows ${node(agent)} already`,
-      sends: say`confirms the registration to ${node(agent)}`,
+      says: say`${theMaster(ctx.self)} has already registered agent ${node(agent)}`,
+      sends: say`confirms the registration again`,
       routine: true,
     })
     return
@@ -72,9 +73,9 @@ export function registerAgent(
     line: 'register.agent',
     value: words(total),
     says: isBack
-      ? say`${node(ctx.self)} has ${node(agent)} back, with ${change(words((m.agents[agent] as AgentEntry).free))} free`
-      : say`${node(ctx.self)} adds ${node(agent)} to its book, with ${change(words(total))} free`,
-    sends: say`confirms the registration to ${node(agent)}`,
+      ? say`${theMaster(ctx.self)} re-registers agent ${node(agent)}, which has ${change(words((m.agents[agent] as AgentEntry).free))} free`
+      : say`${theMaster(ctx.self)} registers agent ${node(agent)}, which has ${change(words(total))} free`,
+    sends: say`sends ${node(agent)} a confirmation`,
     ...(isLarge ? { routine: true as const } : {}),
   })
   somethingChanged(m, ctx)
@@ -86,8 +87,8 @@ function turnAway(m: MasterState, agent: string, session: number, ctx: MesosCont
   const stop = m.agents[agent]?.state === 'removed'
   ctx.send(agent, { kind: 'shutdownAgent', session, stop })
   ctx.explain?.({
-    says: say`${node(ctx.self)} has given ${node(agent)} up before`,
-    sends: stop ? say`tells ${node(agent)} to stop` : say`tells ${node(agent)} to register again`,
+    says: say`${theMaster(ctx.self)} has already dropped agent ${node(agent)} from the cluster`,
+    sends: stop ? say`tells ${node(agent)} to shut down` : say`tells ${node(agent)} to register again`,
   })
 }
 
@@ -103,13 +104,16 @@ export function reported(
   if (entry === undefined || entry.state === 'recovering') {
     ctx.send(agent, { kind: 'newMaster', epoch: m.epoch, again: true })
     ctx.explain?.({
-      says: say`${node(ctx.self)} does not know yet what ${node(agent)} has`,
+      says: say`${theMaster(ctx.self)} receives a report from agent ${node(agent)}, which has not registered with it yet`,
       sends: say`asks ${node(agent)} to register`,
     })
     return
   }
   if (message.session < entry.session) {
-    ctx.announce?.({ says: say`${node(ctx.self)} has a newer session of ${node(agent)}`, routine: true })
+    ctx.announce?.({
+      says: say`${theMaster(ctx.self)} ignores an outdated report, because agent ${node(agent)} has registered again since then`,
+      routine: true,
+    })
     return
   }
   if (entry.state !== 'active') return turnAway(m, agent, message.session, ctx)
@@ -121,13 +125,13 @@ export function reported(
   )
   for (const framework of gone) {
     ctx.send(agent, { kind: 'shutdownFramework', framework })
-    ctx.explain?.({ sends: say`tells ${node(agent)} again to stop the executor of ${framework}` })
+    ctx.explain?.({ sends: say`again tells agent ${node(agent)} to stop ${framework}’s executor` })
   }
   if (message.updates.length > 0 || hasRepeated || gone.size > 0) return
   ctx.announce?.({
     line: 'report.note',
     value: agent,
-    says: say`${node(ctx.self)} hears that ${node(agent)} is alive`,
+    says: say`${theMaster(ctx.self)} receives a report from agent ${node(agent)}, so it knows that the agent is alive`,
     routine: true,
   })
 }
@@ -157,7 +161,7 @@ function repeatLaunches(m: MasterState, agent: string, message: From<'report'>, 
     hasRepeated = true
     ctx.explain?.({
       line: 'accept.run',
-      sends: say`sends ${name} of ${node(framework)} to ${node(agent)} again`,
+      sends: say`resends ${node(framework)}’s ${name} to agent ${node(agent)}`,
     })
   }
   return hasRepeated
@@ -179,7 +183,7 @@ export function statusUpdate(
   const entry = m.agents[agent]
   if (entry?.state !== 'active' || entry.session !== session) {
     ctx.announce?.({
-      says: say`${node(ctx.self)} has given that session of ${node(agent)} up`,
+      says: say`${theMaster(ctx.self)} ignores the status update, because agent ${node(agent)} sent it under a registration that is no longer valid`,
       routine: true,
     })
     return
@@ -188,7 +192,9 @@ export function statusUpdate(
   const { framework, task, state } = update
   const isGone = isRemoved(m, framework)
   // For a framework that is gone for good the master acknowledges by itself; one that is to come back is told then.
-  const passesOn = isGone ? say`acknowledges the update to ${node(agent)}` : say`tells ${node(framework)} so`
+  const passesOn = isGone
+    ? say`acknowledges the update to agent ${node(agent)}`
+    : say`forwards the status update to ${node(framework)}`
   if (isGone) ctx.send(agent, { kind: 'acknowledge', session, agent, update })
   else if (isActive(m, framework)) ctx.send(framework, { kind: 'statusUpdate', session, agent, update })
   if (booked === undefined || state === 'running') {
@@ -196,7 +202,7 @@ export function statusUpdate(
     ctx.announce?.({
       line: 'status.forward',
       value: `${task} ${state}`,
-      says: say`${node(ctx.self)} hears that ${task} of ${node(framework)} is ${state} on ${node(agent)}`,
+      says: say`${theMaster(ctx.self)} learns that ${node(framework)}’s ${task} on agent ${node(agent)} is ${state}`,
       sends: passesOn,
       ...(isRepeated ? {} : { routine: true as const }),
     })
@@ -208,7 +214,7 @@ export function statusUpdate(
   ctx.explain?.({
     line: 'status.free',
     value: words(booked),
-    says: say`${node(ctx.self)} frees ${change(words(booked))} on ${node(agent)}: ${name} of ${node(framework)} is ${state}`,
+    says: say`${theMaster(ctx.self)} frees ${change(words(booked))} on agent ${node(agent)}, because ${node(framework)}’s ${name} ${state === 'finished' ? 'has' : 'was'} ${state}`,
     sends: passesOn,
   })
   somethingChanged(m, ctx)
@@ -228,14 +234,18 @@ export function watch(m: MasterState, ctx: MesosContext): void {
   if (m.epoch > 1) callFollowers(m, ctx)
   askFrameworks(m, ctx)
   if (silent.length === 0) {
-    ctx.announce?.({ line: 'watch.if', says: say`${node(ctx.self)} hears from every agent`, routine: true })
+    ctx.announce?.({
+      line: 'watch.if',
+      says: say`${theMaster(ctx.self)} checks for failed agents and finds none that has missed ${MISSING_REPORTS} reports`,
+      routine: true,
+    })
     return
   }
   ctx.explain?.({ line: 'watch.if', value: silent.join(', '), outcome: true })
   for (const agent of silent) {
     ctx.announce?.({
       line: 'watch.drop',
-      says: say`${node(ctx.self)} misses ${MISSING_REPORTS} reports of ${node(agent)} and ${change('gives it up')}`,
+      says: say`${theMaster(ctx.self)} ${change('marks')} agent ${node(agent)} ${change('dead')} after ${MISSING_REPORTS} missed reports`,
       milestone: milestones.markDead(agent),
     })
     dropAgent(m, agent, 'lost', ctx)
@@ -254,7 +264,7 @@ export function dropAgent(m: MasterState, agent: string, state: 'lost' | 'remove
     if (!isActive(m, framework)) continue
     const update = { framework, task, attempt, state: 'lost' } as const
     ctx.send(framework, { kind: 'statusUpdate', session: null, agent, update })
-    ctx.explain?.({ sends: say`tells ${node(framework)} that ${task} is lost` })
+    ctx.explain?.({ sends: say`tells ${node(framework)} that ${task} was lost` })
   }
   ctx.reply(entry.operation, { state })
   m.registry.agents[agent] = { session: entry.session, state, operation: entry.operation }
@@ -270,12 +280,14 @@ export function dropAgent(m: MasterState, agent: string, state: 'lost' | 'remove
 export function removeAgent(m: MasterState, agent: string, ctx: MesosContext): void {
   const entry = m.agents[agent]
   if (entry === undefined || entry.state === 'removed') {
-    ctx.explain?.({ says: say`${node(ctx.self)} has no agent ${agent}` })
+    ctx.explain?.({
+      says: say`${theMaster(ctx.self)} cannot remove agent ${agent}, because no such agent is registered`,
+    })
     return
   }
   ctx.announce?.({
-    says: say`${node(ctx.self)} takes ${node(agent)} ${change('out of the cluster')}`,
-    sends: say`tells ${node(agent)} to stop`,
+    says: say`${theMaster(ctx.self)} ${change('removes')} agent ${node(agent)} from the cluster`,
+    sends: say`tells ${node(agent)} to shut down`,
     milestone: milestones.remove(agent),
   })
   ctx.send(agent, { kind: 'shutdownAgent', session: entry.session, stop: true })

@@ -16,6 +16,7 @@ import {
   type Reason,
   remember,
 } from '../state.ts'
+import { theMaster } from '../subjects.ts'
 import { activeAgents, candidates, clusterTotal, takeBack } from './book.ts'
 import { hasFilters, openOffer, whyRefused } from './offering.ts'
 
@@ -62,10 +63,10 @@ function missingAgents(m: MasterState): number {
 /** That it waits for them; undefined where it does not. */
 export function holdWords(m: MasterState, ctx: MesosContext): Sentence | undefined {
   const missing = missingAgents(m)
-  const agents = missing === 1 ? '1 more agent is' : `${missing} more agents are`
+  const agents = missing === 1 ? '1 more agent has' : `${missing} more agents have`
   return missing === 0
     ? undefined
-    : say`${node(ctx.self)} offers nothing before ${change(`${agents} back`)}, because there are quotas`
+    : say`${theMaster(ctx.self)} makes no offers until ${change(`${agents} re-registered`)}, so that it does not violate a quota`
 }
 
 /** The same, when nothing but the allocation is to be told. Who asked for it is told in any case. */
@@ -82,13 +83,13 @@ export function allocateNow(m: MasterState, ctx: MesosContext, isAsked = false):
 function whyNothing(m: MasterState, ctx: MesosContext): Sentence {
   const hold = holdWords(m, ctx)
   if (hold !== undefined) return hold
-  const kept = Object.keys(m.registry.quotas).length > 0 ? ' and not kept by a quota' : ''
+  const kept = Object.keys(m.registry.quotas).length > 0 ? ' outside the quotas' : ''
   if (activeAgents(m).some(([, { free }]) => usable(free)))
-    return say`${node(ctx.self)} finds no taker for what is free${kept}`
+    return say`${theMaster(ctx.self)} makes no offer in this round, because no framework currently wants the free resources${kept}`
   const holders = [...new Set(m.offers.map(({ framework }) => framework))]
   return holders.length === 0
-    ? say`${node(ctx.self)} has nothing to offer`
-    : say`${node(ctx.self)} has nothing to offer: ${shortList(holders)} ${holders.length === 1 ? 'has not answered its offer' : 'have not answered their offers'}`
+    ? say`${theMaster(ctx.self)} has no free resources to offer`
+    : say`${theMaster(ctx.self)} has no free resources to offer, because ${shortList(holders)} ${holders.length === 1 ? 'has not answered its offer' : 'have not answered their offers'}`
 }
 
 /** So that nobody always gets the same machines: Mesos gives the agents out in a random order, too. */
@@ -175,7 +176,7 @@ function explainOffer(
     ctx.explain?.({
       line: 'allocate.offer',
       value: all,
-      says: say`${node(ctx.self)} picks ${node(framework)}${passed.length > 0 ? whyOthersNot(passed) : whyNext(module, precedence)}`,
+      says: say`${theMaster(ctx.self)} picks ${node(framework)}${passed.length > 0 ? whyOthersNot(passed) : whyNext(module, precedence)}`,
     })
   }
   ctx.announce({
@@ -186,17 +187,15 @@ function explainOffer(
   })
 }
 
-/** Why this framework and not the next one: ", which has the smallest dominant share, 0% against 20% of Hadoop". */
+/** Why this framework and not the next one: ", which has the lowest dominant share (0% vs. Hadoop’s 20%)". */
 function whyNext(module: AllocationModule, precedence: Precedence | undefined): string {
-  if (precedence === undefined) return ', the only framework'
+  if (precedence === undefined) return ', the only framework so far'
   const { by, first, second } = precedence
   const isWeighted = module !== allocators.priority && (first.weight !== 1 || second.weight !== 1)
   if (by === 'figure')
-    return `, which has ${module.criterion}${isWeighted ? ' for its weight' : ''}, ${module.words(first.figure)} against ${module.words(second.figure)} of ${second.name}`
-  const both = `: both have ${module.words(first.figure)}`
-  return by === 'allocations'
-    ? `, which was offered less often than ${second.name}${both}`
-    : `, which comes before ${second.name} by name${both}`
+    return `, which has ${module.criterion}${isWeighted ? ' per unit of weight' : ''} (${module.words(first.figure)} vs. ${second.name}’s ${module.words(second.figure)})`
+  const tie = `, which ties with ${second.name} at ${module.words(first.figure)}`
+  return by === 'allocations' ? `${tie} but has had fewer offers` : `${tie} but is first by name`
 }
 
 /** Why those before it in turn get nothing: ", because MPI wants no offers". */
@@ -204,14 +203,14 @@ function whyOthersNot(passed: readonly PassedOver[]): string {
   const of = (because: PassedOver['because']) =>
     passed.filter((one) => one.because === because).map(({ framework }) => framework)
   const [silent, sated, full, last] = [of('suppressed'), of('filtered'), of('quota'), of('kept')]
-  const wants = silent.length === 1 ? 'wants no offers' : 'want no offers'
-  const has = sated.length === 1 ? 'has declined what is free' : 'have declined what is free'
-  const may = full.length === 1 ? 'has all that its quota allows' : 'have all that their quota allows'
+  const wants = silent.length === 1 ? 'has suppressed offers' : 'have suppressed offers'
+  const has = sated.length === 1 ? 'has declined the free resources' : 'have declined the free resources'
+  const may = full.length === 1 ? 'has reached its quota limit' : 'have reached their quota limits'
   const reasons = [
     silent.length > 0 && `${shortList(silent)} ${wants}`,
     sated.length > 0 && `${shortList(sated)} ${has}`,
     full.length > 0 && `${shortList(full)} ${may}`,
-    last.length > 0 && `what a quota keeps comes before ${shortList(last)}`,
+    last.length > 0 && `a quota takes priority over ${shortList(last)}`,
   ].filter((reason) => reason !== false)
   return `, because ${reasons.join(' and ')}`
 }
@@ -220,7 +219,10 @@ function whyOthersNot(passed: readonly PassedOver[]): string {
 export function allocateRegularly(m: MasterState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'allocate', epoch: m.epoch }, m.interval_us, 'background')
   if (candidates(m).length > 0) return allocateNow(m, ctx)
-  ctx.announce?.({ says: say`${node(ctx.self)} knows nobody who wants offers`, routine: true })
+  ctx.announce?.({
+    says: say`${theMaster(ctx.self)} makes no offer in this round, because no framework is asking for offers`,
+    routine: true,
+  })
 }
 
 /** Resources or wishes have changed: the next allocation may bear fruit again. */
@@ -300,8 +302,8 @@ export function filterEnds(m: MasterState, framework: string, filter: number, ct
     value: framework,
     says:
       open.length === 0
-        ? say`${node(ctx.self)} has no agent that it may offer to ${node(framework)} again by that`
-        : say`${node(ctx.self)} may offer ${open.length === 1 ? (open[0] as string) : `${open.length} agents`} to ${node(framework)} again`,
+        ? say`${theMaster(ctx.self)} removes one of ${node(framework)}’s filters, which has expired. This makes no further agent available to ${node(framework)}`
+        : say`${theMaster(ctx.self)} removes ${node(framework)}’s expired filter, so the ${open.length === 1 ? `resources that ${framework} declined on agent ${open[0]}` : `resources that ${framework} declined on ${open.length} agents`} are no longer blocked`,
     ...(isIdle ? { routine: true as const } : {}),
   })
 }

@@ -5,6 +5,7 @@ import { milestones } from '../milestones.ts'
 import { amounts, fits, minus, NOTHING, type Part, same, sum, usable, words } from '../resources.ts'
 import { isStillFree, tellConflicts } from '../schedulers/sharedState.ts'
 import { type Launch, type MasterState, MEMORY, type OpenOffer, remember } from '../state.ts'
+import { theMaster } from '../subjects.ts'
 import { sendLaunch } from './agents.ts'
 import { addFilter, allocate, allocateAtOnce, closeOffer, somethingChanged, withdraw } from './allocation.ts'
 import { book, isActive, isLocking, takeBack } from './book.ts'
@@ -42,12 +43,15 @@ export function accept(
     says:
       launched.length === 0
         ? refused.length > 0 && !isLocking(m)
-          ? say`${node(ctx.self)} has no room any more for what ${node(framework)} commits`
-          : say`${node(ctx.self)} gets the offer back from ${node(framework)}`
-        : say`${node(ctx.self)} allocates ${change(words(sum(launched)))} to ${node(framework)}${aside(m, framework, launched, rest)}`,
+          ? say`${theMaster(ctx.self)} rejects ${node(framework)}’s commit, because the resources are no longer free`
+          : say`${theMaster(ctx.self)} frees the offered resources, because ${node(framework)} launched no tasks`
+        : say`${theMaster(ctx.self)} allocates ${change(words(sum(launched)))} to ${node(framework)}${aside(m, framework, launched, rest)}`,
     ...(launched.length > 0
       ? {
-          sends: say`sends ${shortList(launched.map(({ task, agent }) => `${task} to ${agent}`))}`,
+          sends:
+            launched.length > 2
+              ? say`sends out ${launched.length} tasks`
+              : say`sends ${launched.map(({ task, agent }) => `${task} to ${agent}`).join(' and ')}`,
         }
       : {}),
   })
@@ -72,7 +76,7 @@ function aside(
   return (
     equalShares(m, framework) ??
     takenWhole(m, framework, launched) ??
-    (rest.length === 0 ? '' : ` and takes ${words(sum(rest))} back`)
+    (rest.length === 0 ? '' : ` and frees the remaining ${words(sum(rest))}`)
   )
 }
 
@@ -129,16 +133,16 @@ function tooLate(
 ): void {
   if (!isActive(m, framework) || offers.every((id) => m.accepted.includes(id))) {
     ctx.announce?.({
-      says: say`${node(ctx.self)} has dealt with this answer of ${node(framework)}`,
+      says: say`${theMaster(ctx.self)} ignores a duplicate or outdated reply from ${node(framework)}`,
       routine: true,
     })
     return
   }
   ctx.explain?.({
     line: 'accept.book',
-    value: 'no such offer',
+    value: 'offer not open',
     outcome: false,
-    says: say`${node(ctx.self)} has taken that offer back before ${node(framework)} answered`,
+    says: say`${theMaster(ctx.self)} rejects ${node(framework)}’s reply, because the offer is no longer open`,
   })
   refuseLaunches(m, launches, ctx)
 }
@@ -172,7 +176,10 @@ export function decline(
     if (offer.parts.length === 0) closeOffer(m, offer, 'declined', ctx)
   }
   if (refused.length === 0) {
-    ctx.announce?.({ says: say`${node(ctx.self)} has taken that offer back already`, routine: true })
+    ctx.announce?.({
+      says: say`${theMaster(ctx.self)} ignores the decline message, because the offer is no longer open`,
+      routine: true,
+    })
     return
   }
   if (takesBack) for (const part of refused) takeBack(m, framework, part)
@@ -191,8 +198,8 @@ export function decline(
     value: answer.refuse_us === 0 ? 'none' : `${answer.refuse_us / 1e6} s`,
     says:
       answer.refuse_us === 0
-        ? say`${node(ctx.self)} takes ${where} ${change('back')} from ${node(framework)}`
-        : say`${node(ctx.self)} takes ${where} ${change('back')} and does not offer that to ${node(framework)} for ${answer.refuse_us / 1e6} s`,
+        ? say`${theMaster(ctx.self)} ${change('frees the resources')} that ${node(framework)} declined on ${where}`
+        : say`${theMaster(ctx.self)} ${change('frees the declined resources')} on ${where} and sets a filter: it will not offer them to ${node(framework)} for ${answer.refuse_us / 1e6} s`,
   })
 }
 
@@ -210,8 +217,8 @@ export function offerTimesOut(m: MasterState, id: number, ctx: MesosContext): vo
   ctx.announce?.({
     line: 'rescind.back',
     value: framework,
-    says: say`${node(ctx.self)} has no answer from ${node(framework)} and ${change('takes the offer back')}`,
-    sends: say`tells ${node(framework)} so`,
+    says: say`${theMaster(ctx.self)} ${change('rescinds the offer')}, because ${node(framework)} did not answer in time`,
+    sends: say`notifies ${node(framework)}`,
     milestone: milestones.rescindOffer(framework),
   })
 }
@@ -224,7 +231,7 @@ export function suppressed(m: MasterState, framework: string, wishes: number, ct
   ctx.announce?.({
     line: 'suppress.note',
     value: framework,
-    says: say`${node(ctx.self)} makes no offers to ${node(framework)} ${change('for now')}`,
+    says: say`${theMaster(ctx.self)} ${change('stops making offers')} to ${node(framework)}, because ${node(framework)} has suppressed them`,
     routine: true,
   })
 }
@@ -239,7 +246,7 @@ export function revived(m: MasterState, framework: string, wishes: number, ctx: 
   ctx.explain?.({
     line: 'revive.note',
     value: framework,
-    says: say`${node(ctx.self)} may offer ${node(framework)} ${change('everything')} again`,
+    says: say`${theMaster(ctx.self)} ${change('resumes offers')} to ${node(framework)}`,
   })
   somethingChanged(m, ctx)
   allocate(m, ctx)
@@ -247,7 +254,7 @@ export function revived(m: MasterState, framework: string, wishes: number, ctx: 
 
 function knowsWish(framework: string, ctx: MesosContext): void {
   ctx.announce?.({
-    says: say`${node(ctx.self)} goes by what ${node(framework)} said later, or says when it registers`,
+    says: say`${theMaster(ctx.self)} ignores the request, because a later message or the registration of ${node(framework)} overrides it`,
     routine: true,
   })
 }

@@ -15,15 +15,15 @@ export function equalShares(m: MasterState, framework: string): string | undefin
   const equals = turn.filter((one) => one !== own && Math.abs(one.dominant - own.dominant) < 1e-9)
   const [other] = equals
   if (other === undefined || equals.length > 1) return undefined
-  const both = `: ${framework} and ${other.framework} now hold ${percent(own.dominant)}`
+  const both = `. ${framework} and ${other.framework} now both have a dominant share of ${percent(own.dominant)}`
   return own.resource === other.resource
-    ? `${both} of the ${KIND_WORDS[own.resource]} each`
-    : `${both} each, ${framework} of the ${KIND_WORDS[own.resource]}, ${other.framework} of the ${KIND_WORDS[other.resource]}`
+    ? `${both} (${KIND_WORDS[own.resource]})`
+    : `${both} (${KIND_WORDS[own.resource]} for ${framework}, ${KIND_WORDS[other.resource]} for ${other.framework})`
 }
 
 /**
  * Dominant resource fairness chooses who is offered next; a framework that takes an offer whole may end with far more
- * than the others: ", 4 tasks from one offer: the master divides offers, not tasks". Undefined where the others can
+ * than the others: ", more than the others can get, because …". Undefined where the others can
  * still reach as much.
  */
 export function takenWhole(
@@ -42,5 +42,5 @@ export function takenWhole(
   )
   return behind === undefined
     ? undefined
-    : `, ${launched.length} tasks from one offer: the master divides offers, not tasks`
+    : ', more than the others can get, because DRF only picks who receives an offer'
 }

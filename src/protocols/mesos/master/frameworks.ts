@@ -3,6 +3,7 @@ import { type Believed, type MesosContext, type MesosMessage, shortList } from '
 import { milestones } from '../milestones.ts'
 import { NOTHING, sum } from '../resources.ts'
 import { type FrameworkEntry, type FrameworkInfo, infoOf, type MasterState, sameAttempt } from '../state.ts'
+import { theMaster } from '../subjects.ts'
 import { allocate, somethingChanged, withdraw } from './allocation.ts'
 import { activeAgents, isRemoved } from './book.ts'
 
@@ -20,12 +21,15 @@ export function turnFrameworkAway(
 ): void {
   if (kind === 'stopped') {
     m.registry.frameworks[framework] = 'stopped'
-    ctx.announce?.({ says: say`${node(ctx.self)} hears that ${node(framework)} has stopped`, routine: true })
+    ctx.announce?.({
+      says: say`${theMaster(ctx.self)} learns that framework ${node(framework)} has stopped`,
+      routine: true,
+    })
     return
   }
   ctx.send(framework, { kind: 'teardown', epoch: m.epoch, again: false })
   ctx.explain?.({
-    says: say`${node(ctx.self)} has removed ${node(framework)}`,
+    says: say`${theMaster(ctx.self)} has already removed framework ${node(framework)}`,
     sends: say`tells ${node(framework)} to stop`,
   })
 }
@@ -41,7 +45,10 @@ export function registerFramework(
   ctx.send(framework, { kind: 'frameworkRegistered', scheduler: m.scheduler?.kind })
   if (known?.connected && !message.failover) {
     if (hearWish(known, message)) somethingChanged(m, ctx)
-    ctx.announce?.({ says: say`${node(ctx.self)} knows ${node(framework)} already`, routine: true })
+    ctx.announce?.({
+      says: say`${theMaster(ctx.self)} has already registered framework ${node(framework)}`,
+      routine: true,
+    })
     return
   }
   for (const offer of m.offers.filter((one) => one.framework === framework)) withdraw(m, offer, ctx)
@@ -63,8 +70,8 @@ export function registerFramework(
     value: framework,
     says:
       known === undefined
-        ? say`${node(ctx.self)} adds the framework ${change(framework)}`
-        : say`${node(ctx.self)} has the scheduler of ${node(framework)} ${change('back')}`,
+        ? say`${theMaster(ctx.self)} registers framework ${change(framework)}`
+        : say`${theMaster(ctx.self)} ${change('re-registers')} framework ${node(framework)}`,
   })
   somethingChanged(m, ctx)
   allocate(m, ctx)
@@ -156,7 +163,7 @@ function disconnect(m: MasterState, framework: string, entry: FrameworkEntry, ct
   ctx.announce?.({
     line: 'watch.away',
     value: framework,
-    says: say`${node(ctx.self)} has no answer from ${node(framework)} and ${change(open.length > 0 ? 'takes its offer back' : 'makes it no offers')}`,
+    says: say`${theMaster(ctx.self)} ${change(open.length > 0 ? 'rescinds its offer' : 'stops making offers')} to ${node(framework)}, because ${node(framework)} no longer answers heartbeats`,
     milestone: milestones.disconnect(framework),
   })
   somethingChanged(m, ctx)
@@ -165,7 +172,7 @@ function disconnect(m: MasterState, framework: string, entry: FrameworkEntry, ct
 /** The time that a framework's tasks go on without it is over. */
 export function failoverEnds(m: MasterState, framework: string, ctx: MesosContext): void {
   const seconds = ((m.frameworks[framework] as FrameworkEntry).failover_us as number) / 1e6
-  removeFramework(m, framework, say`which was away for its failover timeout of ${seconds} s`, ctx)
+  removeFramework(m, framework, say`because its failover timeout of ${seconds} s has expired`, ctx)
 }
 
 /** A framework lives, and says what it wants and what it believes to run: lost wishes and lost tasks come to light. */
@@ -173,7 +180,11 @@ export function isAlive(m: MasterState, framework: string, message: From<'alive'
   const entry = m.frameworks[framework]
   if (entry?.state !== 'active') {
     ctx.send(framework, { kind: 'newMaster', epoch: m.epoch, again: true })
-    ctx.announce?.({ sends: say`asks ${node(framework)} to register`, routine: true })
+    ctx.announce?.({
+      says: say`${theMaster(ctx.self)} has no registration for framework ${node(framework)}`,
+      sends: say`asks ${node(framework)} to register`,
+      routine: true,
+    })
     return
   }
   entry.silent = 0
@@ -190,8 +201,8 @@ export function isAlive(m: MasterState, framework: string, message: From<'alive'
   if (lost.length > 0)
     ctx.explain?.({
       line: 'status.forward',
-      says: say`${node(ctx.self)} finds no agent that runs ${shortList(lost.map(({ task }) => task))} of ${node(framework)}`,
-      sends: say`tells ${node(framework)} that ${lost.length === 1 ? 'it is' : 'they are'} ${change('lost')}`,
+      says: say`${theMaster(ctx.self)} finds that no agent is running ${node(framework)}’s ${shortList(lost.map(({ task }) => task))}`,
+      sends: say`tells ${node(framework)} that ${lost.length === 1 ? 'the task was' : 'the tasks were'} ${change('lost')}`,
     })
   for (const { agent, task, attempt } of message.tasks.filter((one) => hasNotHeard(m, one))) {
     const update = { framework, task, attempt, state: 'running' } as const
@@ -205,12 +216,15 @@ export function isAlive(m: MasterState, framework: string, message: From<'alive'
     ctx.explain?.({
       line: 'revive.note',
       value: framework,
-      says: say`${node(ctx.self)} hears that ${node(framework)} ${change(returns ? 'is back' : 'wants offers')}`,
+      says: say`${theMaster(ctx.self)} learns that ${node(framework)} ${change(returns ? 'has reconnected' : 'wants offers')}`,
     })
     somethingChanged(m, ctx)
     allocate(m, ctx)
   } else if (lost.length === 0)
-    ctx.announce?.({ says: say`${node(ctx.self)} hears that ${node(framework)} is alive`, routine: true })
+    ctx.announce?.({
+      says: say`${theMaster(ctx.self)} receives a heartbeat reply, so it knows that framework ${node(framework)} is alive`,
+      routine: true,
+    })
 }
 
 /** Whether the task runs, or may: its launch is on its way, or its agent is not back yet. */
@@ -230,7 +244,9 @@ export function hasNotHeard(m: MasterState, task: Believed): boolean {
 export function removeFramework(m: MasterState, framework: string, why: Sentence, ctx: MesosContext): void {
   const entry = m.frameworks[framework]
   if (entry === undefined || entry.state === 'removed') {
-    ctx.explain?.({ says: say`${node(ctx.self)} has no framework ${framework}` })
+    ctx.explain?.({
+      says: say`${theMaster(ctx.self)} cannot remove framework ${framework}, because no such framework is registered`,
+    })
     return
   }
   stopClock(entry, ctx)
@@ -244,11 +260,11 @@ export function removeFramework(m: MasterState, framework: string, why: Sentence
   for (const [agent] of hosts) ctx.send(agent, { kind: 'shutdownFramework', framework })
   const agents = shortList(hosts.map(([agent]) => agent))
   ctx.announce?.({
-    says: say`${node(ctx.self)} ${change(`removes ${framework}`)}, ${why}`,
+    says: say`${theMaster(ctx.self)} ${change(`removes framework ${framework}`)} ${why}`,
     sends:
       hosts.length === 0
         ? say`tells ${node(framework)} to stop`
-        : say`tells ${node(framework)} to stop, and ${agents} to kill its tasks`,
+        : say`tells ${node(framework)} to stop and tells ${agents} to kill ${node(framework)}’s tasks`,
     milestone: milestones.remove(framework),
   })
   somethingChanged(m, ctx)

@@ -5,6 +5,7 @@ import { milestones } from '../milestones.ts'
 import { NOTHING } from '../resources.ts'
 import { forget } from '../schedulers/start.ts'
 import { type AgentEntry, MAX_LEADERS, type MasterState, type Registry } from '../state.ts'
+import { theMaster } from '../subjects.ts'
 import { closeOffer, holdWords } from './allocation.ts'
 import { isRemoved } from './book.ts'
 import { stopClock } from './frameworks.ts'
@@ -22,7 +23,10 @@ export const SESSION_us = SESSION * SIGN_us
 export function beginAsLeader(m: MasterState, ctx: MesosContext): void {
   startTimers(m, ctx)
   if (m.masters.length > 1) ctx.setTimer({ kind: 'session' }, SIGN_us, 'background')
-  ctx.announce?.({ says: say`${node(ctx.self)} waits for agents and frameworks`, routine: true })
+  ctx.announce?.({
+    says: say`${theMaster(ctx.self)} starts and waits for agents and frameworks to register`,
+    routine: true,
+  })
 }
 
 /** A master starts or is back after a crash: alone it leads at once, among others it stands by. */
@@ -31,7 +35,10 @@ export function begin(m: MasterState, ctx: MesosContext): void {
   m.leading = false
   m.missed = 0
   ctx.setTimer({ kind: 'session' }, SIGN_us, 'background')
-  ctx.announce?.({ says: say`${node(ctx.self)} stands by`, routine: true })
+  ctx.announce?.({
+    says: say`${theMaster(ctx.self)} starts as a standby, ready to take over if the leader fails`,
+    routine: true,
+  })
 }
 
 /**
@@ -61,8 +68,8 @@ export function lead(m: MasterState, ctx: MesosContext): void {
   startTimers(m, ctx)
   ctx.announce?.({
     line: 'lead.ask',
-    says: say`${node(ctx.self)} ${change('leads')} and knows ${String(Object.keys(m.agents).length)} agents from the registry, but not what runs on them`,
-    sends: say`asks everybody to register again`,
+    says: say`${theMaster(ctx.self)} ${change('becomes the leader')}. Its registry lists the agents, but not their tasks`,
+    sends: say`asks all agents and frameworks to register again`,
     milestone: milestones.becomeLeader(ctx.self),
   })
   const hold = holdWords(m, ctx)
@@ -97,7 +104,7 @@ export function session(m: MasterState, ctx: MesosContext): void {
         ctx.send(other, { kind: 'registry', epoch: m.epoch, registry: copyOf(m.registry) })
     }
     ctx.announce?.({
-      says: say`${node(ctx.self)} tells the masters that stand by that it leads`,
+      says: say`${theMaster(ctx.self)} sends its registry to the standby masters, which shows that it is still the leader`,
       routine: true,
     })
     return
@@ -106,7 +113,10 @@ export function session(m: MasterState, ctx: MesosContext): void {
   // One after the other, so that the next in line leads before the one after it misses it.
   const place = m.masters.indexOf(String(ctx.self)) || m.masters.length
   if (m.missed >= SESSION * place && m.epoch < MAX_LEADERS) return lead(m, ctx)
-  ctx.announce?.({ says: say`${node(ctx.self)} stands by`, routine: true })
+  ctx.announce?.({
+    says: say`${theMaster(ctx.self)} checks whether it should take over, and remains a standby`,
+    routine: true,
+  })
 }
 
 /** A sign of the leader. One that led before and was thought to be gone stands back. */
@@ -119,8 +129,8 @@ export function hearLeader(
   if (epoch < m.epoch) {
     ctx.send(from, { kind: 'registry', epoch: m.epoch, registry: copyOf(m.registry) })
     ctx.announce?.({
-      says: say`${node(ctx.self)} knows a later leader`,
-      sends: say`tells ${node(from)} so`,
+      says: say`${theMaster(ctx.self)} receives a message from an outdated leader`,
+      sends: say`tells ${node(from)} that there is a newer leader`,
       routine: true,
     })
     return
@@ -133,8 +143,11 @@ export function hearLeader(
   for (const offer of m.offers) closeOffer(m, offer, 'rescinded', ctx)
   ctx.announce?.(
     stepsDown
-      ? { says: say`${node(ctx.self)} hears of a later leader and ${change('stands by')}` }
-      : { says: say`${node(ctx.self)} hears that the leader lives`, routine: true },
+      ? { says: say`${theMaster(ctx.self)} learns of a newer leader and ${change('becomes a standby')}` }
+      : {
+          says: say`${theMaster(ctx.self)} receives the leader’s registry, so it knows that the leader is alive`,
+          routine: true,
+        },
   )
 }
 

@@ -5,6 +5,7 @@ import type { MesosCommand, MesosContext, MesosMessage, MesosTimer } from '../me
 import { amountOf, KINDS, kindWords, type Resources, sum, words } from '../resources.ts'
 import { decided, handedOver } from '../schedulers/global.ts'
 import type { MasterState } from '../state.ts'
+import { theMaster } from '../subjects.ts'
 import { registerAgent, removeAgent, reported, statusUpdate, watch } from './agents.ts'
 import { allocateNow, allocateRegularly, filterEnds, rescind, somethingChanged } from './allocation.ts'
 import { accept, decline, offerTimesOut, revived, suppressed } from './answers.ts'
@@ -30,7 +31,7 @@ export const masterRole = (lines: Lines): Role<MasterState, MesosMessage, MesosT
       case 'removeAgent':
         return removeAgent(m, command.agent, ctx)
       case 'removeFramework':
-        return removeFramework(m, command.framework, say`as the operator says`, ctx)
+        return removeFramework(m, command.framework, say`at the operator’s request`, ctx)
     }
   },
 
@@ -38,7 +39,10 @@ export const masterRole = (lines: Lines): Role<MasterState, MesosMessage, MesosT
     const sender = String(from)
     if (message.kind === 'registry') return hearLeader(m, sender, message, ctx)
     if (!m.leading) {
-      ctx.announce?.({ says: say`${node(ctx.self)} stands by and does not answer`, routine: true })
+      ctx.announce?.({
+        says: say`${theMaster(ctx.self)} ignores the message, because it is only a standby`,
+        routine: true,
+      })
       return
     }
     if (isRemoved(m, sender)) return turnFrameworkAway(m, sender, message, ctx)
@@ -51,7 +55,11 @@ export const masterRole = (lines: Lines): Role<MasterState, MesosMessage, MesosT
         return statusUpdate(m, sender, message.session ?? 0, message.update, lines, ctx)
       case 'acknowledge':
         ctx.send(message.agent, message)
-        ctx.announce?.({ line: 'status.forward', sends: say`passes the acknowledgement on`, routine: true })
+        ctx.announce?.({
+          line: 'status.forward',
+          says: say`${theMaster(ctx.self)} forwards ${node(message.update.framework)}’s acknowledgment to agent ${node(message.agent)}`,
+          routine: true,
+        })
         return
       case 'registerFramework':
         return registerFramework(m, sender, message, ctx)
@@ -73,7 +81,10 @@ export const masterRole = (lines: Lines): Role<MasterState, MesosMessage, MesosT
   onTimer(m, timer, ctx) {
     if (timer.kind === 'session') return session(m, ctx)
     if (!m.leading || ('epoch' in timer && timer.epoch !== m.epoch)) {
-      ctx.announce?.({ says: say`${node(ctx.self)} does not lead any more`, routine: true })
+      ctx.announce?.({
+        says: say`${theMaster(ctx.self)} ignores a timer left over from an earlier period as leader`,
+        routine: true,
+      })
       return
     }
     switch (timer.kind) {
@@ -102,7 +113,7 @@ export const masterRole = (lines: Lines): Role<MasterState, MesosMessage, MesosT
 function setWeight(m: MasterState, role: string, weight: number, ctx: MesosContext): void {
   m.registry.weights[role] = weight
   ctx.explain?.({
-    says: say`${node(ctx.self)} gives the role ${role} ${change(`the weight ${weight}`)}, from the next allocation on`,
+    says: say`${theMaster(ctx.self)} gives role ${role} ${change(`a weight of ${weight}`)}, starting with the next allocation round`,
   })
   somethingChanged(m, ctx)
 }
@@ -118,13 +129,13 @@ function setQuota(m: MasterState, role: string, quota: Quota, ctx: MesosContext)
   const held = sum(members.map(([, { allocated }]) => allocated))
   if (isBeyond(held)) {
     ctx.explain?.({
-      says: say`${node(ctx.self)} ${change('refuses the quota')} for the role ${role}: it holds ${words(held)} already, more than the limit`,
+      says: say`${theMaster(ctx.self)} ${change('rejects the quota')}, because role ${role} already holds ${words(held)}, which exceeds the limit`,
     })
     return
   }
   m.registry.quotas[role] = { guarantee: { ...quota.guarantee }, limit: { ...quota.limit } }
   ctx.explain?.({
-    says: say`${node(ctx.self)} ${change(quotaWords(quota))} for the role ${role}, from the next allocation on`,
+    says: say`${theMaster(ctx.self)} gives role ${role} ${change(quotaWords(quota))} for future allocations`,
   })
   for (const offer of m.offers.filter((one) => members.some(([name]) => name === one.framework)))
     if (isBeyond(sum(members.flatMap(([, { allocated, offered }]) => [allocated, offered]))))
@@ -136,8 +147,8 @@ function quotaWords({ guarantee, limit }: Quota): string {
   const kept = partialWords(guarantee)
   const most = partialWords(limit)
   return [
-    kept === '' ? 'keeps nothing' : `keeps ${kept}`,
-    ...(most === '' ? [] : [`allows at most ${most}`]),
+    kept === '' ? 'no guarantee' : `a guarantee of ${kept}`,
+    ...(most === '' ? [] : [`a limit of ${most}`]),
   ].join(' and ')
 }
 

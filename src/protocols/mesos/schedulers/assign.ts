@@ -44,7 +44,7 @@ export function assignTasks(m: MasterState, scheduler: GlobalScheduler, ctx: Mes
     ctx.announce?.({
       line: 'allocate.send',
       value: `to ${framework}`,
-      sends: say`has ${node(framework)} launch ${change(besideLine(tasks))}, as planned`,
+      sends: say`tells ${node(framework)} to launch ${change(besideLine(tasks))}, as planned`,
       milestone: milestones.assignTasks(framework),
     })
   }

@@ -4,6 +4,7 @@ import { isActive } from '../master/book.ts'
 import type { MesosContext } from '../messages.ts'
 import type { TaskSpec } from '../specs.ts'
 import type { FrameworkState, MasterState } from '../state.ts'
+import { theMaster } from '../subjects.ts'
 import { keyOf } from './assign.ts'
 import type { GlobalScheduler } from './state.ts'
 
@@ -18,7 +19,10 @@ export function handedOver(
   ctx: MesosContext,
 ): void {
   if (!isActive(m, framework)) {
-    ctx.announce?.({ says: say`${node(ctx.self)} does not know ${node(framework)} yet`, routine: true })
+    ctx.announce?.({
+      says: say`${theMaster(ctx.self)} ignores the tasks, because framework ${node(framework)} has not registered yet`,
+      routine: true,
+    })
     return
   }
   const own = new Map(
@@ -38,8 +42,8 @@ export function handedOver(
   ]
   ctx.announce?.({
     line: 'handOver.queue',
-    value: `${fresh.length} of ${framework}`,
-    says: say`${node(ctx.self)} has ${change(`${fresh.length} new task${fresh.length === 1 ? '' : 's'}`)} of ${node(framework)} to place`,
+    value: `${fresh.length} from ${framework}`,
+    says: say`${theMaster(ctx.self)} adds ${change(`${fresh.length} new task${fresh.length === 1 ? '' : 's'}`)} from ${node(framework)} to the global queue`,
     ...(fresh.length === 0 ? { routine: true as const } : {}),
   })
   if (fresh.length === 0) return
@@ -88,7 +92,7 @@ export function decided(
   ctx.explain?.({
     line: 'handOver.decide',
     value: tasks.length === 1 ? '1 task' : `${tasks.length} tasks`,
-    says: say`${node(ctx.self)} has ${change(`decided about ${tasks.length === 1 ? (tasks[0] as string) : `${tasks.length} tasks`}`)}`,
+    says: say`${theMaster(ctx.self)} has ${change(`finished planning ${tasks.length === 1 ? (tasks[0] as string) : `${tasks.length} tasks`}`)}`,
   })
   thinkOfNext(scheduler, ctx)
   somethingChanged(m, ctx)

@@ -4,7 +4,7 @@ import type { MesosConfig } from '../config.ts'
 
 /** Who decides where a task runs, line by line: what differs between the architectures. */
 export function schedulingListing(config: MesosConfig): readonly Procedure[] {
-  const think = thinks(config) ? [line('offer.think', 'think about its jobs')] : []
+  const think = thinks(config) ? [line('offer.think', 'plan the jobs (takes time)')] : []
   switch (config.scheduler) {
     case 'mesos':
       return [
@@ -16,9 +16,9 @@ export function schedulingListing(config: MesosConfig): readonly Procedure[] {
         ]),
         procedure('offer', 'f.resourceOffer(offer)', [
           ...think,
-          line('offer.pick', 'tasks = those that fit the offer'),
-          line('offer.reply', 'accept with tasks, decline the rest'),
-          line('offer.suppress', 'if no task waits: suppress offers'),
+          line('offer.pick', 'tasks = queued tasks that fit'),
+          line('offer.reply', 'launch tasks, decline the rest'),
+          line('offer.suppress', 'if queue is empty: suppress offers'),
         ]),
         accept,
       ]
@@ -26,49 +26,49 @@ export function schedulingListing(config: MesosConfig): readonly Procedure[] {
       return [
         procedure('allocate', 'master.allocate()', [
           line('allocate.pick', 'for each framework f:'),
-          line('allocate.offer', 'part = what is free of f’s own agents', 2),
-          line('allocate.send', 'give part to f', 2),
+          line('allocate.offer', 'part = f’s free resources', 2),
+          line('allocate.send', 'send part to f', 2),
         ]),
         procedure('offer', 'f.schedule(part)', [
           ...think,
-          line('offer.pick', 'tasks = those that fit its own agents'),
+          line('offer.pick', 'tasks = queued tasks that fit'),
           line('offer.reply', 'launch tasks'),
-          line('offer.suppress', 'if no task waits: its agents stand idle'),
+          line('offer.suppress', 'if queue is empty: stay idle'),
         ]),
         accept,
       ]
     case 'sharedState':
       return [
         procedure('allocate', 'master.showState()', [
-          line('allocate.offer', 'copy = all free resources, not locked'),
+          line('allocate.offer', 'copy = free resources (no lock)'),
           line('allocate.send', 'send copy to each f with tasks'),
         ]),
         procedure('offer', 'f.schedule(copy)', [
           ...think,
-          line('offer.pick', 'tasks = those that fit the copy'),
+          line('offer.pick', 'tasks = queued tasks that fit'),
           line('offer.reply', 'commit tasks'),
-          line('offer.suppress', 'if no task waits: want no copy'),
+          line('offer.suppress', 'if queue is empty: stop updates'),
         ]),
         procedure('accept', 'master.commit(f, tasks)', [
-          line('accept.book', 'allocate what still fits to f'),
-          line('accept.run', 'send each such task to its agent'),
-          line('accept.conflict', 'the others conflict: f tries again'),
+          line('accept.book', 'allocate the tasks that still fit'),
+          line('accept.run', 'send these tasks to their agents'),
+          line('accept.conflict', 'report the rest to f as conflicts'),
         ]),
       ]
     case 'global':
       return [
         procedure('handOver', 'master.submit(f, tasks)', [
-          line('handOver.queue', 'queue += tasks'),
-          ...(thinks(config) ? [line('handOver.decide', 'think about one job after the other')] : []),
+          line('handOver.queue', 'add tasks to the global queue'),
+          ...(thinks(config) ? [line('handOver.decide', 'plan one job at a time')] : []),
         ]),
         procedure('allocate', 'master.schedule()', [
-          line('allocate.pick', 'tasks = next of the plan that fit'),
-          line('allocate.send', 'have their frameworks launch them'),
+          line('allocate.pick', 'tasks = next planned tasks that fit'),
+          line('allocate.send', 'tell frameworks to launch tasks'),
         ]),
         procedure('offer', 'f.launch(tasks)', [
-          line('offer.pick', 'tasks = as the plan says'),
+          line('offer.pick', 'tasks = the master’s assignment'),
           line('offer.reply', 'launch tasks'),
-          line('offer.suppress', 'if no task waits: say so'),
+          line('offer.suppress', 'if queue is empty: tell master'),
         ]),
         accept,
       ]
@@ -84,9 +84,9 @@ const procedure = (name: string, signature: string, lines: readonly ListingLine[
 const line = (id: string, text: string, indent = 1): ListingLine => ({ id, indent, text })
 
 const accept = procedure('accept', 'master.accept(f, tasks)', [
-  line('accept.book', 'allocate what the tasks need to f'),
+  line('accept.book', 'allocate the tasks’ resources to f'),
   line('accept.run', 'send each task to its agent'),
-  line('accept.rest', 'decline(f, what is left)'),
+  line('accept.rest', 'decline(f, unused resources)'),
 ])
 
 /** Whether any scheduler takes time to decide. */

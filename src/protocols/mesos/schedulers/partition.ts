@@ -41,7 +41,7 @@ export function offerOwnAgents(m: MasterState, partition: StaticPartition, ctx: 
     ctx.announce?.({
       line: 'allocate.send',
       value: `to ${framework}`,
-      sends: say`gives ${node(framework)} ${change(words(sum(parts)))} of its own agents: ${agentList(parts)}`,
+      sends: say`gives ${node(framework)} the ${change(words(sum(parts)))} free in its partition (${agentList(parts)})`,
       milestone: milestones.offerPartition(framework),
     })
     hasOffered = true

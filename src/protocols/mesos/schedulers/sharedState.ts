@@ -27,7 +27,7 @@ export function showState(m: MasterState, ctx: MesosContext): boolean {
   ctx.announce?.({
     line: 'allocate.send',
     value: `to ${shortList(shown)}`,
-    sends: say`shows ${shortList(shown)} ${change('all that is free')}, and locks nothing`,
+    sends: say`shows ${change('all free resources')} to ${shortList(shown)} without locking them`,
     milestone: milestones.shareState(shown.length, ...shown.slice(0, FRAMEWORKS_IN_MILESTONE)),
   })
   return true
@@ -52,10 +52,10 @@ export function tellConflicts(
     line: 'accept.conflict',
     value: shortList(refused.map(({ task }) => task)),
     outcome: true,
-    sends: say`tells ${node(framework)} of ${wrong(conflictWords(refused))}`,
+    sends: say`reports ${wrong(conflictWords(refused))} to ${node(framework)}`,
     milestone: milestones.conflict(framework),
   })
 }
 
 const conflictWords = (refused: readonly Launch[]) =>
-  refused.length === 1 ? `a conflict on ${refused[0]?.agent}` : `${refused.length} conflicts`
+  refused.length === 1 ? `a conflict on agent ${refused[0]?.agent}` : `${refused.length} conflicts`
