@@ -45,7 +45,7 @@ export function stuck(world: Cluster): Diagnosis[] {
   const claim = kept === undefined ? claimAbout(first, world) : undefined
   const what = claim === undefined ? say`Tasks are waiting` : formatClaim(claim)
   const leader = leaderOf(world)
-  return [{ ...recover(leader, say`${what}, because ${node(leader)} is down`), claim }]
+  return [{ ...recover(leader, say`${what}, because the leading master is down`), claim }]
 }
 
 /** A task that has finished without its framework's knowing; undefined where others are still to run. */

@@ -96,7 +96,9 @@ describe('mesos/delay-scheduling (CS162 slide 61; Hindman et al. 2011, section 6
   test('as many tasks as a scenario can have', async () => {
     const faults = await experimentFaults('mesos/delay-scheduling', { jobs: 1000, tasks: 11 })
     expect(faults).toEqual([expect.stringMatching(/^tasks:/)])
-    expect(faults[0]).toMatchInlineSnapshot(`"tasks: expected at most 10 of each of so many jobs, got 11"`)
+    expect(faults[0]).toMatchInlineSnapshot(
+      `"tasks: expected at most 10 tasks per job with this number of jobs, got 11"`,
+    )
     expect(await experimentFaults('mesos/delay-scheduling', { jobs: 1000, tasks: 10 })).toEqual([])
   })
 })

@@ -50,7 +50,7 @@ export function accept(
       ? {
           sends:
             launched.length > 2
-              ? say`sends out ${launched.length} tasks`
+              ? say`sends ${launched.length} tasks to the agents`
               : say`sends ${launched.map(({ task, agent }) => `${task} to ${agent}`).join(' and ')}`,
         }
       : {}),
@@ -246,7 +246,7 @@ export function revived(m: MasterState, framework: string, wishes: number, ctx: 
   ctx.explain?.({
     line: 'revive.note',
     value: framework,
-    says: say`${theMaster(ctx.self)} ${change('resumes offers')} to ${node(framework)}`,
+    says: say`Offers to ${node(framework)} ${change('resume')}`,
   })
   somethingChanged(m, ctx)
   allocate(m, ctx)

@@ -5,8 +5,8 @@ import { turnOf } from './allocation.ts'
 import { activeAgents, clusterTotal } from './book.ts'
 
 /**
- * What dominant resource fairness is after, once it is reached: ": A and B now hold 67% each, A of the memory, B of
- * the CPU". Undefined unless exactly one other framework has the same dominant share.
+ * What dominant resource fairness is after, once it is reached: ", whose dominant share (67%, memory) now equals
+ * B’s (CPU)". Undefined unless exactly one other framework has the same dominant share.
  */
 export function equalShares(m: MasterState, framework: string): string | undefined {
   const turn = turnOf(m)
@@ -15,15 +15,12 @@ export function equalShares(m: MasterState, framework: string): string | undefin
   const equals = turn.filter((one) => one !== own && Math.abs(one.dominant - own.dominant) < 1e-9)
   const [other] = equals
   if (other === undefined || equals.length > 1) return undefined
-  const both = `. ${framework} and ${other.framework} now both have a dominant share of ${percent(own.dominant)}`
-  return own.resource === other.resource
-    ? `${both} (${KIND_WORDS[own.resource]})`
-    : `${both} (${KIND_WORDS[own.resource]} for ${framework}, ${KIND_WORDS[other.resource]} for ${other.framework})`
+  return `, whose dominant share (${percent(own.dominant)}, ${KIND_WORDS[own.resource]}) now equals ${other.framework}’s (${KIND_WORDS[other.resource]})`
 }
 
 /**
  * Dominant resource fairness chooses who is offered next; a framework that takes an offer whole may end with far more
- * than the others: ", more than the others can get, because …". Undefined where the others can
+ * than the others: ", more than its fair share …". Undefined where the others can
  * still reach as much.
  */
 export function takenWhole(
@@ -40,7 +37,5 @@ export function takenWhole(
       m.frameworks[one.framework]?.suppressed === false &&
       dominantShare(plus(one.allocated, open), clusterTotal(m)).dominant < own,
   )
-  return behind === undefined
-    ? undefined
-    : ', more than the others can get, because DRF only picks who receives an offer'
+  return behind === undefined ? undefined : ', more than its fair share (DRF only picks who gets an offer)'
 }

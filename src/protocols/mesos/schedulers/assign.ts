@@ -5,6 +5,7 @@ import { besideLine, type MesosContext } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import { amounts, fits, minus, NOTHING, type Part, type Resources, sum } from '../resources.ts'
 import type { MasterState, Placement } from '../state.ts'
+import { theMaster } from '../subjects.ts'
 import type { GlobalScheduler, HandedOver } from './state.ts'
 
 export const keyOf = (framework: string, task: string) => `${framework}/${task}`
@@ -44,7 +45,7 @@ export function assignTasks(m: MasterState, scheduler: GlobalScheduler, ctx: Mes
     ctx.announce?.({
       line: 'allocate.send',
       value: `to ${framework}`,
-      sends: say`tells ${node(framework)} to launch ${change(besideLine(tasks))}, as planned`,
+      says: say`${theMaster(ctx.self)} tells ${node(framework)} to launch ${change(besideLine(tasks))}, as planned`,
       milestone: milestones.assignTasks(framework),
     })
   }

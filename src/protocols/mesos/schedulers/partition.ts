@@ -1,10 +1,11 @@
 import { change, node, say } from '../../../engine/kernel/role.ts'
 import { candidates } from '../master/book.ts'
 import { freeFor, openOffer } from '../master/offering.ts'
-import { agentList, type MesosContext } from '../messages.ts'
+import type { MesosContext } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import { sum, words } from '../resources.ts'
 import type { MasterState } from '../state.ts'
+import { theMaster } from '../subjects.ts'
 import type { StaticPartition } from './state.ts'
 
 /** Equal parts for all frameworks: agents that stand beside each other belong together. */
@@ -41,7 +42,7 @@ export function offerOwnAgents(m: MasterState, partition: StaticPartition, ctx: 
     ctx.announce?.({
       line: 'allocate.send',
       value: `to ${framework}`,
-      sends: say`gives ${node(framework)} the ${change(words(sum(parts)))} free in its partition (${agentList(parts)})`,
+      says: say`${theMaster(ctx.self)} gives ${node(framework)} ${change(words(sum(parts)))} from ${framework}’s own partition`,
       milestone: milestones.offerPartition(framework),
     })
     hasOffered = true

@@ -5,6 +5,7 @@ import { type MesosContext, shortList } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import { fits, sum, words } from '../resources.ts'
 import type { Launch, MasterState } from '../state.ts'
+import { theMaster } from '../subjects.ts'
 
 /** The id of a milestone names only the first frameworks. Stored key steps contain the id, so this never changes. */
 const FRAMEWORKS_IN_MILESTONE = 3
@@ -27,7 +28,7 @@ export function showState(m: MasterState, ctx: MesosContext): boolean {
   ctx.announce?.({
     line: 'allocate.send',
     value: `to ${shortList(shown)}`,
-    sends: say`shows ${change('all free resources')} to ${shortList(shown)} without locking them`,
+    says: say`${theMaster(ctx.self)} shows ${change('all free resources')} to ${shortList(shown)} without locking them`,
     milestone: milestones.shareState(shown.length, ...shown.slice(0, FRAMEWORKS_IN_MILESTONE)),
   })
   return true

@@ -59,7 +59,7 @@ describe('many agents as squares', () => {
     expect(cells.map(stateOf)).toEqual(['allocated', 'offered'])
     expect(cells.map(cellWords)).toMatchInlineSnapshot(`
       [
-        "S1: Hadoop 50%, offered to MPI",
+        "S1: 50% used by Hadoop, offered to MPI",
         "S300: offered to MPI",
       ]
     `)

@@ -60,7 +60,7 @@ describe('an answer that is put together: S1 has <8 CPU, 8 GB>, S2 <8, 16>, S3 <
     })
     const words = plain(sentenceOf(answer, draft({ places, held: 'task 1', over: 'S2' }), label))
     expect(words).toMatchInlineSnapshot(
-      `"You are Mine. If task 1 goes to S2, it takes the last CPU there, and task 3 fits nowhere. S1, S3 have room for task 1, too."`,
+      `"You are Mine’s scheduler. If you place task 1 on S2, that agent has no CPU left, and task 3 no longer fits anywhere. Other agents with room: S1, S3."`,
     )
     expect(effectOf(answer, places, 'task 4', 'S3').isPossible).toBe(false)
   })
@@ -72,7 +72,7 @@ describe('an answer that is put together: S1 has <8 CPU, 8 GB>, S2 <8, 16>, S3 <
       stranded: [],
     })
     expect(plain(sentenceOf(answer, draft({ held: 'task 2', over: 'S2' }), label))).toMatchInlineSnapshot(
-      `"You are Mine. If task 2 goes to S2, 4 CPU, 4 GB are left there."`,
+      `"You are Mine’s scheduler. If you place task 2 on S2, that agent has <4 CPU, 4 GB> left."`,
     )
   })
 
@@ -110,5 +110,5 @@ test('a framework that is down holds no offer: neither its box nor a ticket asks
   expect(marks.frameworks[0].words).toBe(
     frameworkWords(run.frame(run.length).state('Mine'), [], marks.frameworks[0].identity),
   )
-  expect(marks.frameworks[0].words).toMatchInlineSnapshot(`"waits with task 1: 1 CPU, 1 GB"`)
+  expect(marks.frameworks[0].words).toMatchInlineSnapshot(`"task 1 waiting: <1 CPU, 1 GB>"`)
 })

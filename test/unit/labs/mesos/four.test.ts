@@ -59,13 +59,13 @@ describe('a moment of the four runs', () => {
   test('the sentence names the waste of the partition, and the order in which they end', () => {
     expect(momentAt('static', 10e6)).toMatchObject({ idle: 2, waiting: { Hadoop: 8, MPI: 0 } })
     expect(sentenceAt(outcomes, 10e6)).toMatchInlineSnapshot(
-      `"8 Hadoop tasks wait in the partition while 2 of MPI’s machines stand idle."`,
+      `"With static partitioning, 8 Hadoop tasks wait while 2 of MPI’s machines are idle."`,
     )
     expect(
       Object.fromEntries(outcomes.map(({ scheduler, figures }) => [scheduler, figures.makespan_s])),
     ).toEqual({ global: 25, mesos: 30, sharedState: 31, static: 33 })
     expect(sentenceAt(outcomes, 33e6)).toMatchInlineSnapshot(
-      `"All tasks are done: global scheduler 25 s, Mesos offers 30 s, shared state 31 s, static partition 33 s."`,
+      `"All tasks have finished. Total time: global scheduler 25 s, Mesos offers 30 s, shared state 31 s, static partitioning 33 s."`,
     )
   })
 
@@ -85,7 +85,7 @@ describe('a moment of the four runs', () => {
 
 test('the page explains why offers lose when MPI decides slowly', () => {
   expect(whyOf(outcomesOf('slow'))).toMatchInlineSnapshot(
-    `"Offers lose here, 38 % against 47 % with the static partition: MPI thinks for 8 s, and nobody else may use what it is offered meanwhile."`,
+    `"Utilization is 38% with Mesos and 47% with static partitioning. MPI takes 8 s per decision, and the machines offered to it stay locked during that time."`,
   )
 })
 
@@ -98,9 +98,9 @@ test('M4 (CS162 slide 52): the same work in short tasks lets small jobs in and e
   const arrival_us = loadOf('coarse').bursts.find(({ at_s }) => at_s > 0).at_s * 1e6
   expect(momentOf(outcomes[0], arrival_us).waiting.MPI).toBe(2)
   expect(sentenceAt(outcomes, arrival_us)).toMatchInlineSnapshot(
-    `"2 tasks of MPI wait until one of Hadoop’s long tasks ends. Of many short ones, some end every few seconds."`,
+    `"In the coarse-grained run, 2 MPI tasks must wait until a long Hadoop task ends. Short tasks free a machine every few seconds."`,
   )
   expect(sentenceAt(outcomes, 201e6)).toMatchInlineSnapshot(
-    `"All tasks are done: fine grain 153 s, coarse grain 201 s."`,
+    `"All tasks have finished. Total time: fine-grained 153 s, coarse-grained 201 s."`,
   )
 })

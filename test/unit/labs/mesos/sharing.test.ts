@@ -43,13 +43,13 @@ describe('100 agents shared over time (CS162 slide 62)', () => {
     const applied = [{ remedy: 'quota', at_s: 180 }] as const
     expect(plain[180].counts.Hadoop).toBeLessThan(10)
     expect(sentenceOf(plain[180], [], 180)).toMatchInlineSnapshot(
-      `"Hadoop holds 9 agents while 1,014 of its tasks wait. 54 agents were just offered to notebooks, which refused them."`,
+      `"Hadoop has 9 agents and 1,014 waiting tasks. Another 54 agents were just offered to notebooks, which declined them."`,
     )
     expect(sentenceOf(plain[180], applied, 180)).toMatchInlineSnapshot(
-      `"A quota of 50 agents for Hadoop, from 180 s on. Hadoop holds 9 agents while 1,014 of its tasks wait."`,
+      `"From 180 s on: Hadoop has a quota of 50 agents. Hadoop has 9 agents and 1,014 waiting tasks."`,
     )
     expect(sentenceOf(plain[20], applied, 220)).toMatchInlineSnapshot(
-      `"A quota of 50 agents for Hadoop, since 180 s. Hadoop holds 100 agents, MPI 0, the notebooks 0."`,
+      `"Since 180 s: Hadoop has a quota of 50 agents. Hadoop has 100 agents, MPI has 0, and the Spark notebooks have 0."`,
     )
   })
 

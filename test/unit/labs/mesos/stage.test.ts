@@ -78,15 +78,15 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     expect([s1?.lines, s2?.lines, s3?.lines]).toMatchInlineSnapshot(`
       [
         [
-          "8 CPU, 8 GB",
-          "H1: 2 CPU, 4 GB",
+          "<8 CPU, 8 GB>",
+          "H1 <2 CPU, 4 GB>",
         ],
         [
-          "8 CPU, 16 GB",
-          "H2: 4 CPU, 4 GB",
+          "<8 CPU, 16 GB>",
+          "H2 <4 CPU, 4 GB>",
         ],
         [
-          "16 CPU, 16 GB",
+          "<16 CPU, 16 GB>",
           "no tasks",
         ],
       ]
@@ -94,7 +94,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     expect(marks.frameworks.map(({ words }) => words)).toMatchInlineSnapshot(`
       [
         "2 tasks: H1 on S1, H2 on S2",
-        "waits with task 1: 4 CPU, 2 GB",
+        "task 1 waiting: <4 CPU, 2 GB>",
       ]
     `)
   })
@@ -177,7 +177,7 @@ describe('M3 (CS162 slide 49): jobs on the stage', () => {
     expect(s1?.bars[0]?.segments.map(({ label }) => label)).toEqual(['J1·1', 'J1·2'])
     expect(s1?.lines).toMatchInlineSnapshot(`
       [
-        "4 CPU, 8 GB",
+        "<4 CPU, 8 GB>",
         "J1 task 1",
         "J1 task 2",
       ]
@@ -213,9 +213,9 @@ test('the ledger says why a framework was passed over: it wants no offers', () =
   ])
   expect(ledger.map((decision) => decisionWords(decision, allocator))).toMatchInlineSnapshot(`
     [
-      "to MPI, 0%",
-      "to Hadoop, 0%; MPI 67%",
-      "to Hadoop, 0%; MPI 0%",
+      "to MPI (0%)",
+      "to Hadoop (0%); MPI 67%",
+      "to Hadoop (0%); MPI 0%",
     ]
   `)
 })
@@ -232,15 +232,15 @@ test('DRF (NSDI 2011, section 4.1): the ledger gives the shares that decided eac
   ])
   expect(ledger.map((decision) => decisionWords(decision, allocator))).toMatchInlineSnapshot(`
     [
-      "to A, 0%",
-      "to B, 0%; A 22%",
-      "to A, 22%; B 33%",
-      "to B, 33%; A 44%",
-      "to A, 44%; B 67%",
+      "to A (0%)",
+      "to B (0%); A 22%",
+      "to A (22%); B 33%",
+      "to B (33%); A 44%",
+      "to A (44%); B 67%",
     ]
   `)
   expect(reasonWords(ledger.at(-1), allocator)).toMatchInlineSnapshot(
-    `"A has the smallest dominant share: 44% against 67% of B."`,
+    `"The master chose A, which has the lowest dominant share (44% vs. B’s 67%)."`,
   )
 })
 
@@ -263,7 +263,7 @@ test('the ledger compares roles before the frameworks in them, each by its weigh
     second: { name: 'lab', weight: 1 },
   })
   expect(reasonWords(decision, allocator)).toMatchInlineSnapshot(
-    `"role shop has the smallest dominant share for its weight: 0% against 10% of role lab."`,
+    `"The master chose role shop, which has the lowest dominant share per unit of weight (0% vs. role lab’s 10%)."`,
   )
   const rows = withRoles(decision.standings)
   expect(rows.map(({ name, weight }) => `${name} ${weight}`).toSorted()).toEqual([
@@ -286,7 +286,7 @@ describe('an offer that waits for the user', () => {
     expect(marks.tickets.map(({ framework, tone, message }) => [framework, tone, message])).toEqual([
       ['Hadoop', 'open', undefined],
     ])
-    expect(marks.frameworks[0]?.words).toMatchInlineSnapshot(`"an offer waits for your answer"`)
+    expect(marks.frameworks[0]?.words).toMatchInlineSnapshot(`"waiting for your answer"`)
   })
 
   test('does not ask for the user’s answer while its framework thinks itself', () => {
@@ -295,7 +295,7 @@ describe('an offer that waits for the user', () => {
     const thinks = run.steps.findIndex(({ node }, i) => node === 'MPI' && heldAt(run, i + 1))
     const { marks } = drawn(run, thinks + 1)
     expect(marks.tickets.map(({ tone, thinks }) => [tone, thinks])).toEqual([['open', true]])
-    expect(marks.frameworks[0]?.words).toMatchInlineSnapshot(`"thinks about its tasks"`)
+    expect(marks.frameworks[0]?.words).toMatchInlineSnapshot(`"deciding on an offer"`)
     expect(openAnswers(run.frame(thinks + 1) as World<MesosState>)).toEqual([])
     expect(marks.scheduling).toMatchInlineSnapshot(`"shared state"`)
   })

@@ -266,13 +266,13 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
     expect(stateAfter(lowered)).toEqual([{ cpus: 3 }, []])
     expect(stateAfter(kept)).toEqual([{ cpus: 4 }, ['f3']])
     expect(refused.narration).toMatchInlineSnapshot(
-      `"master refuses the quota for the role role1: it holds 2 CPU, 2 GB already, more than the limit."`,
+      `"The master rejects the quota, because role role1 already holds <2 CPU, 2 GB>, which exceeds the limit."`,
     )
     expect(lowered.narration).toMatchInlineSnapshot(
-      `"master keeps nothing and allows at most 3 CPU for the role role1, from the next allocation on. It rescinds its offer to f3."`,
+      `"The master gives role role1 no guarantee and a limit of 3 CPU for future allocations. It rescinds its offer to f3."`,
     )
     expect(kept.narration).toMatchInlineSnapshot(
-      `"master keeps nothing and allows at most 4 CPU for the role role1, from the next allocation on."`,
+      `"The master gives role role1 no guarantee and a limit of 4 CPU for future allocations."`,
     )
   })
 

@@ -40,7 +40,7 @@ describe('an agent fails', () => {
     const { step, narration } = findStep(scenario, hasMilestone('loseTask(Hadoop, task 1)'))
     expect(step.after).toMatchObject({ queue: ['task 1'], suppressed: false })
     expect(narration).toMatchInlineSnapshot(
-      `"Hadoop learns that task 1 is lost on S1 and queues it again. It asks the master for offers again."`,
+      `"Framework Hadoop learns that task 1 was lost on agent S1, so it requeues the task. It asks the master to resume offers (revive)."`,
     )
   })
 
@@ -72,7 +72,7 @@ describe('an agent fails', () => {
     const { step, narration } = findStep(scenario, receives('shutdownAgent', { to: 'S1' }))
     expect([step.before.tasks.length, step.after.tasks.length]).toEqual([1, 0])
     expect(narration).toMatchInlineSnapshot(
-      `"S1 does not count for the master any more and kills 1 task. S1 has 4 CPU, 4 GB and nothing to do. It registers with the master."`,
+      `"Agent S1 was dropped by the master, so it kills 1 task. Agent S1 has <4 CPU, 4 GB> and is running no tasks. It registers with the master."`,
     )
   })
 })
@@ -165,7 +165,7 @@ describe('a message is lost', () => {
     )
     expect(step.after.tasks['task 1'].attempt).toBe(8)
     expect(narration).toMatchInlineSnapshot(
-      `"Hadoop crosses the offer out. It gives task 1 up: 8 times its answer came after the offer had been taken back."`,
+      `"Framework Hadoop discards the rescinded offer. It abandons task 1, because 8 launch attempts came too late."`,
     )
   })
 
@@ -220,7 +220,7 @@ describe('a master fails, and another one leads', () => {
     const { step, narration } = findStep(scenario, hasMilestone('becomeLeader(master 2)'))
     expect(Object.values(step.after.agents).map(({ tasks }) => tasks)).toEqual([[], []])
     expect(narration).toMatchInlineSnapshot(
-      `"master 2 leads and knows 2 agents from the registry, but not what runs on them. It asks everybody to register again."`,
+      `"Master 2 becomes the leader. Its registry lists the agents, but not their tasks. It asks all agents and frameworks to register again."`,
     )
   })
 
@@ -440,7 +440,7 @@ describe('declined, filtered, suppressed', () => {
       passed: [{ framework: 'Idle', because: 'suppressed' }],
     })
     expect(narration).toMatchInlineSnapshot(
-      `"master adds the framework MPI. master picks MPI, because Idle wants no offers. It offers MPI 32 CPU, 40 GB on S1, S2, S3."`,
+      `"The master registers framework MPI. The master picks MPI, because Idle has suppressed offers. It offers MPI <32 CPU, 40 GB> on S1, S2, S3."`,
     )
   })
 
@@ -458,7 +458,7 @@ describe('declined, filtered, suppressed', () => {
       { picked: 'MPI', passed: [{ framework: 'Large', because: 'filtered' }] },
     ])
     expect(narrationOf(offers[0])).toMatchInlineSnapshot(
-      `"master picks MPI, because Large has declined what is free. It offers MPI 31 CPU, 39 GB on S1, S2, S3."`,
+      `"The master picks MPI, because Large has declined the free resources. It offers MPI <31 CPU, 39 GB> on S1, S2, S3."`,
     )
   })
 

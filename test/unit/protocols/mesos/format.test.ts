@@ -106,7 +106,7 @@ describe('what a scenario of Mesos is refused for', () => {
     ]
     expect(refused({}, actions).map(pathOf)).toEqual(['actions[1].node'])
     expect(refused({}, actions)[0]).toMatchInlineSnapshot(
-      `"actions[1].node: expected the master, an agent or a framework that is there by then, got "S1""`,
+      `"actions[1].node: expected the name of a master, agent or framework that exists at that time, got "S1""`,
     )
   })
 
@@ -115,7 +115,7 @@ describe('what a scenario of Mesos is refused for', () => {
     const faults = refused({ agents, report_interval_s: 1 }, [{ do: 'advance', seconds: 100_000 }])
     expect(faults.map(pathOf)).toEqual(['config.report_interval_s'])
     expect(faults[0]).toMatchInlineSnapshot(
-      `"config.report_interval_s: expected at least 40, for so many agents and so long a run, got 1"`,
+      `"config.report_interval_s: expected at least 40 for this number of agents and this run length, got 1"`,
     )
     expect(refused({ agents, report_interval_s: 39 }, [{ do: 'advance', seconds: 100_000 }])).toHaveLength(1)
     expect(refused({ agents, report_interval_s: 40 }, [{ do: 'advance', seconds: 100_000 }])).toEqual([])
@@ -163,27 +163,29 @@ describe('why an action by hand cannot be done now', () => {
   test('a launch that the offer does not hold', () => {
     expect(words(accept({ task: 'task 1', agent: 'S1' }))).toEqual([])
     expect(onlyObjection(accept({ task: 'task 9', agent: 'S1' }))).toMatchInlineSnapshot(
-      `"task 9 is new: say how many CPUs and how much memory it needs."`,
+      `"“task 9” is a new task, so you must specify its CPUs and memory."`,
     )
     expect(onlyObjection(accept({ task: 'task 9', agent: 'S1', cpus: 9, mem_gb: 1 }))).toMatchInlineSnapshot(
-      `"9 CPU, 1 GB are more than the offer holds of S1: 8 CPU, 8 GB."`,
+      `"The tasks need <9 CPU, 1 GB> on agent S1, but the offer contains only <8 CPU, 8 GB>."`,
     )
   })
 
   test('names that are taken, nodes that are not there, tasks that do not run', () => {
     expect(
       onlyObjection({ do: 'addAgent', agent: { name: 'MPI', cpus: 1, mem_gb: 1 } }),
-    ).toMatchInlineSnapshot(`"There is MPI already. Choose another name."`)
+    ).toMatchInlineSnapshot(`"The name MPI is already in use. Choose another name."`)
     expect(onlyObjection({ do: 'removeAgent', agent: 'MPI' })).toMatchInlineSnapshot(
-      `"There is no agent MPI at this step."`,
+      `"There is no agent named MPI at this step."`,
     )
-    expect(onlyObjection({ do: 'recover', node: 'S1' })).toMatchInlineSnapshot(`"S1 is not down."`)
+    expect(onlyObjection({ do: 'recover', node: 'S1' })).toMatchInlineSnapshot(
+      `"S1 cannot recover, because it has not crashed."`,
+    )
     expect(onlyObjection({ do: 'finish', framework: 'Hadoop', task: 'task 1' })).toMatchInlineSnapshot(
-      `"task 1 of Hadoop does not run at this step."`,
+      `"Hadoop’s task 1 is not running at this step."`,
     )
     expect(
       onlyObjection({ do: 'submit', framework: 'Hadoop', task: { name: 'task 1', cpus: 1, mem_gb: 1 } }),
-    ).toMatchInlineSnapshot(`"Hadoop has task 1 already. Choose another name."`)
+    ).toMatchInlineSnapshot(`"Hadoop already has a task named “task 1”. Choose another name."`)
   })
 
   test('an action that leaves out what may be left out is judged and done as one from a file', () => {

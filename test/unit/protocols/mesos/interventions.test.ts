@@ -73,6 +73,6 @@ test('an offer that the user declines is narrated as the user’s decision', () 
   const { step, narration } = findStep(scenario, hasMilestone('decline(Hadoop)'))
   expect(step.after.offers).toEqual([])
   expect(narration).toMatchInlineSnapshot(
-    `"Hadoop declines the offer, as the user says. It answers decline."`,
+    `"Framework Hadoop declines the offer at your request. It sends decline to the master."`,
   )
 })

@@ -30,7 +30,7 @@ describe('resources', () => {
   })
 
   test('are written as on the tickets', () => {
-    expect(words({ cpus: 0.5, mem_gb: 16 })).toMatchInlineSnapshot(`"0.5 CPU, 16 GB"`)
+    expect(words({ cpus: 0.5, mem_gb: 16 })).toMatchInlineSnapshot(`"<0.5 CPU, 16 GB>"`)
   })
 })
 

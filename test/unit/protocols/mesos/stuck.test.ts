@@ -71,7 +71,7 @@ test('a run ends where an agent that never heard of its registration is cut off 
   expect(new Run(mesos, scenario).toEnd(5000)).toBe(true)
   expect(diagnosisOf(scenario)).toMatchObject({ claim: UNNOTICED, remedy: [{ do: 'heal' }] })
   expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(
-    `"Hadoop has not heard that task 1 has finished: it is cut off from the master"`,
+    `"Hadoop does not know that task 1 has finished, because Hadoop cannot reach the master"`,
   )
 })
 
@@ -111,7 +111,9 @@ test('a master that offers nothing says that a quota may be why', () => {
   const scenario = mesosScenario({ ...config, quota }, [{ do: 'allocate' }])
   const { master, narration } = findStep(scenario, ({ input }) => input?.do === 'allocate')
   expect(master.offers).toEqual([])
-  expect(narration).toMatchInlineSnapshot(`"master finds no taker for what is free and not kept by a quota."`)
+  expect(narration).toMatchInlineSnapshot(
+    `"The master makes no offer in this round, because no framework currently wants the free resources outside the quotas."`,
+  )
 })
 
 describe('tasks that wait at the end say why, and what helps brings them to their end', () => {
@@ -184,7 +186,9 @@ describe('tasks that wait at the end say why, and what helps brings them to thei
     const large = { frameworks: [{ name: 'Hadoop', tasks: [{ cpus: 16, mem_gb: 1, duration_s: 1 }] }] }
     const scenario = mesosScenario(large, [{ do: 'crash', node: 'S3', at_ms: 1 }])
     expect(diagnosisOf(scenario)).toMatchObject({ claim: TASK_WAITS, remedy: [recover('S3')] })
-    expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(`"task 1 of Hadoop waits for S3, which is down"`)
+    expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(
+      `"Hadoop’s task 1 is waiting for agent S3, which is down"`,
+    )
     expect(run(helped(scenario)).stuck).toEqual([])
   })
 
@@ -194,7 +198,7 @@ describe('tasks that wait at the end say why, and what helps brings them to thei
     expect(run(scenario).stuck).toMatchObject([{ remedy: [] }])
     expect(diagnosisOf(scenario).claim).toEqual(TASK_WAITS)
     expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(
-      `"task 1 of Hadoop is larger than every agent that is there"`,
+      `"Hadoop’s task 1 is too large for every available agent"`,
     )
   })
 })
