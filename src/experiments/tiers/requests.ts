@@ -9,33 +9,43 @@ import { DATA_CENTRE, slowByFormula, startCrowd } from './crowd.ts'
 const MOST_WORK = 5e7
 const source = 'Dean and Barroso 2013, The Tail at Scale'
 const FAN_OUTS = [1, 3, 10, 30, 100, 300]
-const SHARE = { label: 'share of requests', scale: 'linear', from: 0, to: 1 } as const
+const SHARE = { label: 'Fraction of requests', scale: 'linear', from: 0, to: 1 } as const
 
 export const requests: Experiment = {
   name: 'tiers/requests',
-  title: 'Requests through the tiers',
+  title: 'Tail latency, cache hits and shard load',
   summary:
-    'How many requests are slow that wait for k shards, how often caches hit, and how evenly shards are asked.',
+    'Measures the latency of requests that wait for k shards, the cache hit rate, and how evenly the load is spread over the shards.',
   parameters: [
-    count('k', 'Shards that one request asks.', 100, MOST.shards),
-    count('shards', 'Shards in all; k where that is more.', 8, MOST.shards),
-    count('replicas', 'Copies of each shard.', 2, MOST.replicas),
-    count('cache', 'Parts that a copy keeps; there are 100 keys.', 100, 100, 0),
-    amount('skew', 'Key i is asked for in proportion to 1 / i^skew.', 1, 4),
-    amount('slow', 'Probability that one answer is slow.', 0.01, 1),
-    amount('hedge', 'Milliseconds after which a second copy is asked; 0 for never.', 0, 100),
-    count('requests', 'Requests, 50 a second.', 5000, 200_000),
+    count('k', 'Fan-out: the number of shards that each request reads.', 100, MOST.shards),
+    count('shards', 'The total number of shards. It is raised to k if k is larger.', 8, MOST.shards),
+    count('replicas', 'The number of replicas of each shard.', 2, MOST.replicas),
+    count('cache', 'The number of keys that each replica can cache, out of 100 keys.', 100, 100, 0),
+    amount(
+      'skew',
+      'Popularity skew: key i is requested with a probability proportional to 1 / i^skew.',
+      1,
+      4,
+    ),
+    amount('slow', 'The probability that a replica’s reply is slow.', 0.01, 1),
+    amount(
+      'hedge',
+      'The delay before a hedged request goes to a second replica, in milliseconds. 0 disables hedging.',
+      0,
+      100,
+    ),
+    count('requests', 'The number of requests, sent at 50 per second.', 5000, 200_000),
     SEED,
   ],
   figures: {
-    slowShare: `Requests that take ${SLOW_ms} ms or more.`,
-    formula: '1 − (1 − slow)^k: the same without misses and hedges, derived.',
-    p50_ms: 'Half of the requests are done within.',
-    p99_ms: '99 of 100 requests are done within.',
-    hitRate: 'Questions to a copy that its cache answers.',
-    busiestShard: 'The share of all questions that the busiest shard gets.',
-    extraLoad: 'Further questions for each first one.',
-    incomplete: 'The share of pages that lack a part.',
+    slowShare: `The fraction of requests that take ${SLOW_ms} ms or more.`,
+    formula: 'The same fraction as predicted by 1 − (1 − slow)^k, which ignores cache misses and hedging.',
+    p50_ms: 'The median request latency.',
+    p99_ms: 'The 99th percentile of the request latency.',
+    hitRate: 'The fraction of cache lookups that are hits.',
+    busiestShard: 'The fraction of all cache lookups that go to the busiest shard.',
+    extraLoad: 'The extra cache lookups caused by hedging and retries, per original lookup.',
+    incomplete: 'The fraction of pages that are returned with a part missing.',
   },
   published: [
     { figure: 'slowShare', value: 0.63, source, when: { k: 100, slow: 0.01, hedge: 0, cache: 100 } },
@@ -43,28 +53,28 @@ export const requests: Experiment = {
   ],
   charts: [
     {
-      title: 'Requests done within t',
+      title: 'Distribution of request latency',
       kind: 'line',
-      x: { label: 't, ms', scale: 'linear', from: 0 },
+      x: { label: 'Latency (ms)', scale: 'linear', from: 0 },
       y: SHARE,
       shows: ['done'],
     },
     {
-      title: 'Load of each shard',
+      title: 'Load on each shard',
       kind: 'bars',
-      x: { label: 'shard', scale: 'linear' },
-      y: { label: 'share of questions', scale: 'linear', from: 0 },
+      x: { label: 'Shard', scale: 'linear' },
+      y: { label: 'Fraction of cache lookups', scale: 'linear', from: 0 },
       shows: ['load'],
     },
   ],
   sweeps: [
     {
-      title: 'Slow requests against the fan-out',
+      title: `Requests that take ${SLOW_ms} ms or more, by fan-out`,
       parameter: 'k',
       values: FAN_OUTS,
       fixed: { requests: 2000 },
       figures: [{ figure: 'slowShare', name: 'measured' }],
-      x: { label: 'shards asked', scale: 'log10' },
+      x: { label: 'Fan-out (shards per request)', scale: 'log10' },
       y: SHARE,
       reference: [
         {
@@ -75,13 +85,13 @@ export const requests: Experiment = {
       ],
     },
     {
-      title: 'Hits against the size of a cache',
+      title: 'Hit rate by cache size',
       parameter: 'cache',
       values: [1, 5, 10, 20, 50, 100],
       fixed: { k: 8, requests: 2000 },
-      figures: [{ figure: 'hitRate', name: 'hits' }],
-      x: { label: 'parts in a cache', scale: 'linear' },
-      y: { ...SHARE, label: 'share of questions' },
+      figures: [{ figure: 'hitRate', name: 'hit rate' }],
+      x: { label: 'Cache size (keys)', scale: 'linear' },
+      y: { ...SHARE, label: 'Fraction of cache lookups' },
       reference: [],
     },
   ],

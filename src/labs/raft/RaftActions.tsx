@@ -48,38 +48,38 @@ export function RaftActions({ picture }: { picture: Picture }) {
   const down = servers.find(({ isUp }) => !isUp) ?? leader
   const follower = servers.find(({ s, isUp }) => isUp && s.role !== 'leader')
   const asking: ActionField[] = [
-    choice('client', 'client', config.clients),
-    { name: 'key', label: 'key', kind: 'text', initial: 'x' },
+    choice('client', 'Client', config.clients),
+    { name: 'key', label: 'Key', kind: 'text', initial: 'x' },
   ]
   const minority = [config.clients[0], ...config.servers.slice(0, Math.floor(servers.length / 2))]
   return (
     <div className={styles.actions}>
       {form(
         'Put',
-        [...asking, { name: 'value', label: 'value', kind: 'text', initial: nextValue(picture) }],
+        [...asking, { name: 'value', label: 'Value', kind: 'text', initial: nextValue(picture) }],
         doing('put'),
       )}
       {form('Get', asking, doing('get'))}
-      {form('Time out', [choice('node', 'server', config.servers, follower?.name)], doing('timeout'))}
-      {form('Crash', [choice('node', 'server', config.servers, leader.name)], doing('crash'))}
-      {form('Stop', [choice('node', 'server', config.servers, leader.name)], ({ node = '' }) =>
+      {form('Time out', [choice('node', 'Server', config.servers, follower?.name)], doing('timeout'))}
+      {form('Crash', [choice('node', 'Server', config.servers, leader.name)], doing('crash'))}
+      {form('Pause', [choice('node', 'Server', config.servers, leader.name)], ({ node = '' }) =>
         stop(node).run(),
       )}
       {form(
         comeBack(down.name, picture).label,
-        [choice('node', 'server', config.servers, down.name)],
+        [choice('node', 'Server', config.servers, down.name)],
         ({ node = '' }) => comeBack(node, picture).run(),
         ({ node = '' }) => comeBack(node, picture).label,
       )}
       {frame.networkPartition ? (
-        <Button onClick={() => perform({ do: 'heal' })}>Heal</Button>
+        <Button onClick={() => perform({ do: 'heal' })}>Heal the network</Button>
       ) : (
         form(
-          'Cut',
+          'Partition',
           [
             {
               name: 'side',
-              label: 'One side of the cut',
+              label: 'Nodes on one side of the partition',
               kind: 'set',
               options: frame.addresses.map(String),
               initial: minority.join(','),
@@ -93,15 +93,15 @@ export function RaftActions({ picture }: { picture: Picture }) {
         [
           {
             name: 'members',
-            label: `Members vote: now ${leader.configuration.members.length} of the ${servers.length} servers`,
-            hint: 'Tick who is to vote from here on; the others run on without a vote. The setting “servers” is how many there are, from the start of the run.',
+            label: `Voting members (currently ${leader.configuration.members.length} of ${servers.length} servers)`,
+            hint: 'Select the servers that will be voting members. The other servers keep running, but do not vote. To add servers, use the “Servers” setting.',
             kind: 'set',
             options: config.servers,
             initial: leader.configuration.members.join(','),
           },
         ],
         ({ members }) => perform({ do: 'change', members: members ? members.split(',') : [] }),
-        () => 'Ask the leader for this change',
+        () => 'Request membership change',
       )}
       <Button
         aria-haspopup="menu"

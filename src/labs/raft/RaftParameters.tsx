@@ -9,21 +9,21 @@ import { Stepper } from '../../ui/Stepper.tsx'
 import { fewestServers, withServers } from './edits.ts'
 
 const AMOUNTS = [
-  ['timeout_ms', 'shortest timeout', [12, 25, 50, 100, 150, 300, 800], (ms: number) => `${ms} ms`],
-  ['spread_ms', 'longer by up to', [0, 1, 5, 25, 50, 150, 300], (ms: number) => `${ms} ms`],
+  ['timeout_ms', 'Minimum election timeout', [12, 25, 50, 100, 150, 300, 800], (ms: number) => `${ms} ms`],
+  ['spread_ms', 'Random extra timeout', [0, 1, 5, 25, 50, 150, 300], (ms: number) => `${ms} ms`],
   [
     'snapshotEvery',
-    'snapshot',
+    'Take a snapshot',
     [0, 2, 3, 5, 10],
-    (count: number) => (count > 0 ? `after ${count}` : 'never'),
+    (count: number) => (count > 0 ? `Every ${count} entries` : 'Never'),
   ],
-  ['batch', 'entries a message', [1, 2, 4, 16], String],
+  ['batch', 'Entries per message', [1, 2, 4, 16], String],
 ] as const
 
 const SWITCHES = [
-  ['preVote', 'pre-vote'],
-  ['readIndex', 'read index'],
-  ['noop', 'no-op when elected'],
+  ['preVote', 'Pre-vote'],
+  ['readIndex', 'Read index'],
+  ['noop', 'No-op after election'],
 ] as const
 
 const set = (what: string, values: Partial<RaftConfig>) =>
@@ -37,7 +37,7 @@ export function RaftParameters() {
   return (
     <ParameterBar
       label="Protocol"
-      title="Protocol: timeouts, snapshots, and what is added to Raft"
+      title="Protocol settings: timeouts, snapshots and Raft extensions"
       run={<SeedStepper />}
       protocol={
         <>
@@ -54,14 +54,14 @@ export function RaftParameters() {
             <Choice
               key={field}
               label={what}
-              options={{ off: 'off', on: 'on' }}
+              options={{ off: 'Off', on: 'On' }}
               value={config[field] ? 'on' : 'off'}
-              onChange={(value) => set(what, { [field]: value === 'on' })}
+              onChange={(value) => set(`“${what}”`, { [field]: value === 'on' })}
             />
           ))}
           <Choice
-            label="membership"
-            options={{ joint: 'joint consensus', single: 'one at a time', direct: 'at once (unsafe)' }}
+            label="Membership changes"
+            options={{ joint: 'Joint consensus', single: 'One server at a time', direct: 'Direct (unsafe)' }}
             value={config.membership}
             onChange={(membership) => set('membership', { membership })}
           />
@@ -69,8 +69,8 @@ export function RaftParameters() {
       }
     >
       <Stepper
-        label="servers"
-        title="Servers from the start of the run; those that the script names stay. “Members” changes who votes while it runs"
+        label="Servers"
+        title="The number of servers at the start of the run. Servers that the scenario uses cannot be removed. Use “Members” to change the voting members during the run."
         value={config.servers.length}
         min={fewestServers(scenario)}
         max={MOST_SERVERS}

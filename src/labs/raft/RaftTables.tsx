@@ -1,4 +1,4 @@
-import { commandWords } from '../../protocols/raft/words.ts'
+import { formatCommand } from '../../protocols/raft/words.ts'
 import { PlainTable, TwinTables } from '../../ui/TwinTable.tsx'
 import type { Picture, Seen } from './picture/picture.ts'
 import { machineWords, membersWords, requestsOf, roleWords } from './picture/words.ts'
@@ -10,30 +10,30 @@ export function RaftTables({ picture: { servers, frame } }: { picture: Picture }
     <TwinTables>
       <PlainTable
         caption="Servers"
-        titles={['server', 'role', 'term', 'voted for', 'times out in', 'members', 'state machine']}
+        titles={['Server', 'Role', 'Term', 'Voted for', 'Times out in', 'Members', 'State machine']}
         rows={servers.map((seen) => [
           seen.name,
           roleWords(seen),
           seen.s.currentTerm,
           seen.s.votedFor ?? '–',
-          seen.left ? `${seen.left.ms} ms` : seen.s.isHeld ? 'held' : '–',
+          seen.left ? `${seen.left.ms} ms` : seen.s.isHeld ? 'timer frozen' : '–',
           membersWords(seen.configuration),
           machineWords(seen.s),
         ])}
       />
       <PlainTable
         caption="Logs"
-        titles={['index', ...servers.map(({ name }) => name)]}
+        titles={['Index', ...servers.map(({ name }) => name)]}
         rows={Array.from({ length }, (_, i) => [i + 1, ...servers.map((seen) => entryWords(seen, i))])}
       />
       <PlainTable
         caption="Requests"
-        titles={['client', 'asked', 'answer', 'when']}
+        titles={['Client', 'Request', 'Result', 'Time']}
         rows={requestsOf(frame).map(({ client, asked, answer, time }) => [client, asked, answer, time])}
       />
       <PlainTable
-        caption="The network is cut"
-        titles={['side', 'nodes']}
+        caption="Network partition"
+        titles={['Group', 'Nodes']}
         rows={(frame.networkPartition ?? []).map((side, i) => [i + 1, side.join(', ')])}
       />
     </TwinTables>
@@ -44,6 +44,6 @@ function entryWords({ s, log }: Seen, i: number): string {
   const entry = log[i]
   if (i < s.snapshot.lastIncludedIndex) return 'in the snapshot'
   return entry
-    ? `term ${entry.term}: ${commandWords(entry.command)}${i < s.commitIndex ? ', committed' : ''}`
+    ? `term ${entry.term}: ${formatCommand(entry.command)}${i < s.commitIndex ? ', committed' : ''}`
     : '–'
 }

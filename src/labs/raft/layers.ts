@@ -1,4 +1,4 @@
 export const LAYERS = [
-  { name: 'heartbeats', label: 'heartbeats', on: true },
-  { name: 'table', label: 'as a table', on: false },
+  { name: 'heartbeats', label: 'Heartbeats', on: true },
+  { name: 'table', label: 'Table view', on: false },
 ] as const

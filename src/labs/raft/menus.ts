@@ -27,40 +27,40 @@ export function comeBack(node: Address, { frame }: Picture): Deed {
   if (frame.status(node) === 'up')
     return {
       label: 'Restart',
-      hint: 'It crashes and is back at once',
+      hint: 'Crash the node and recover it immediately',
       // In one list the second would wait until the others have got over the first.
       run: () => perform({ do: 'crash', node }) && perform({ do: 'recover', node }),
     }
   return s.role !== 'client' && s.isPaused
-    ? item('Resume', 'It goes on where it stood', { do: 'recover', node })
-    : item('Recover', 'It comes back with what it had stored', { do: 'recover', node })
+    ? item('Resume', 'Continue with the state from before the pause', { do: 'recover', node })
+    : item('Recover', 'Start again with the state saved on disk', { do: 'recover', node })
 }
 
 export const stop = (node: Address): Deed =>
-  item('Stop', 'It stands still, and forgets nothing', { do: 'pause', node }, 2)
+  item('Pause', 'Stop the server but keep its whole state', { do: 'pause', node }, 2)
 
 /** What can be done to a node now, the most usual first. */
 export function nodeActions(node: Address, picture: Picture): MenuItem[] {
   const s = picture.frame.state(node) as RaftState
   if (picture.frame.status(node) !== 'up') return [comeBack(node, picture)]
-  const crash = item('Crash', 'It loses what it has in memory', { do: 'crash', node })
+  const crash = item('Crash', 'Stop the node; a server keeps only what is on its disk', { do: 'crash', node })
   const who = s.role === 'client' ? { client: node } : { via: node }
   const value = nextValue(picture)
-  const put = item('Put', `A request for x=${value}`, { do: 'put', key: 'x', value, ...who })
-  const get = item('Get', 'A request to read x', { do: 'get', key: 'x', ...who })
+  const put = item('Put', `Write x = ${value}`, { do: 'put', key: 'x', value, ...who })
+  const get = item('Get', 'Read the value of x', { do: 'get', key: 'x', ...who })
   if (s.role === 'client') return [put, get, crash]
   const leads = s.role === 'leader'
   const followers = leads && s.isHeld ? picture.config.servers.filter((name) => name !== node) : []
   return [
     ...(leads
       ? [put, crash]
-      : [item('Time out', 'It begins an election now', { do: 'timeout', node }), crash, put]),
+      : [item('Time out', 'Start an election now', { do: 'timeout', node }), crash, put]),
     get,
     ...followers.map((to) => item(`Replicate to ${to}`, '', { do: 'replicate', node, to })),
     stop(node),
     comeBack(node, picture),
     {
-      ...item('Snapshot', 'It replaces the entries that it has applied', { do: 'snapshot', node }),
+      ...item('Take a snapshot', 'Replace the applied log entries with a snapshot', { do: 'snapshot', node }),
       disabled: s.commitIndex <= s.snapshot.lastIncludedIndex,
     },
   ]
@@ -70,11 +70,16 @@ export function nodeActions(node: Address, picture: Picture): MenuItem[] {
 export function timeActions({ frame, config }: Picture): MenuItem[] {
   const steps = frame.addresses.length
   if (isHeld(frame))
-    return [item('Release the timers', 'Heartbeats and timeouts go on', { do: 'release' }, steps)]
+    return [item('Unfreeze timers', 'Resume heartbeats and election timeouts', { do: 'release' }, steps)]
   const ms = config.timeout_ms + config.spread_ms
   return [
-    item('Hold the timers', 'Time out and replicate by hand, in a server’s menu', { do: 'hold' }, steps),
-    item(`Let ${ms} ms pass`, 'The run goes on at least so long: step or play', {
+    item(
+      'Freeze timers',
+      'Trigger timeouts and replication yourself, from each server’s menu',
+      { do: 'hold' },
+      steps,
+    ),
+    item(`Let ${ms} ms pass`, 'Extend the run by at least this time, then step or play', {
       do: 'advance',
       seconds: ms / 1000,
     }),

@@ -15,19 +15,20 @@ export const raftSigns: readonly Sign[] = [
       </g>
     ),
     name: 'Election timeout',
-    means: 'what is left of it; a leader has a bold ring instead',
+    means: 'The arc shows the time left until the timeout. The leader has a bold ring instead.',
   },
   {
     drawing: [12, 22, 32, 42, 52].map((x) => (
       <circle key={x} className={x < 30 ? styles.vote : styles.noVote} cx={x} cy={16} r={3.5} />
     )),
     name: 'Votes',
-    means: 'a dot for each member, filled when the candidate has its vote',
+    means: 'One dot per member. A filled dot is a vote for this candidate.',
   },
   {
     drawing: cell('open'),
-    name: 'Entry',
-    means: 'with its term; dashed until this server knows that it is committed',
+    name: 'Log entry',
+    means:
+      'The number is the entry’s term. The border is dashed until the server knows that the entry is committed.',
   },
   {
     drawing: (
@@ -36,13 +37,17 @@ export const raftSigns: readonly Sign[] = [
         <path className={styles.committed} d="M16 29h32" />
       </>
     ),
-    name: 'Committed',
-    means: 'the bar reaches to the server’s commitIndex',
+    name: 'Committed entries',
+    means: 'The bar extends to the server’s commitIndex.',
   },
-  { drawing: cell('deleted'), name: 'Deleted', means: 'by this step: the leader’s log differs' },
+  {
+    drawing: cell('deleted'),
+    name: 'Deleted entry',
+    means: 'Deleted in this step, because it conflicts with the leader’s log.',
+  },
   {
     drawing: <path className={styles.cut} d="M4 16h56" />,
-    name: 'Cut',
-    means: 'no message crosses it, but between nodes with the same red number',
+    name: 'Network partition',
+    means: 'Messages cannot cross this line, except between nodes that show the same red number.',
   },
 ]

@@ -20,7 +20,7 @@ export const raftViews: LabViews = {
     { id: 'State', label: 'State', Content: StatePane, kind: 'state', tabbed: true },
     { id: 'History', label: 'History', Content: HistoryPane, kind: 'state', tabbed: true },
     { id: 'Rules', label: 'Rules', Content: RulesPane, kind: 'state', tabbed: true },
-    { id: 'Checks', label: 'Checks', Content: Checks, kind: 'state', projected: true },
+    { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', projected: true },
   ],
   breachWords,
   glossary,

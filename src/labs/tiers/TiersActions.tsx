@@ -8,13 +8,13 @@ import { LAYERS } from './layers.ts'
 import styles from './panes/panes.module.css'
 
 const USER_ACTIONS = [
-  { verb: 'request', label: 'Request' },
-  { verb: 'update', label: 'Update' },
+  { verb: 'request', label: 'Request page' },
+  { verb: 'update', label: 'Update page' },
 ] as const
 
 const REPLICA_ACTIONS = [
-  { verb: 'stall', label: 'Stall' },
-  { verb: 'clear', label: 'Clear' },
+  { verb: 'stall', label: 'Stall replica' },
+  { verb: 'clear', label: 'Clear cache' },
   { verb: 'crash', label: 'Crash' },
 ] as const
 
@@ -22,11 +22,11 @@ const REPLICA_ACTIONS = [
 export function TiersActions({ config }: { config: TiersConfig }) {
   const opening = useOneOpen()
   const asking: ActionField[] = [
-    { name: 'key', label: 'key', kind: 'integer', min: 1, max: config.keys, initial: '1' },
-    { name: 'user', label: 'user', kind: 'choice', options: USERS, initial: 'u2' },
+    { name: 'key', label: 'Page', kind: 'integer', min: 1, max: config.keys, initial: '1' },
+    { name: 'user', label: 'User', kind: 'choice', options: USERS, initial: 'u2' },
   ]
   const copy: ActionField[] = [
-    { name: 'node', label: 'copy', kind: 'choice', options: allCopies(config), initial: '1a' },
+    { name: 'node', label: 'Replica', kind: 'choice', options: allCopies(config), initial: '1a' },
   ]
   return (
     <div className={styles.actions}>

@@ -12,21 +12,21 @@ export function TiersParameters() {
     config && (
       <ParameterBar
         label="Caches"
-        title="Caches: how they begin, and how updates reach them"
+        title="Cache settings: initial contents and update policy"
         run={<SeedStepper />}
         protocol={
           <>
             <Choice
-              label="at the start"
-              options={{ warm: 'warm', cold: 'cold' }}
+              label="Initial caches"
+              options={{ warm: 'Warm (filled)', cold: 'Cold (empty)' }}
               value={config.warm ? 'warm' : 'cold'}
               onChange={(start) =>
-                editScenario('the caches', (old) => withValues(old, { warm: start === 'warm' }))
+                editScenario('the initial caches', (old) => withValues(old, { warm: start === 'warm' }))
               }
             />
             <Choice
-              label="updates"
-              options={{ wait: 'wait for all copies', background: 'in the background' }}
+              label="Updates"
+              options={{ wait: 'Wait for all replicas', background: 'In the background' }}
               value={config.updates}
               onChange={(updates) => editScenario('updates', (old) => withValues(old, { updates }))}
             />

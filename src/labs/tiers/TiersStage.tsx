@@ -91,7 +91,7 @@ function Stage({ scenario, config, frame }: Cloud) {
     <Figure
       box={box}
       size={size}
-      label={`Two tiers of a cloud, ${frame.addresses.length} nodes`}
+      label={`The first and second tier of a cloud service, with ${frame.addresses.length} nodes`}
       ids={frame.addresses}
       selected={useSelectedNode()}
       menuOf={(name) => nodeActions(name, frame)}

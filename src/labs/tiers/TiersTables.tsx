@@ -1,9 +1,10 @@
 import type { TiersState } from '../../protocols/tiers/messages.ts'
 import { askedOf } from '../../protocols/tiers/properties.ts'
+import { SLOW_ms } from '../../protocols/tiers/times.ts'
 import { TwinTable, TwinTables } from '../../ui/TwinTable.tsx'
 import { useCrowds } from './crowd/crowds.ts'
 import type { Picture } from './picture/picture.ts'
-import { fieldsOf, percentText, TITLES } from './picture/words.ts'
+import { FOUND_LABELS, fieldsOf, percentText, TITLES } from './picture/words.ts'
 import { Row } from './Row.tsx'
 
 /** What the figure shows, as tables. */
@@ -13,15 +14,15 @@ export function TiersTables({ picture: { frame, config, waits, operation } }: { 
     <TwinTables>
       {operation && waits.length > 0 && (
         <TwinTable
-          caption={`Waits for ${askedOf(operation).do}(${askedOf(operation).key}) of ${operation.node}`}
-          titles={['asked', 'found', 'from, ms', 'to, ms', 'outcome']}
+          caption={`Replies needed for ${askedOf(operation).do}(${askedOf(operation).key}) from user ${operation.node}`}
+          titles={['Sent to', 'Result', 'Start (ms)', 'End (ms)', 'Status']}
         >
           {waits.map((one, i) => (
             <Row
               key={i}
               cells={[
                 one.asked,
-                one.found ?? '–',
+                one.found ? FOUND_LABELS[one.found] : '–',
                 Math.round(one.from_ms),
                 Math.round(one.to_ms),
                 one.outcome,
@@ -30,10 +31,10 @@ export function TiersTables({ picture: { frame, config, waits, operation } }: { 
           ))}
         </TwinTable>
       )}
-      <TwinTable caption="Nodes" titles={['node', 'role', 'status', 'state']}>
+      <TwinTable caption="Nodes" titles={['Node', 'Role', 'Status', 'State']}>
         {frame.addresses.map((name) => {
           const state = frame.state(name) as TiersState
-          const fields = fieldsOf(state, config).map(({ label, value }) => `${label} ${value}`)
+          const fields = fieldsOf(state, config).map(({ label, value }) => `${label}: ${value}`)
           return (
             <Row
               key={name}
@@ -44,14 +45,21 @@ export function TiersTables({ picture: { frame, config, waits, operation } }: { 
       </TwinTable>
       {tallies.length > 0 && (
         <TwinTable
-          caption="Many requests"
-          titles={['requests', 'answered', 'slow', 'half within, ms', '90 %', '99 %']}
+          caption="Load test"
+          titles={[
+            'Requests',
+            'Completed',
+            `Took ≥ ${SLOW_ms} ms`,
+            'Median (ms)',
+            '90th percentile (ms)',
+            '99th percentile (ms)',
+          ]}
         >
           {tallies.map(({ answered, slow, percentiles_ms }, i) => (
             <Row
               key={i}
               cells={[
-                i > 0 ? 'hedged' : 'plain',
+                i > 0 ? 'Hedged' : 'Not hedged',
                 answered,
                 percentText(slow / answered),
                 ...[49, 89, 98].map((rank) => percentiles_ms[rank]?.toFixed(0) ?? '–'),

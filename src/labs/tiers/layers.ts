@@ -1,4 +1,4 @@
 export const LAYERS = [
-  { name: 'crowd', label: 'many requests', on: true },
-  { name: 'table', label: 'as a table', on: false },
+  { name: 'crowd', label: 'Load test results', on: true },
+  { name: 'table', label: 'Table view', on: false },
 ] as const

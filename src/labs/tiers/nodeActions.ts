@@ -12,11 +12,22 @@ export function nodeActions(node: Address, world: World<TiersState>): MenuItem[]
     run: () => perform({ do: verb, node }),
   })
   if (world.status(node) !== 'up')
-    return [item('recover', 'Recover', 'It comes back without what it had in memory')]
-  const crash = item('crash', 'Crash', 'Stop answering without a word')
+    return [item('recover', 'Recover', 'Restart the node; the contents of its memory are lost')]
+  const crash = item('crash', 'Crash', 'Stop the node without notifying the others')
   if (node === 'jobs')
-    return [{ label: 'Rebuild', hint: 'Make a new index', run: () => perform({ do: 'rebuild' }) }, crash]
+    return [
+      {
+        label: 'Rebuild index',
+        hint: 'Start a background job that builds a new index',
+        run: () => perform({ do: 'rebuild' }),
+      },
+      crash,
+    ]
   return world.state(node)?.role === 'copy'
-    ? [item('stall', 'Stall', 'Its next answer is slow'), item('clear', 'Clear', 'Empty its cache'), crash]
+    ? [
+        item('stall', 'Stall', 'Make the replica’s next reply slow'),
+        item('clear', 'Clear cache', 'Remove all keys from the replica’s cache'),
+        crash,
+      ]
     : [crash]
 }

@@ -8,24 +8,24 @@ const bar = (look: string, y: number, width: number) => (
 export const tiersSigns: readonly Sign[] = [
   {
     drawing: [bar('answered', 4, 24), bar('longest', 18, 56)],
-    name: 'Wait',
-    means: 'for one answer; the longest is ink',
+    name: 'Reply time',
+    means: 'The time until a shard’s reply reaches the web server. The longest bar is highlighted.',
   },
   {
     drawing: [bar('unused', 4, 56), bar('again', 18, 30)],
-    name: 'Second try',
-    means: 'green and dashed; dotted, an answer that the reply did without',
+    name: 'Hedged request or retry',
+    means: 'A green dashed bar is a second attempt. A dotted bar is a reply that was not used.',
   },
   {
     drawing: [bar('room', 11, 56), bar('cached', 11, 36)],
     name: 'Cache',
-    means: 'how full it is, a bar for each copy',
+    means: 'One bar per replica shows how full its cache is.',
   },
   {
     drawing: [8, 14, 20, 26, 54].map((x) => (
       <circle key={x} className={x > 40 ? styles.longest : styles.dot} cx={x} cy={16} r={2.5} />
     )),
-    name: 'Many requests',
-    means: 'a dot for each hundredth of them, at the time that it took',
+    name: 'Load test',
+    means: 'Each dot is 1% of the requests, placed at their latency.',
   },
 ]

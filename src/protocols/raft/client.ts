@@ -12,7 +12,7 @@ import type {
   RaftTimer,
   Settings,
 } from './state.ts'
-import { commandWords } from './words.ts'
+import { requestWords } from './words.ts'
 
 /** Twice around the largest cluster. */
 const MOST_TRIES = 18
@@ -41,7 +41,7 @@ export function clientRole({
     const { asked } = c.requests[0] as Client['requests'][number]
     if (c.tries++ === MOST_TRIES) {
       ctx.announce?.({
-        sends: say`${wrong('gives up')}, and cannot know what became of ${commandWords(asked)}`,
+        sends: say`${wrong('gives up')} and cannot know whether ${requestWords(asked)} took effect`,
         milestone: milestones.abandonRequest(String(ctx.self)),
       })
       return finish(c, { status: 'unknown', value: null }, ctx)
@@ -50,7 +50,7 @@ export function clientRole({
     ctx.send(server, { kind: 'request', seq: c.seq, asked })
     resetTimer(c, ctx)
     ctx.explain?.({
-      sends: say`sends ${call(commandWords(asked))} to ${node(server)}${c.tries > 1 ? ', again' : ''} as its request ${c.seq}`,
+      sends: say`${c.tries > 1 ? 'resends' : 'sends'} ${call(requestWords(asked))} to server ${node(server)} with sequence number ${c.seq}`,
     })
   }
 
@@ -74,16 +74,22 @@ export function clientRole({
         resetTimer(c, ctx)
         return ctx.announce?.({
           routine: true,
-          says: say`${node(ctx.self)} ${c.isHeld ? 'waits for answers however long' : 'asks again where answers are late'}`,
+          says: c.isHeld
+            ? say`Client ${node(ctx.self)} stops its retry timer`
+            : say`Client ${node(ctx.self)} restarts its retry timer`,
         })
       }
       const asked = Object.freeze({ ...command.asked })
       c.requests.push({ operation: ctx.begin(asked), asked, via: command.via })
       if (c.requests.length > 1)
         return ctx.explain?.({
-          says: say`${node(ctx.self)} keeps ${commandWords(asked)} until its request ${c.seq} is over`,
+          says: say`Client ${node(ctx.self)} queues ${requestWords(asked)}, because its request ${c.seq} is still pending`,
         })
-      ctx.explain?.({ line: 'client.send', value: String(c.seq + 1) })
+      ctx.explain?.({
+        line: 'client.send',
+        value: String(c.seq + 1),
+        says: say`Client ${node(ctx.self)} starts a new request`,
+      })
       begin(c, ctx)
     },
     onMessage(c, message, from, ctx) {
@@ -91,11 +97,13 @@ export function clientRole({
       const isAwaited = asked !== undefined && 'seq' in message && message.seq === c.seq
       if (isAwaited && message.kind === 'reply') {
         const words =
-          asked.do === 'get' ? `${asked.key} is ${message.value ?? 'NIL'}` : `${commandWords(asked)} is done`
+          asked.do === 'get'
+            ? `${requestWords(asked)} returned ${message.value ?? 'NIL'}`
+            : `${requestWords(asked)} succeeded`
         c.server = from as string
         ctx.announce?.({
           line: 'client.done',
-          says: say`${node(ctx.self)} hears from ${node(from)}: ${change(words)}`,
+          says: say`Client ${node(ctx.self)} receives the reply from server ${node(from)}: ${change(words)}`,
           milestone: replyMilestone(asked, message.value),
         })
         finish(c, { status: 'ok', value: message.value }, ctx)
@@ -103,14 +111,23 @@ export function clientRole({
         const { leaderId } = message
         ctx.explain?.({
           line: 'client.redirect',
-          says: say`${node(ctx.self)} hears that ${node(from)} ${leaderId === null ? 'knows no leader, and waits' : `takes ${leaderId} for the leader`}`,
+          says:
+            leaderId === null
+              ? say`Client ${node(ctx.self)} waits and will retry, because server ${node(from)} knows of no leader`
+              : say`Client ${node(ctx.self)} is redirected to server ${node(leaderId)}`,
         })
         if (leaderId !== null) send(c, leaderId, ctx)
-      } else ctx.explain?.({ says: say`${node(ctx.self)} does not wait for this answer any more` })
+      } else
+        ctx.explain?.({
+          says: say`Client ${node(ctx.self)} ignores this reply, because it is no longer waiting for it`,
+        })
     },
     onTimer(c, _retry, ctx) {
       c.timer = null
-      ctx.explain?.({ line: 'client.retry', says: say`${node(ctx.self)} has no result after ${retry_ms} ms` })
+      ctx.explain?.({
+        line: 'client.retry',
+        says: say`Client ${node(ctx.self)} times out after ${retry_ms} ms without a result`,
+      })
       send(c, servers[(servers.indexOf(c.server) + 1) % servers.length] as string, ctx)
     },
     onRecover(c, ctx) {

@@ -5,7 +5,7 @@ import { milestones } from './milestones.ts'
 import { broadcast } from './sending.ts'
 import type { Campaign, Message, Server, Turn } from './state.ts'
 import { endLoyalty, heedTerm, isOlder, resetTimer } from './terms.ts'
-import { label } from './words.ts'
+import { label, tallyWords } from './words.ts'
 
 type Candidacy = Message<'requestVote' | 'requestPreVote'>
 
@@ -18,13 +18,16 @@ export function onTimeout(turn: Turn, campaign: Campaign): void {
   s.leaderId = null
   endLoyalty(turn)
   if (!mayStand)
-    return ctx.announce?.({ routine: true, says: say`${node(self)} is no member, and begins no election` })
+    return ctx.announce?.({
+      routine: true,
+      says: say`Server ${node(self)} times out but starts no election, because it is not a cluster member`,
+    })
   s.campaign = campaign
-  if (!settings.preVote) return startElection(turn, 'times out')
+  if (!settings.preVote) return startElection(turn, 'reaches its election timeout')
   s.role = 'precandidate'
   ctx.explain?.({
     line: 'timeout.probe',
-    says: say`${node(self)} times out, and stays in term ${s.currentTerm}`,
+    says: say`Server ${node(self)} times out, but stays in term ${s.currentTerm} until it knows that it could win an election`,
   })
   canvass(turn, 'requestPreVote', s.currentTerm + 1)
 }
@@ -41,7 +44,7 @@ function startElection(turn: Turn, because: string): void {
   })
   ctx.explain?.({
     line: 'timeout.self',
-    says: say`${node(self)} ${because}, ${change(`begins term ${s.currentTerm}`)} and votes for itself`,
+    says: say`Server ${node(self)} ${because} and ${change(`becomes a candidate in term ${s.currentTerm}`)}`,
   })
   ctx.explain?.({ line: 'timeout.ask' })
   canvass(turn, 'requestVote', s.currentTerm)
@@ -53,12 +56,12 @@ function canvass(turn: Turn, kind: Candidacy['kind'], term: number): void {
   const { reaches } = s.campaign
   s.votes = [self]
   resetTimer(turn)
-  if (isMajority(configuration, (name) => name === self)) return win(turn, 'is a majority alone')
+  if (isMajority(configuration, (name) => name === self)) return win(turn, 'is the only member')
   const request = { kind, term, lastLogIndex: lastLogIndex(s), lastLogTerm: lastLogTerm(s) }
   const others = votersOf(configuration).filter((name) => name !== self && (reaches?.includes(name) ?? true))
   for (const name of others) ctx.send(name, request)
   ctx.explain?.({
-    sends: say`sends ${call(label(request))}${reaches ? `, which reaches ${others.join(', ') || 'nobody'}` : ' to all'}`,
+    sends: say`${kind === 'requestVote' ? 'votes for itself and ' : ''}sends ${call(label(request))} to ${reaches ? others.join(', ') || 'no server' : 'the others'}`,
   })
 }
 
@@ -83,7 +86,7 @@ export function onRequestVote(turn: Turn, request: Candidacy, candidate: string)
     !votersOf(configurationOf(s, settings.servers)).includes(candidate)
   )
     return ctx.explain?.({
-      says: say`${node(self)} has a leader, and ignores ${node(candidate)}, which is no member to it`,
+      says: say`Server ${node(self)} ignores the RequestVote from ${node(candidate)}, because it has a leader and ${node(candidate)} is not in its configuration`,
     })
   const heeded = heedTerm(turn, request.term, 'vote')
   const refusal = whyNot(turn, request, candidate)
@@ -91,18 +94,19 @@ export function onRequestVote(turn: Turn, request: Candidacy, candidate: string)
     s.votedFor = candidate
     resetTimer(turn)
   }
-  ctx.send(candidate, { kind: 'vote', term: s.currentTerm, voteGranted: refusal === undefined })
+  const answer = { kind: 'vote', term: s.currentTerm, voteGranted: refusal === undefined } as const
+  ctx.send(candidate, answer)
   ctx.explain?.(
     refusal === undefined
       ? {
           line: 'vote.grant',
-          says: say`${node(self)} ${heeded && `${heeded} and `}${change(`votes for ${candidate}`)}`,
-          sends: say`answers ${call('yes')}`,
+          says: say`Server ${node(self)} receives RequestVote${heeded && `, ${heeded}`} and ${change(`votes for candidate ${candidate}`)}`,
+          sends: say`replies with ${call(label(answer))}`,
         }
       : {
           line: 'vote.refuse',
-          says: say`${node(self)} ${heeded && `${heeded}, but `}${refusal}`,
-          sends: say`answers ${call('no')} to ${node(candidate)}`,
+          says: say`Server ${node(self)} ${heeded && `${heeded} but `}refuses to vote for ${node(candidate)}: ${refusal}`,
+          sends: say`replies with ${call(label(answer))}`,
         },
   )
 }
@@ -114,17 +118,18 @@ function whyNot(turn: Turn, request: Candidacy, candidate: string): string | und
     ctx,
     settings: { code },
   } = turn
-  if (isOlder(turn, request.term, 'vote')) return `is in term ${s.currentTerm} already`
+  if (isOlder(turn, request.term, 'vote'))
+    return `the request is from term ${request.term}, but the current term is ${s.currentTerm}`
   if (code.has('vote.once')) {
     const isFree = s.votedFor === null || s.votedFor === candidate
     ctx.explain?.({ line: 'vote.once', value: String(s.votedFor), outcome: isFree })
     if (!isFree)
-      return `has voted for ${s.votedFor === self ? 'itself' : s.votedFor} in term ${s.currentTerm}`
+      return `it already voted for ${s.votedFor === self ? 'itself' : s.votedFor} in term ${s.currentTerm}`
   }
   if (!code.has('vote.complete')) return undefined
   const { what, its, own } = compareLogs(s, request)
   ctx.explain?.({ line: 'vote.complete', value: `${what} ${its} ≥ ${own}`, outcome: its >= own })
-  return its >= own ? undefined : `has the newer log: last ${what} ${own} against ${its}`
+  return its >= own ? undefined : `its own log is more up-to-date (last ${what} ${own} > ${its})`
 }
 
 /** Ongaro's dissertation, §9.6: the answer binds nobody and changes nothing. */
@@ -142,11 +147,15 @@ export function onRequestPreVote(
     voteGranted: !isLoyal && !isBehind,
   } as const
   ctx.send(candidate, answer)
-  ctx.explain?.({ line: 'probe.loyal', value: 'heard', outcome: isLoyal })
+  ctx.explain?.({ line: 'probe.loyal', value: 'leader alive', outcome: isLoyal })
   ctx.explain?.({
     ...(!isLoyal && { line: 'probe.grant' }),
-    says: say`${node(self)} ${isLoyal ? 'knows that the leader is alive' : `${isBehind ? 'is ahead of' : 'would vote for'} ${candidate}`}`,
-    sends: say`answers ${call(label(answer))}`,
+    says: isLoyal
+      ? say`Server ${node(self)} refuses the pre-vote for ${node(candidate)}, because the current leader is still alive`
+      : isBehind
+        ? say`Server ${node(self)} refuses the pre-vote for ${node(candidate)}, because its own term or log is newer`
+        : say`Server ${node(self)} would vote for ${node(candidate)} in a real election`,
+    sends: say`replies with ${call(label(answer))}`,
   })
 }
 
@@ -160,22 +169,25 @@ export function onVote(
   const isAhead = kind === 'preVote' && voteGranted
   const heeded = isAhead ? '' : heedTerm(turn, term, 'count')
   if (heeded)
-    return ctx.explain?.({ says: say`${node(self)} hears from ${node(voter)} and ${change(heeded)}` })
+    return ctx.explain?.({
+      says: say`Server ${node(self)} receives a reply from ${node(voter)} and ${change(heeded)}`,
+    })
   if (s.role !== (kind === 'vote' ? 'candidate' : 'precandidate') || term !== s.currentTerm + Number(isAhead))
     return ctx.announce?.({
       routine: true,
-      says: say`The answer of ${node(voter)} makes no difference to ${node(self)} any more`,
+      says: say`Server ${node(self)} ignores the reply from ${node(voter)}, because that round of voting is over`,
     })
   if (voteGranted && !s.votes.includes(voter)) s.votes.push(voter)
   const configuration = configurationOf(s, settings.servers)
   const hasVoted = (name: string) => s.votes.includes(name)
   const wins = isMajority(configuration, hasVoted)
-  const votes = `${tally(configuration, hasVoted)} ${kind === 'vote' ? 'votes' : 'pre-votes'}`
+  const ballot = kind === 'vote' ? 'vote' : 'pre-vote'
+  const votes = `${ballot}s from ${tallyWords(configuration, hasVoted)}`
   ctx.explain?.({ line: 'count.majority', value: tally(configuration, hasVoted), outcome: wins })
   if (wins) win(turn, `has ${votes}`)
   else
     ctx.explain?.({
-      says: say`${node(self)} is ${voteGranted ? 'backed' : 'refused'} by ${node(voter)}, and has ${voteGranted ? change(votes) : votes}: too few`,
+      says: say`${kind === 'vote' ? 'Candidate' : 'Server'} ${node(self)} ${voteGranted ? 'receives' : 'is denied'} the ${ballot} of ${node(voter)}. It has ${voteGranted ? change(votes) : votes}, which is not enough to win`,
     })
 }
 
@@ -186,14 +198,14 @@ function win(turn: Turn, because: string): void {
   s.leaderId = self
   ctx.announce?.({
     line: 'count.lead',
-    says: say`${node(self)} ${because} and ${change(`leads term ${s.currentTerm}`)}`,
+    says: say`Candidate ${node(self)} ${because} and ${change(`becomes leader of term ${s.currentTerm}`)}`,
     milestone: milestones.becomeLeader(self, s.currentTerm),
   })
   Object.assign(s, progressAtStart(s, self, settings.servers))
   ctx.explain?.({ line: 'count.next', value: String(lastLogIndex(s) + 1) })
   if (settings.noop || s.campaign.noop) {
     append(s, { command: { do: 'noop' } })
-    ctx.explain?.({ ...(settings.noop && { line: 'count.noop' }), sends: say`appends an empty entry` })
+    ctx.explain?.({ ...(settings.noop && { line: 'count.noop' }), sends: say`appends a no-op` })
   }
   resetTimer(turn)
   broadcast(turn, 'count.tell')

@@ -49,7 +49,7 @@ export function exploring(
         ...(forgetsVotes ? ['crash', 'recover'].map((verb) => ({ do: verb, node })) : []),
       ]
     }),
-    mayInWords: `a server times out, and appends an empty entry if it wins; a leader brings one entry to one follower${forgetsVotes ? '; a server crashes or restarts' : ''}`,
+    mayInWords: `a server starts an election and appends a no-op entry if it wins; a leader sends one entry to one follower${forgetsVotes ? '; a server crashes or recovers' : ''}`,
     onlyOrders: (action) =>
       !(action.do === 'change' || (isOfClients && (action.do === 'put' || action.do === 'get'))),
     allows({ do: verb, node }, world) {
@@ -64,15 +64,15 @@ export function exploring(
     essence: (s) => (s.role === 'leader' ? { ...s, votes: [], campaign: {} } : s),
     alike: hasUnheard || changesMembers ? [] : servers.filter((name) => name !== (leader ?? servers[0])),
     ownBounds: [{ name: 'terms', value: terms, unit: 'new term' }],
-    restrictions: isOfClients ? [] : ['no puts or gets'],
+    restrictions: isOfClients ? [] : ['no client reads or writes'],
     rules: [
-      'First all timers are stopped, and what is on its way arrives.',
-      'No two elections overlap: a fault that needs that is not found.',
-      `Up to ${terms} more terms begin.`,
+      'Before the search starts, all timers are frozen and all messages in flight are delivered.',
+      'Elections never overlap, so the search misses violations that need two concurrent elections.',
+      `At most ${terms} new terms start.`,
       hasUnheard
-        ? 'A candidate is heard by all, or by a bare majority of servers that stand in a row.'
-        : 'A candidate is heard by all that are up and not cut off.',
-      `Of the actions that the scenario has left, only ${isOfClients ? 'requests of clients' : 'changes of members'} are tried.`,
+        ? 'A candidate’s RequestVote reaches either all servers, or just enough consecutive servers to form a majority.'
+        : 'A candidate’s RequestVote reaches every server that is running and reachable.',
+      `Of the scenario’s remaining actions, only ${isOfClients ? 'client requests' : 'membership changes'} are tried.`,
     ],
   }
 }

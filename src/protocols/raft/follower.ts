@@ -23,13 +23,15 @@ export function onLeaderMessage(
   const procedure = message.kind === 'appendEntries' ? 'append' : 'install'
   const heeded = heedTerm(turn, message.term, procedure)
   const isStale = settings.code.has(`${procedure}.older`) && isOlder(turn, message.term, procedure)
-  const first = heeded || (!isStale && s.leaderId !== leader && `follows ${leader}`)
+  const first = heeded || (!isStale && s.leaderId !== leader && `accepts ${leader} as leader`)
   if (!isStale) follow(turn, leader)
   const { success, index, deeds } = isStale
     ? {
         success: false,
         index: lastLogIndex(s),
-        deeds: [say`is in term ${s.currentTerm}, and refuses the leader of term ${message.term}`],
+        deeds: [
+          say`rejects it, because the sender’s term ${message.term} is older than its own term ${s.currentTerm}`,
+        ],
       }
     : message.kind === 'appendEntries'
       ? appendEntries(turn, message)
@@ -44,12 +46,20 @@ export function onLeaderMessage(
     round: isStale ? 0 : message.round,
   } as const
   ctx.send(leader, answer)
-  const all = first ? [[first], ...deeds] : deeds
+  const actions = first ? [[first], ...deeds] : deeds
+  const received =
+    message.kind === 'installSnapshot'
+      ? 'InstallSnapshot'
+      : message.entries.length > 0
+        ? 'AppendEntries'
+        : 'a heartbeat'
+  // The message is named only while the sentence stays within two lines.
+  const all = actions.length < 3 ? [say`receives ${received}`, ...actions] : actions
   const told = all.flatMap((deed, i) => [i === 0 ? ' ' : i === all.length - 1 ? ' and ' : ', ', ...deed])
   ctx.announce?.({
-    ...(all.length === 0 && message.isBeat && { routine: true }),
-    says: say`${node(self)}${all.length === 0 ? ' hears nothing new from its leader' : told}`,
-    sends: say`answers ${call(label(answer))}`,
+    ...(actions.length === 0 && message.isBeat && { routine: true }),
+    says: say`Server ${node(self)}${told}${actions.length === 0 ? ' and has nothing to add to its log' : ''}`,
+    sends: say`replies with ${call(label(answer))}`,
   })
 }
 
@@ -72,8 +82,8 @@ function appendEntries(
         index: Math.min(prevLogIndex - 1, last),
         deeds: [
           own === undefined
-            ? say`has no entry ${prevLogIndex}`
-            : say`has term ${own} at index ${prevLogIndex}, not ${prevLogTerm}`,
+            ? say`finds that its log is missing entry ${prevLogIndex}`
+            : say`finds that its entry ${prevLogIndex} has term ${own}, not term ${prevLogTerm}`,
         ],
       }
   }
@@ -83,7 +93,7 @@ function appendEntries(
   if (known >= 0) {
     const from = prevLogIndex + 1 + known
     if (from <= last) {
-      deeds.push([change(`deletes ${entriesWords(from, last)}`)])
+      deeds.push([change(`deletes conflicting ${entriesWords(from, last)}`)])
       ctx.announce?.({
         line: 'append.conflict',
         value: `index ${from}`,
@@ -91,17 +101,17 @@ function appendEntries(
       })
     }
     s.log = Object.freeze([...entriesBetween(s, 0, from - 1), ...entries.slice(known)])
-    deeds.push([change(`stores ${entriesWords(from, index)}`)])
+    deeds.push([change(`appends ${from <= last ? 'new ' : ''}${entriesWords(from, index)}`)])
   }
   ctx.explain?.({
     line: 'append.commit',
     value: `${leaderCommit} > ${s.commitIndex}`,
     outcome: leaderCommit > s.commitIndex,
   })
-  if (known >= 0) ctx.explain?.({ line: 'append.store', value: `up to ${index}` })
+  if (known >= 0) ctx.explain?.({ line: 'append.store', value: `up to index ${index}` })
   const committed = Math.min(leaderCommit, index)
   if (committed > s.commitIndex) {
-    deeds.push([change(`commits up to ${committed}`)])
+    deeds.push([change(`sets commitIndex to ${committed}`)])
     ctx.explain?.({ line: 'append.apply' })
     applyUpTo(turn, committed)
   }
@@ -117,5 +127,5 @@ function installSnapshot({ s, self, ctx }: Turn, { snapshot }: Message<'installS
   s.commitIndex = index
   ctx.explain?.({ line: 'install.keep', value: String(s.log.length) })
   ctx.announce?.({ line: 'install.reset', milestone: milestones.installSnapshot(self) })
-  return { success: true, index, deeds: [[change(`installs a snapshot of ${entriesWords(1, index)}`)]] }
+  return { success: true, index, deeds: [[change(`loads the snapshot of ${entriesWords(1, index)}`)]] }
 }

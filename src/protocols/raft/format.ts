@@ -32,7 +32,7 @@ export const raftFormat: ScenarioFormat = {
 function nameFaults(path: string, named: unknown, known: readonly string[]): Fault[] {
   return [named ?? []].flat().flatMap((name, i, all) => {
     if (!known.includes(name as string)) return fault(path, `one of ${known.join(', ')}`, name, known)
-    return all.indexOf(name) < i ? fault(path, 'each name once', name) : []
+    return all.indexOf(name) < i ? fault(path, 'a list without duplicate names', name) : []
   })
 }
 
@@ -49,11 +49,11 @@ function configFaults(config: RaftConfig): Fault[] {
     ...nameFaults('config.logs', Object.keys(logs), servers),
     ...Object.entries(logs).flatMap(([name, terms]) =>
       terms.some((one, i) => one < (terms[i - 1] ?? 0))
-        ? fault(`config.logs.${name}`, 'terms that never go down', terms)
+        ? fault(`config.logs.${name}`, 'a list of terms that never decrease', terms)
         : [],
     ),
     ...(term !== undefined && term < lastTermIn(config)
-      ? [fault('config.term', `at least ${lastTermIn(config)}, the last term in the logs`, term)]
+      ? [fault('config.term', `at least ${lastTermIn(config)}, the highest term in the logs`, term)]
       : []),
   ]
 }
@@ -69,14 +69,14 @@ function pastFaults({ servers, members = servers, leader, logs, term, committed 
     return [
       fault(
         'config.committed',
-        'entries that the leader and a majority have, and no log has otherwise',
+        'a number of entries that the leader and a majority store, and that no log contradicts',
         committed,
       ),
     ]
   return differ((entry) => leader !== undefined && entry === term).map((name) =>
     fault(
       `config.logs.${name}`,
-      `only those entries of term ${term} that its leader ${leader} has`,
+      `a log whose entries of term ${term} are all in the log of leader ${leader}`,
       logOf(name),
     ),
   )

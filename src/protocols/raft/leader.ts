@@ -6,7 +6,7 @@ import { milestones } from './milestones.ts'
 import { broadcast, replicate } from './sending.ts'
 import type { Message, Turn } from './state.ts'
 import { heedTerm } from './terms.ts'
-import { commandWords, entriesWords, label } from './words.ts'
+import { entriesWords, formatCommand, label, requestWords, tallyWords } from './words.ts'
 
 /** §5.3 and §8. */
 export function onRequest(turn: Turn, { seq, asked }: Message<'request'>, client: string): void {
@@ -17,8 +17,8 @@ export function onRequest(turn: Turn, { seq, asked }: Message<'request'>, client
     const redirect = { kind: 'redirect', seq, leaderId: s.leaderId } as const
     ctx.send(client, redirect)
     return ctx.explain?.({
-      says: say`${node(self)} does not lead`,
-      sends: say`answers ${call(label(redirect))} to ${node(client)}`,
+      says: say`Server ${node(self)} is not the leader, so it cannot handle the request`,
+      sends: say`sends ${call(label(redirect))} to client ${node(client)}`,
     })
   }
   const isKnown = settings.code.has('serve.known') && isApplied(s.machine, serial)
@@ -26,25 +26,28 @@ export function onRequest(turn: Turn, { seq, asked }: Message<'request'>, client
     ctx.explain?.({ line: 'serve.known', value: `seq ${seq}`, outcome: isKnown })
   if (isKnown) {
     ctx.explain?.({
-      says: say`${node(self)} has applied request ${seq} of ${node(client)} before, and does not do it again`,
+      says: say`Leader ${node(self)} detects a duplicate: it has already applied request ${seq} of client ${node(client)}`,
     })
     return replyAsApplied(turn, serial)
   }
   if (asked.do === 'change') {
     s.goal = Object.freeze({ members: Object.freeze([...asked.members]), serial })
-    ctx.explain?.({ line: 'change.catchUp', says: say`${node(self)} is asked for other members` })
+    ctx.explain?.({
+      line: 'change.catchUp',
+      says: say`Leader ${node(self)} is asked to change the membership`,
+    })
   } else if (asked.do === 'get' && settings.readIndex) {
     s.reads.push({ ...serial, key: asked.key, round: ++s.round })
     ctx.explain?.({
       line: 'serve.read',
-      says: say`${node(self)} takes ${call(commandWords(asked))} without logging it`,
+      says: say`Leader ${node(self)} does not log ${call(requestWords(asked))}, but must confirm that it is still the leader`,
     })
   } else {
     append(s, { command: asked, serial })
     ctx.explain?.({
       line: 'serve.append',
       value: `index ${lastLogIndex(s)}`,
-      says: say`${node(self)} ${change(`appends ${commandWords(asked)}`)} as entry ${lastLogIndex(s)}`,
+      says: say`Leader ${node(self)} ${change(`appends ${formatCommand(asked)}`)} to its log as entry ${lastLogIndex(s)}`,
     })
   }
   // Only an entry of its own term tells a leader what is committed.
@@ -61,7 +64,9 @@ export function onAppended(
   const { s, self, ctx } = turn
   const heeded = heedTerm(turn, term, 'commit')
   if (heeded)
-    return ctx.explain?.({ says: say`${node(self)} hears from ${node(follower)} and ${change(heeded)}` })
+    return ctx.explain?.({
+      says: say`Server ${node(self)} receives a reply from ${node(follower)} and ${change(heeded)}`,
+    })
   const isCurrent = s.role === 'leader' && term === s.currentTerm
   const [match = 0, next = 1] = [s.matchIndex[follower], s.nextIndex[follower]]
   const confirms = isCurrent && round > (s.heardRound[follower] ?? 0)
@@ -71,20 +76,20 @@ export function onAppended(
     s.nextIndex[follower] = index + 1
     ctx.explain?.({
       line: 'commit.back',
-      value: 'refused',
+      value: 'failure',
       outcome: true,
-      says: say`${node(self)} is refused by ${node(follower)}, and ${change(`goes back to entry ${index + 1}`)}`,
+      says: say`Leader ${node(self)} learns that the log of ${node(follower)} does not match its own, and ${change(`lowers nextIndex to ${index + 1}`)}`,
     })
     replicate(turn, follower)
   } else if (confirms && s.reads.length > 0)
     ctx.explain?.({
       line: 'serve.confirm',
-      says: say`${node(self)} hears that ${node(follower)} still follows it`,
+      says: say`Server ${node(follower)} has confirmed that ${node(self)} is still the leader, so ${node(self)} checks its pending reads`,
     })
   else
     return ctx.announce?.({
       routine: true,
-      says: say`${node(self)} learns nothing new from ${node(follower)}`,
+      says: say`Server ${node(self)} receives a reply from ${node(follower)} that contains no new information`,
     })
   serveReads(turn)
 }
@@ -95,7 +100,9 @@ function onMatch(turn: Turn, follower: string, index: number): void {
   s.nextIndex[follower] = index + 1
   ctx.explain?.({ line: 'commit.match', value: String(index) })
   if (index <= s.commitIndex)
-    ctx.explain?.({ says: say`${node(self)} notes that ${node(follower)} has entry ${index} too` })
+    ctx.explain?.({
+      says: say`Leader ${node(self)} records that ${node(follower)} now stores entry ${index}, which is already committed`,
+    })
   else tryCommit(turn, index)
   if (index < lastLogIndex(s) && !s.isHeld) replicate(turn, follower)
   advance(turn)
@@ -121,9 +128,10 @@ function tryCommit(turn: Turn, upTo: number): void {
   const isOnMajority = found > s.commitIndex
   const n = isOnMajority ? found : upTo
   const copies = ctx.explain ? tally(configurationOf(s, settings.servers), holds(turn, n)) : ''
-  const knows = say`${node(self)} knows entry ${n} on ${copies}`
+  const holders = ctx.explain ? tallyWords(configurationOf(s, settings.servers), holds(turn, n)) : ''
+  const knows = say`Leader ${node(self)} knows that entry ${n} is on ${holders}`
   ctx.explain?.({ line: 'commit.majority', value: copies, outcome: isOnMajority })
-  if (!isOnMajority) return ctx.explain?.({ says: say`${knows} servers: too few to commit it` })
+  if (!isOnMajority) return ctx.explain?.({ says: say`${knows}, which is not enough to commit it` })
   if (settings.code.has('commit.ownTerm')) {
     const term = termAt(s, n) as number
     ctx.explain?.({
@@ -133,12 +141,12 @@ function tryCommit(turn: Turn, upTo: number): void {
     })
     if (term !== s.currentTerm)
       return ctx.explain?.({
-        says: say`${knows} servers, but it is of term ${term}, not ${s.currentTerm}: it is not committed`,
+        says: say`${knows}, but does not commit it: the entry is from term ${term}, not the current term ${s.currentTerm}`,
       })
   }
   ctx.announce?.({
     line: 'commit.apply',
-    says: say`${knows} and ${change(`commits ${n === s.commitIndex + 1 ? 'it' : entriesWords(s.commitIndex + 1, n)}`)}`,
+    says: say`Leader ${node(self)} ${change(`commits ${entriesWords(s.commitIndex + 1, n)}`)}, ${n === s.commitIndex + 1 ? 'which' : `because entry ${n}`} is on a majority (${holders})`,
     milestone: milestones.commit(self, n),
   })
   applyUpTo(turn, n)

@@ -4,101 +4,104 @@ import { procedure } from '../listing.ts'
 import type { RaftConfig } from './config.ts'
 
 /** The rule for all servers stands at the head of each procedure that receives a term. */
-const newer = 'if term > currentTerm: follow'
-const older = 'if term < currentTerm: refuse'
+const newer = 'if term > currentTerm: become follower'
+const older = 'if term < currentTerm: reply false'
 
 const NEXT_CONFIGURATION = {
   joint: 'append C(old,new)',
-  single: 'append C with one change',
-  direct: 'append C(new) at once',
+  single: 'append C(new): one server differs',
+  direct: 'append C(new) directly',
 } as const
 
 /** The rules of figure 2 of the paper, with those of its sections 6 to 8 and of figure 13. */
 export function listingOf({ preVote, readIndex, noop, membership }: RaftConfig): Procedure[] {
   return [
     procedure('timeout', 'on election timeout', {
-      ...(preVote && { probe: 'get a majority of pre-votes' }),
-      term: 'currentTerm += 1',
-      self: 'vote for self, reset timer',
-      ask: 'send RequestVote to all',
+      ...(preVote && { probe: 'collect pre-votes from a majority' }),
+      term: 'become candidate; currentTerm += 1',
+      self: 'vote for self; reset election timer',
+      ask: 'send RequestVote to all other servers',
     }),
     procedure('vote', 'on RequestVote', {
       newer,
       older,
-      once: 'if votedFor ∈ {null, it}',
-      complete: 'and its log is up to date',
-      grant: '  votedFor = it, grant',
-      refuse: 'else refuse',
+      once: 'if votedFor is null or candidateId',
+      complete: 'and candidate’s log is up-to-date',
+      grant: '  votedFor = candidateId; grant vote',
+      refuse: 'else reply false',
     }),
     ...(preVote
       ? [
           procedure('probe', 'on PreVote', {
-            loyal: 'if the leader is heard: refuse',
-            grant: 'say whether it would get a vote',
+            loyal: 'if the leader is alive: reply false',
+            grant: 'grant if its term and log qualify',
           }),
         ]
       : []),
-    procedure('count', 'on a vote', {
+    procedure('count', 'on RequestVote reply', {
       newer,
-      majority: 'if votes from a majority',
+      majority: 'if a majority granted votes',
       lead: '  become leader',
-      next: '  nextIndex[] = last index + 1',
-      ...(noop && { noop: '  append a no-op' }),
+      next: '  nextIndex[] = last log index + 1',
+      ...(noop && { noop: '  append a no-op entry' }),
       tell: '  send AppendEntries to all',
     }),
-    procedure('serve', 'on a client’s request', {
-      redirect: 'if not leader: redirect',
-      known: 'if seq was applied: same reply',
-      ...(readIndex && { read: 'if get: reply after heartbeats', confirm: '  from a majority' }),
-      append: 'append it to the log',
+    procedure('serve', 'on client request', {
+      redirect: 'if not leader: redirect the client',
+      known: 'if duplicate: resend the saved reply',
+      ...(readIndex && {
+        read: 'if read: wait for heartbeat replies',
+        confirm: '  from a majority, then reply',
+      }),
+      append: 'append the command to the log',
       send: 'send AppendEntries to all',
     }),
-    procedure('send', 'on heartbeat, to each f', {
-      snapshot: 'if nextIndex[f] is gone: snapshot',
-      entries: 'send log from nextIndex[f] on',
+    procedure('send', 'replicate to follower f', {
+      snapshot: 'if compacted: send InstallSnapshot',
+      entries: 'send entries from nextIndex[f]',
     }),
     procedure('append', 'on AppendEntries', {
       newer,
       older,
-      match: 'if log[prev].term differs: refuse',
-      conflict: 'delete from a conflict on',
-      store: 'append what is new',
+      match: 'if prevLogTerm differs: reply false',
+      conflict: 'delete conflicting and later entries',
+      store: 'append entries not yet in the log',
       commit: 'if leaderCommit > commitIndex',
-      apply: '  commit and apply what matches',
+      apply: '  advance commitIndex; apply entries',
     }),
-    procedure('commit', 'on an answer of f', {
+    procedure('commit', 'on AppendEntries reply from f', {
       newer,
-      back: 'if refused: lower nextIndex, retry',
-      match: 'set matchIndex[f], nextIndex[f]',
-      majority: 'if a majority has entry N',
+      back: 'if failed: lower nextIndex[f]; retry',
+      match: 'update matchIndex[f], nextIndex[f]',
+      majority: 'if a majority stores entry N',
       ownTerm: 'and log[N].term = currentTerm',
-      apply: '  commitIndex = N, apply, reply',
-      once: '  but apply no seq twice',
+      apply: '  commitIndex = N; apply; reply',
+      once: '  skip duplicate requests',
     }),
     procedure('install', 'on InstallSnapshot', {
       newer,
       older,
-      keep: 'keep entries that follow it',
-      reset: 'reset the state machine to it',
+      keep: 'keep only entries after the snapshot',
+      reset: 'load snapshot into the state machine',
     }),
-    procedure('compact', 'take a snapshot', { save: 'save the state, drop its entries' }),
-    procedure('change', 'change the members', {
+    procedure('compact', 'take a snapshot', { save: 'save state; discard applied entries' }),
+    procedure('change', 'change the membership', {
       ownTerm: 'wait for a commit in currentTerm',
       catchUp: 'wait for new servers to catch up',
       next: NEXT_CONFIGURATION[membership],
       ...(membership === 'joint' && { finish: 'once committed: append C(new)' }),
-      leave: 'once committed: leave, if not in it',
+      leave: 'once committed: step down if removed',
     }),
-    procedure('restart', 'on restart', {
-      keep: 'keep currentTerm and log',
-      vote: 'keep votedFor',
-      follow: 'begin as a follower',
+    procedure('restart', 'on recovery', {
+      keep: 'read currentTerm and log from disk',
+      vote: 'read votedFor from disk',
+      follow: 'start as a follower',
     }),
     procedure('client', 'client.request(command)', {
-      send: 'seq += 1, send to the leader',
-      redirect: 'on redirect: ask that server',
-      retry: 'on timeout: ask the next server',
-      done: 'on reply: return it',
+      send: 'seq += 1; send to the leader',
+      redirect: 'on redirect: send to that server',
+      retry: 'on timeout: try the next server',
+      done: 'on reply: return the result',
     }),
   ]
 }

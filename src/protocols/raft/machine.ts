@@ -12,7 +12,7 @@ export const isApplied = ({ sessions }: Machine, { client, seq }: Serial): boole
 export function reply({ ctx }: Turn, { client, seq }: Serial, value: string | null): void {
   const message = { kind: 'reply', seq, value } as const
   ctx.send(client, message)
-  ctx.explain?.({ sends: say`answers ${call(label(message))} to ${node(client)}` })
+  ctx.explain?.({ sends: say`sends ${call(label(message))} to ${node(client)}` })
 }
 
 /** The answer that a request has got, unless its client has gone on to another. */
@@ -60,5 +60,5 @@ export function takeSnapshot({ s, ctx, settings }: Turn): void {
     configuration: index > 0 ? configuration : snapshot.configuration,
     covers,
   })
-  ctx.explain?.({ sends: say`${change(`compacts ${entriesWords(1, commitIndex)}`)}` })
+  ctx.explain?.({ sends: say`${change(`takes a snapshot of ${entriesWords(1, commitIndex)}`)}` })
 }

@@ -22,7 +22,7 @@ export function advanceMembership(turn: Turn): boolean {
   if (index > s.commitIndex) return false
   // Before an entry of its term is committed, another leader's change may still come back.
   if (settings.code.has('change.ownTerm') && termAt(s, s.commitIndex) !== s.currentTerm) {
-    if (s.goal) ctx.explain?.({ line: 'change.ownTerm', value: `none in term ${s.currentTerm}` })
+    if (s.goal) ctx.explain?.({ line: 'change.ownTerm', value: `no commit in term ${s.currentTerm}` })
     return false
   }
   if (old) return configure(turn, { members }, 'change.finish')

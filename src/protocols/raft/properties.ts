@@ -27,7 +27,7 @@ export const raftProperties = propertySuite(
       label: 'Election safety',
       kind: 'always',
       isViolationPermanent: true,
-      meaning: 'No term has ever had two leaders (Raft, §5.2).',
+      meaning: 'At most one leader is elected in each term (Raft paper, §5.2).',
       check: noServer(
         (s, other, isSelf) => !isSelf && s.past.ledTerms.some((term) => other.past.ledTerms.includes(term)),
       ),
@@ -37,14 +37,16 @@ export const raftProperties = propertySuite(
       label: 'Leader append-only',
       kind: 'always',
       isViolationPermanent: true,
-      meaning: 'While a server leads, its log only grows (Raft, §5.3).',
+      meaning:
+        'A leader never overwrites or deletes entries in its log; it only appends new ones (Raft paper, §5.3).',
       check: noServer((s) => s.past.rewroteAsLeader),
     },
     {
       name: 'LogMatching',
       label: 'Log matching',
       kind: 'always',
-      meaning: 'Two logs with the same term at an index are the same up to there (Raft, §5.3).',
+      meaning:
+        'If two logs contain an entry with the same index and term, they are identical up to that index (Raft paper, §5.3).',
       check: noServer((s, other, isSelf) => {
         if (isSelf) return false
         const [a, b] = [wholeLog(s), wholeLog(other)]
@@ -56,7 +58,8 @@ export const raftProperties = propertySuite(
       name: 'LeaderCompleteness',
       label: 'Leader completeness',
       kind: 'always',
-      meaning: 'A leader has every entry that was committed in an earlier term (Raft, §5.4).',
+      meaning:
+        'A leader’s log contains every entry that was committed in an earlier term (Raft paper, §5.4).',
       check: noServer((s, other) => {
         if (s.role !== 'leader') return false
         const log = wholeLog(s)
@@ -70,7 +73,7 @@ export const raftProperties = propertySuite(
       label: 'State machine safety',
       kind: 'always',
       isViolationPermanent: true,
-      meaning: 'No two entries are ever applied at one index (Raft, §5.4.3).',
+      meaning: 'No two servers ever apply different entries at the same log index (Raft paper, §5.4.3).',
       check: noServer(
         ({ past }, { past: { applied } }) =>
           past.appliedOtherwise ||
@@ -79,11 +82,11 @@ export const raftProperties = propertySuite(
     },
     {
       name: 'Linearizable',
-      label: 'Linearizable',
+      label: 'Linearizability',
       kind: 'always',
       isViolationPermanent: true,
       meaning:
-        'Each put and get can be given one instant between its call and its return so that every answer is right.',
+        'Every read and write appears to take effect at a single instant between its request and its reply (Herlihy and Wing, 1990).',
       check({ operations }) {
         const { verdict, witness } = historyOf(operations)
         return verdict === null
@@ -95,9 +98,10 @@ export const raftProperties = propertySuite(
     },
     {
       name: 'HasLeader',
-      label: 'A majority has a leader',
+      label: 'A leader can reach a majority',
       kind: 'eventually',
-      meaning: 'A live leader can talk with a majority of the members.',
+      meaning:
+        'Some running leader can communicate with a majority of the cluster members, so new entries can be committed.',
       check: (world) => (leaderOf(world) ? HOLDS : { holds: false }),
     },
   ],

@@ -9,6 +9,7 @@ import { clientRole } from './client.ts'
 import { isHeld, leaderOf, serversOf } from './cluster.ts'
 import type { RaftAction, RaftConfig } from './config.ts'
 import { exploring } from './exploring.ts'
+import { fieldLabels } from './fieldLabels.ts'
 import { raftFormat } from './format.ts'
 import { listingOf } from './listing.ts'
 import { configurationOf, wholeLog } from './log.ts'
@@ -40,6 +41,7 @@ export const raft: LabProtocol<RaftState, RaftMessage, RaftTimer, RaftCommand> =
   skipsAction,
   monitors,
   bookkeeping: ['timer', 'loyalty', 'campaign', 'round', 'heardRound', 'isHeld', 'isPaused', 'past', 'tries'],
+  fieldLabels,
   listing: (scenario) => listingOf(configOf(scenario)),
   parameters: (scenario) => parameters(configOf(scenario)),
   behaviour: (scenario) => behaviour(configOf(scenario), codeOf(scenario)),
@@ -49,7 +51,7 @@ export const raft: LabProtocol<RaftState, RaftMessage, RaftTimer, RaftCommand> =
   instructions: (action, world, scenario) => instructions(action as RaftAction, world, configOf(scenario)),
   objections: ({ do: verb, node: name, client = name }, world) =>
     verb !== 'recover' && world.status(client as Address) === 'crashed'
-      ? [{ path: '', text: `${client as string} is down.` }]
+      ? [{ path: '', text: `${client as string} has crashed or is paused. Recover it first.` }]
       : [],
   judge: (_, { operations }) => operations.length,
   unfinished,
@@ -62,7 +64,7 @@ export const raft: LabProtocol<RaftState, RaftMessage, RaftTimer, RaftCommand> =
   isLossRoutine: isBeat,
   crashMeans: (name, world) =>
     world.state(name)?.role === 'leader'
-      ? say`The leader ${node(name)} crashes. The others will only notice that its heartbeats stop`
+      ? say`Leader ${node(name)} crashes. The other servers are not told; they can only notice that its heartbeats stop`
       : undefined,
   result,
 }
@@ -122,7 +124,9 @@ function instructions(
         {
           do: 'crash',
           node: action.node,
-          note: { says: say`${node(action.node)} stands still. It hears nothing, and forgets nothing` },
+          note: {
+            says: say`Server ${node(action.node)} is paused. It receives no messages, but keeps its whole state`,
+          },
         },
       ]
     case 'hold':
@@ -137,8 +141,8 @@ function instructions(
 
 const MEMBERSHIP = {
   joint: 'joint consensus',
-  single: 'one change at a time',
-  direct: 'direct changes',
+  single: 'single-server membership changes',
+  direct: 'direct membership changes',
 } as const
 
 function parameters({
@@ -154,12 +158,12 @@ function parameters({
 }: RaftConfig): Record<string, string> {
   return {
     servers: servers.length === 1 ? '1 server' : `${servers.length} servers`,
-    timeouts: `timeouts of ${timeout_ms} to ${timeout_ms + spread_ms} ms`,
+    timeouts: `election timeouts of ${timeout_ms} to ${timeout_ms + spread_ms} ms`,
     preVote: preVote ? 'pre-vote' : 'no pre-vote',
-    readIndex: readIndex ? 'read index' : 'gets in the log',
-    noop: noop ? 'an empty first entry' : 'no empty first entry',
-    snapshots: snapshotEvery > 0 ? `a snapshot after ${snapshotEvery}` : 'no snapshots',
-    batch: `batches of ${batch}`,
+    readIndex: readIndex ? 'read-index reads' : 'reads through the log',
+    noop: noop ? 'a no-op after each election' : 'no no-op after elections',
+    snapshots: snapshotEvery > 0 ? `a snapshot every ${snapshotEvery} entries` : 'no snapshots',
+    batch: `a batch size of ${batch}`,
     membership: MEMBERSHIP[membership],
   }
 }

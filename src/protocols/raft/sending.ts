@@ -35,10 +35,12 @@ function sendEntries(
   return message
 }
 
+const withArticle = (name: string) => say`${name === 'heartbeat' ? 'a ' : ''}${call(name)}`
+
 /** Sends a follower what it lacks, as far as the leader knows. */
 export function replicate(turn: Turn, follower: string, most?: number): RaftMessage {
   const message = sendEntries(turn, follower, false, most)
-  turn.ctx.explain?.({ sends: say`sends ${call(label(message))} to ${node(follower)}` })
+  turn.ctx.explain?.({ sends: say`sends ${withArticle(label(message))} to follower ${node(follower)}` })
   return message
 }
 
@@ -49,12 +51,19 @@ export function broadcast(turn: Turn, line: string): void {
   const [words, ...others] = new Set(sent.map(label))
   turn.ctx.explain({
     line,
-    sends: others.length === 0 ? say`sends ${call(words as string)} to all` : say`sends each what it lacks`,
+    sends:
+      others.length === 0
+        ? say`sends ${withArticle(words as string)} to its followers`
+        : say`sends each follower its missing entries`,
   })
 }
 
 export function onHeartbeat(turn: Turn): void {
   for (const name of followersOf(turn)) sendEntries(turn, name, true)
   resetTimer(turn)
-  turn.ctx.announce?.({ routine: true, line: 'send.entries', sends: say`tells all that it still leads` })
+  turn.ctx.announce?.({
+    routine: true,
+    line: 'send.entries',
+    says: say`Leader ${node(turn.self)} sends its periodic heartbeats, so that the followers do not start an election`,
+  })
 }

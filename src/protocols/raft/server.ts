@@ -51,7 +51,7 @@ function onTimer(turn: Turn, { kind }: RaftTimer): void {
     turn.s.loyalty = null
     return turn.ctx.announce?.({
       routine: true,
-      says: say`${node(turn.self)} misses its leader, and would back another`,
+      says: say`Server ${node(turn.self)} has not heard from the leader for a while, so it may now grant pre-votes`,
     })
   }
   turn.s.timer = null
@@ -65,28 +65,33 @@ function onCommand(turn: Turn, command: RaftCommand): void {
     case 'timeout': {
       const { do: _, ...campaign } = command
       return s.role === 'leader'
-        ? ctx.explain?.({ says: say`${node(self)} leads, and has no election timeout` })
+        ? ctx.explain?.({ says: say`Server ${node(self)} is the leader, so it has no election timeout` })
         : onTimeout(turn, campaign)
     }
     case 'replicate': {
       if (s.role !== 'leader')
-        return ctx.explain?.({ says: say`${node(self)} does not lead, and sends no entries` })
+        return ctx.explain?.({
+          says: say`Server ${node(self)} is not the leader, so it cannot send AppendEntries`,
+        })
       const { kind } = replicate(turn, command.to, 1)
-      return ctx.explain?.({ line: kind === 'installSnapshot' ? 'send.snapshot' : 'send.entries' })
+      return ctx.explain?.({
+        line: kind === 'installSnapshot' ? 'send.snapshot' : 'send.entries',
+        says: say`Leader ${node(self)} replicates its log`,
+      })
     }
     case 'snapshot':
-      ctx.explain?.({ line: 'compact.save', says: say`${node(self)} saves its state machine` })
+      ctx.explain?.({ line: 'compact.save', says: say`Server ${node(self)} compacts its log` })
       return takeSnapshot(turn)
     case 'pause':
       s.isPaused = true
-      return ctx.announce?.({ routine: true, says: say`${node(self)} is about to stand still` })
+      return ctx.announce?.({ routine: true, says: say`Server ${node(self)} is about to be paused` })
     default:
       if (command.do !== 'start') s.isHeld = command.do === 'hold'
       endLoyalty(turn)
       resetTimer(turn)
       ctx.announce?.({
         routine: true,
-        says: say`The timer of ${node(self)} ${s.isHeld ? 'stands still' : 'runs'}`,
+        says: say`Server ${node(self)} ${s.isHeld ? 'freezes' : 'starts'} its ${s.role === 'leader' ? 'heartbeat' : 'election'} timer`,
       })
   }
 }
@@ -94,7 +99,9 @@ function onCommand(turn: Turn, command: RaftCommand): void {
 function onRecover(turn: Turn): void {
   const { s, self, ctx, settings } = turn
   if (s.isPaused)
-    ctx.explain?.({ says: say`${node(self)} goes on where it stood, as ${s.role} of term ${s.currentTerm}` })
+    ctx.explain?.({
+      says: say`Server ${node(self)} resumes with its state unchanged: it is still a ${s.role} in term ${s.currentTerm}`,
+    })
   else {
     Object.assign(s, asFollower(), { commitIndex: s.snapshot.lastIncludedIndex, machine: s.snapshot.machine })
     ctx.explain?.({ line: 'restart.keep', value: `term ${s.currentTerm}` })
@@ -102,7 +109,7 @@ function onRecover(turn: Turn): void {
     else s.votedFor = null
     ctx.explain?.({
       line: 'restart.follow',
-      says: say`${node(self)} restarts as a follower, with its term and its log. What is committed it must learn again`,
+      says: say`Server ${node(self)} recovers as a follower. It reads its term and log from disk, but must learn commitIndex again from a leader`,
     })
   }
   Object.assign(s, { timer: null, loyalty: null, isPaused: false })

@@ -36,12 +36,12 @@ export function stuck(world: World<RaftState>): Stuck[] {
   const down = serversOf(world).filter(([name]) => world.status(name) !== 'up')
   if (withMajority(world).length > 0) {
     const remedy = isHeld(world)
-      ? { label: 'Let timers run', actions: [{ do: 'release' }] }
-      : { label: 'Wait a second', actions: [{ do: 'advance', seconds: 1 }] }
-    return [{ says: say`Nobody has won an election yet`, remedy }]
+      ? { label: 'Unfreeze timers', actions: [{ do: 'release' }] }
+      : { label: 'Wait 1 second', actions: [{ do: 'advance', seconds: 1 }] }
+    return [{ says: say`No server has won an election yet`, remedy }]
   }
   const remedy = world.networkPartition
     ? { label: 'Heal the network', actions: [{ do: 'heal' }] }
-    : { label: 'Restart all', actions: down.map(([node]) => ({ do: 'recover', node })) }
-  return [{ says: say`No majority can talk, so nothing can be committed`, remedy }]
+    : { label: 'Recover all servers', actions: down.map(([node]) => ({ do: 'recover', node })) }
+  return [{ says: say`No majority of the servers can communicate, so no entry can be committed`, remedy }]
 }

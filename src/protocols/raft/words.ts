@@ -1,4 +1,4 @@
-import type { Asked, Entry, RaftMessage } from './state.ts'
+import type { Asked, Configuration, Entry, RaftMessage } from './state.ts'
 
 /** What a client asks or an entry holds: `x=9`, `x?`, `C(old,new)`. */
 export function commandWords(command: Asked | Entry['command']): string {
@@ -16,34 +16,53 @@ export function commandWords(command: Asked | Entry['command']): string {
   }
 }
 
+/** A command as the page shows it. `commandWords` is part of a run's result, so its text cannot change. */
+export const formatCommand = (command: Asked | Entry['command']): string =>
+  command.do === 'get' ? `get(${command.key})` : commandWords(command)
+
+/** A client's request as a call: `put(x, 9)`, `get(x)`, `setMembers(5)`. */
+export function requestWords(asked: Asked): string {
+  if (asked.do === 'put') return `put(${asked.key}, ${asked.value})`
+  return asked.do === 'get' ? `get(${asked.key})` : `setMembers(${asked.members.length})`
+}
+
+/** `3 of 5 servers`; in a joint configuration, `1 of 3 old and 3 of 5 new servers`. */
+export function tallyWords({ members, old }: Configuration, counts: (name: string) => boolean): string {
+  const share = (group: readonly string[]) => `${group.filter(counts).length} of ${group.length}`
+  return old ? `${share(old)} old and ${share(members)} new servers` : `${share(members)} servers`
+}
+
 export const entriesWords = (first: number, last: number): string =>
   first === last ? `entry ${last}` : `entries ${first} to ${last}`
 
 export function label(message: RaftMessage): string {
   switch (message.kind) {
     case 'requestVote':
-      return `vote(${message.term})?`
+      return `RequestVote(${message.term})`
     case 'requestPreVote':
-      return `prevote(${message.term})?`
+      return `PreVote(${message.term})`
     case 'vote':
+      return message.voteGranted ? 'voteGranted' : 'voteDenied'
     case 'preVote':
-      return message.voteGranted ? 'yes' : 'no'
+      return message.voteGranted ? 'preVoteGranted' : 'preVoteDenied'
     case 'appendEntries': {
       const {
         prevLogIndex: before,
         entries: { length },
       } = message
-      return length === 0 ? 'heartbeat' : `append(${before + 1}${length > 1 ? `–${before + length}` : ''})`
+      return length === 0
+        ? 'heartbeat'
+        : `AppendEntries(${before + 1}${length > 1 ? `–${before + length}` : ''})`
     }
     case 'installSnapshot':
-      return `snapshot(${message.snapshot.lastIncludedIndex})`
+      return `InstallSnapshot(${message.snapshot.lastIncludedIndex})`
     case 'appended':
-      return message.success ? `ok ${message.index}` : 'no'
+      return message.success ? `success(${message.index})` : 'failure'
     case 'request':
-      return commandWords(message.asked)
+      return requestWords(message.asked)
     case 'reply':
-      return message.value === null ? 'ok' : `ok: ${message.value}`
+      return message.value === null ? 'ok' : `ok(${message.value})`
     case 'redirect':
-      return message.leaderId === null ? 'no leader' : `ask ${message.leaderId}`
+      return message.leaderId === null ? 'noLeader' : `redirect(${message.leaderId})`
   }
 }

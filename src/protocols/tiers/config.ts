@@ -6,24 +6,54 @@ export const MOST = { shards: 2000, replicas: 3, keys: 200 } as const
 export const USERS = ['u1', 'u2', 'u3'] as const
 
 export const tiersConfigSchema = fields({
-  shards: v.optional(about('Shards of the cache.', integer(1, MOST.shards)), 8),
-  replicas: v.optional(about('Copies of each shard: 1a, 1b, 1c.', integer(1, MOST.replicas)), 2),
+  shards: v.optional(about('The number of cache shards.', integer(1, MOST.shards)), 8),
+  replicas: v.optional(
+    about(
+      'The number of replicas of each shard. The replicas of shard 1 are named 1a, 1b and 1c.',
+      integer(1, MOST.replicas),
+    ),
+    2,
+  ),
   fanOut: v.optional(
-    about('k: the shards that hold a part of one page. At most shards.', integer(1, MOST.shards)),
+    about(
+      'The fan-out k: the number of shards that each hold one part of a page. It cannot exceed the number of shards.',
+      integer(1, MOST.shards),
+    ),
     1,
   ),
-  keys: v.optional(about('The pages are 1 .. keys, the most popular first.', integer(1, MOST.keys)), 100),
-  cacheSize: v.optional(about('Parts that one copy keeps.', integer(0, MOST.keys)), 100),
-  warm: v.optional(about('Caches begin with their most popular keys; else empty.', v.boolean()), true),
-  skew: v.optional(about('A crowd asks for key i in proportion to 1 / i^skew.', atLeast(0, 4)), 1),
-  slow: v.optional(about('Probability that an answer of a copy is slow.', atLeast(0, 1)), 0.01),
+  keys: v.optional(
+    about(
+      'The number of pages. Pages are numbered from 1, and page 1 is the most popular.',
+      integer(1, MOST.keys),
+    ),
+    100,
+  ),
+  cacheSize: v.optional(about('The number of keys that each replica can cache.', integer(0, MOST.keys)), 100),
+  warm: v.optional(
+    about(
+      'Whether the caches start filled with their most popular keys. If false, they start empty.',
+      v.boolean(),
+    ),
+    true,
+  ),
+  skew: v.optional(
+    about(
+      'Popularity skew in the load test: key i is requested with a probability proportional to 1 / i^skew.',
+      atLeast(0, 4),
+    ),
+    1,
+  ),
+  slow: v.optional(about('The probability that a replica’s reply is slow.', atLeast(0, 1)), 0.01),
   hedge_ms: v.optional(
-    about('When a second copy is asked for what is missing; 0: never.', atLeast(0, 100)),
+    about(
+      'The delay before a hedged request goes to a second replica, in milliseconds. 0 disables hedging.',
+      atLeast(0, 100),
+    ),
     0,
   ),
   updates: v.optional(
     about(
-      'Whether an update waits for all copies, or reaches them after its ok.',
+      'Whether an update waits for all replicas before it is confirmed, or reaches them in the background.',
       v.picklist(['wait', 'background']),
     ),
     'wait',
@@ -32,17 +62,17 @@ export const tiersConfigSchema = fields({
 
 const name = v.pipe(v.string('the name of a node'), v.maxLength(8, 'the name of a node'))
 const asking = {
-  user: v.optional(about('Who asks.', v.picklist(USERS)), 'u2'),
-  key: about('The page.', integer(1, MOST.keys)),
+  user: v.optional(about('The user who sends the request.', v.picklist(USERS)), 'u2'),
+  key: about('The number of the page.', integer(1, MOST.keys)),
 }
-const node = about('A copy of a shard, such as "3a".', name)
+const node = about('A replica of a shard, such as "3a".', name)
 
 const ownActions = [
-  action('request', 'A user asks for a page.', asking),
+  action('request', 'A user requests a page.', asking),
   action('update', 'A user writes the next version of a page.', asking),
-  action('stall', 'The next answer of a copy is slow.', { node }),
-  action('clear', 'A copy empties its cache.', { node }),
-  action('rebuild', 'A background job makes a new index from the database.', {}),
+  action('stall', 'Makes the next reply of a replica slow.', { node }),
+  action('clear', 'Empties the cache of a replica.', { node }),
+  action('rebuild', 'A background job rebuilds the index from the database.', {}),
 ] as const
 
 export const tiersActionSchema = v.variant('do', [...ownActions, ...commonActions(name)])

@@ -9,7 +9,10 @@ import { INDEX } from './names.ts'
 export function copyOf({ cacheSize }: TiersConfig, code: Code): TiersRole<CopyState> {
   function keep(copy: CopyState, key: number, version: number, ctx: TiersContext): void {
     if (version < (copy.versions[key] ?? 0) && code.has('keep.if')) {
-      ctx.explain?.({ line: 'keep.if', says: say`${node(ctx.self)} has a newer version than v${version}` })
+      ctx.explain?.({
+        line: 'keep.if',
+        says: say`Replica ${node(ctx.self)} does not cache version ${version}, because it already has a newer version`,
+      })
       return
     }
     if (!touch(copy, key)) copy.cache.push(key)
@@ -20,8 +23,8 @@ export function copyOf({ cacheSize }: TiersConfig, code: Code): TiersRole<CopySt
       line: evicted === undefined ? 'keep.store' : 'keep.evict',
       says:
         evicted === key
-          ? say`${node(ctx.self)} has no room`
-          : say`${node(ctx.self)} ${change(`keeps v${version}`)} of ${keyMark(key)}${evicted === undefined ? '' : say` and forgets ${keyMark(evicted)}`}`,
+          ? say`Replica ${node(ctx.self)} cannot cache ${keyMark(key)}, because its cache size is 0`
+          : say`Replica ${node(ctx.self)} ${change(`caches version ${version}`)} of ${keyMark(key)}${evicted === undefined ? '' : say` and evicts the least recently used entry, ${keyMark(evicted)}`}`,
     })
   }
   return {
@@ -37,14 +40,14 @@ export function copyOf({ cacheSize }: TiersConfig, code: Code): TiersRole<CopySt
       }
     },
     onCommand(copy, command, ctx) {
-      if (command.do === 'clear') return forget(copy, 'has', ctx)
+      if (command.do === 'clear') return forget(copy, 'is cleared and now has', ctx)
       copy.isStalled = true
       ctx.announce?.({
-        says: say`${node(ctx.self)} is busy with other work: ${change('its next answer is slow')}`,
+        says: say`Replica ${node(ctx.self)} is busy with other work, so ${change('its next reply will be slow')}`,
         milestone: milestones.stall(ctx.self),
       })
     },
-    onRecover: (copy, ctx) => forget(copy, 'is back with', ctx),
+    onRecover: (copy, ctx) => forget(copy, 'recovers with', ctx),
   }
 }
 
@@ -52,7 +55,7 @@ function forget(copy: CopyState, verb: string, ctx: TiersContext): void {
   copy.cache = []
   copy.versions = {}
   ctx.announce?.({
-    says: say`${node(ctx.self)} ${verb} ${change('an empty cache')}`,
+    says: say`Replica ${node(ctx.self)} ${verb} ${change('an empty cache')}`,
     milestone: milestones.clearCache(ctx.self),
   })
 }
@@ -75,7 +78,7 @@ function asked(copy: CopyState, about: About, web: Address, ctx: TiersContext): 
       line: 'ask.if',
       value: 'hit',
       outcome: false,
-      says: say`${node(ctx.self)} has ${keyMark(key)} in its cache`,
+      says: say`Cache hit: replica ${node(ctx.self)} finds ${keyMark(key)} in memory`,
     })
     answer(copy, 'part', about, copy.versions[key] ?? 0, web, ctx)
     return
@@ -84,8 +87,8 @@ function asked(copy: CopyState, about: About, web: Address, ctx: TiersContext): 
   ctx.send(INDEX, { kind: 'find', op, key, shard: copy.shard, web, asker: ctx.self })
   ctx.announce?.({
     line: 'ask.find',
-    says: say`${node(ctx.self)} does not have ${keyMark(key)}`,
-    sends: say`sends ${call(`find(${key})`)} to the second tier`,
+    says: say`Cache miss: replica ${node(ctx.self)} does not have ${keyMark(key)}`,
+    sends: say`sends ${call(`find(${key})`)} to the index in the second tier`,
     milestone: milestones.cacheMiss(ctx.self),
   })
 }
@@ -103,6 +106,6 @@ function answer(
   ctx.send(web, message)
   ctx.explain?.({
     line: kind === 'part' ? 'ask.return' : 'put.return',
-    sends: say`sends ${call(label(message))} to ${node(web)}${message.isStalled ? ', slowly' : ''}`,
+    sends: say`sends ${call(label(message))} to web server ${node(web)}${message.isStalled ? ', but this reply will be slow' : ''}`,
   })
 }

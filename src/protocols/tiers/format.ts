@@ -22,8 +22,8 @@ export const tiersFormat: ScenarioFormat = {
     const config = document.config as TiersConfig
     const nodes = new Set<unknown>(allNodes(config))
     const copies = new Set<unknown>(allCopies(config))
-    const aCopy = `a copy 1a..${allCopies(config).at(-1)}`
-    const aNode = `u1..u3, lb, w1..w3, index, db, jobs or ${aCopy}`
+    const aCopy = `a replica from 1a to ${allCopies(config).at(-1)}`
+    const aNode = `u1 to u3, lb, w1 to w3, index, db, jobs or ${aCopy}`
     const faultsIn = (list: string) =>
       (Array.isArray(document[list]) ? (document[list] as Action[]) : []).flatMap((action, i) => {
         if (!sound([list, i])) return []
@@ -35,7 +35,8 @@ export const tiersFormat: ScenarioFormat = {
             (name) => (nodes.has(name) ? undefined : aNode),
             nodes,
           )
-        if (Number(key) > config.keys) return fault(`${list}[${i}].key`, `a key 1..${config.keys}`, key)
+        if (Number(key) > config.keys)
+          return fault(`${list}[${i}].key`, `a key from 1 to ${config.keys}`, key)
         const [known, words] = verb === 'stall' || verb === 'clear' ? [copies, aCopy] : [nodes, aNode]
         return node === undefined || known.has(node) ? [] : fault(`${list}[${i}].node`, words, node, known)
       })

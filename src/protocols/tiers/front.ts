@@ -9,16 +9,20 @@ export const user: TiersRole<UserState> = {
     if (!('key' in command)) return
     const message = { kind: command.do, key: command.key, op: ctx.begin(command), user: ctx.self, turn: 0 }
     ctx.send(BALANCER, message)
-    ctx.explain?.({ line: 'user.send', sends: say`sends ${call(label(message))} to the load balancer` })
+    ctx.explain?.({
+      line: 'user.send',
+      says: say`User ${node(ctx.self)} sends ${call(label(message))} to the load balancer, to ${command.do === 'update' ? 'write a new version of' : 'read'} page ${command.key}`,
+    })
   },
   onMessage(_, message, __, ctx) {
     if (message.kind !== 'page' && message.kind !== 'ok') return
     const { op, kind, version, missing } = message
     ctx.reply(op, { version, missing })
-    const gaps = missing > 0 ? say`, with ${wrong(`${missing} missing`)}` : ''
+    const noun = kind === 'page' ? 'part' : 'acknowledgment'
+    const gaps = missing > 0 ? say` (${wrong(`${missing} ${noun}${missing === 1 ? '' : 's'} missing`)})` : ''
     ctx.announce?.({
       line: 'user.wait',
-      says: say`${node(ctx.self)} has ${call(label(message))}${gaps}`,
+      says: say`User ${node(ctx.self)} receives ${call(label(message))}${gaps}`,
       milestone:
         kind === 'page'
           ? milestones.receivePage(ctx.self, message.key)
@@ -39,13 +43,13 @@ export const balancer: TiersRole<BalancerState> = {
       ctx.explain?.({
         line: 'balance.pass',
         value: web,
-        sends: say`passes ${call(label(message))} to ${node(web)}, whose turn it is`,
+        says: say`Load balancer ${node(ctx.self)} forwards ${call(label(message))} to web server ${node(web)}, the next in round-robin order`,
       })
     } else if ('user' in message) {
       ctx.send(message.user, message)
       ctx.explain?.({
         line: 'balance.back',
-        sends: say`passes ${call(label(message))} back to ${node(message.user)}`,
+        says: say`Load balancer ${node(ctx.self)} forwards the reply ${call(label(message))} to user ${node(message.user)}`,
       })
     }
   },

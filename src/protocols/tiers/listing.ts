@@ -3,47 +3,50 @@ import { procedure } from '../listing.ts'
 import type { TiersConfig } from './config.ts'
 
 export const listing = ({ hedge_ms, replicas, updates }: TiersConfig): Procedure[] => [
-  procedure('answer', 'web.request(q)', {
-    ask: 'ask one copy of k shards',
-    wait: 'wait for all parts',
-    ...(hedge_ms > 0 && replicas > 1 && { hedge: `  after ${hedge_ms} ms: ask another` }),
-    retry: '  timeout: ask the next copy',
-    index: '  none left: index.find(q)',
-    reply: 'join the parts, reply',
+  procedure('answer', 'web.request(key)', {
+    ask: 'get(key) from a replica of k shards',
+    wait: 'wait for all k parts',
+    ...(hedge_ms > 0 && replicas > 1 && { hedge: `  after ${hedge_ms} ms: send hedged request` }),
+    retry: '  on timeout: try the next replica',
+    index: '  no replica left: index.find(key)',
+    reply: 'assemble the page and reply',
   }),
-  procedure('update', 'web.update(q)', {
-    write: 'v = db.write(q)',
-    put: 'put(q, v) at every copy',
-    ...(updates === 'wait' && { wait: 'wait for all acks' }),
+  procedure('update', 'web.update(key)', {
+    write: 'v = db.write(key)',
+    put: 'send put(key, v) to every replica',
+    ...(updates === 'wait' && { wait: 'wait for all acknowledgments' }),
     reply: 'reply ok',
   }),
-  procedure('ask', 'copy.ask(q)', {
-    if: 'if q is not in the cache',
-    find: '  v = index.find(q)',
-    keep: '  keep(q, v)',
-    return: 'return the part',
+  procedure('ask', 'replica.get(key)', {
+    if: 'if key is not in the cache',
+    find: '  v = index.find(key)',
+    keep: '  store(key, v)',
+    return: 'return this shard’s part of the page',
   }),
-  procedure('put', 'copy.put(q, v)', { keep: 'keep(q, v)', return: 'return ack' }),
-  procedure('keep', 'copy.keep(q, v)', {
-    if: 'if cache[q] is newer: return',
-    store: 'cache[q] = v',
-    evict: 'full: forget the longest unused',
+  procedure('put', 'replica.put(key, v)', { keep: 'store(key, v)', return: 'return ack' }),
+  procedure('keep', 'replica.store(key, v)', {
+    if: 'if cache[key] is newer: return',
+    store: 'cache[key] = v',
+    evict: 'when full: evict least recently used',
   }),
-  procedure('find', 'index.find(q)', {
-    line: 'wait in line, if there is room',
-    place: 'row = db.read(place of q)',
+  procedure('find', 'index.find(key)', {
+    line: 'wait in the queue (drop when full)',
+    place: 'row = db.read(location of key)',
     return: 'return row',
   }),
   procedure('db', 'database', {
-    read: 'read: seek; again if it moved',
-    write: 'write: append the next version',
+    read: 'read: seek (twice if the row moved)',
+    write: 'write: append a new version',
     scan: 'scan: return all rows',
   }),
   procedure('rebuild', 'jobs.rebuild()', {
     scan: 'rows = db.scan()',
-    work: 'note the place of each row',
+    work: 'record the location of each row',
     publish: 'replace the index',
   }),
-  procedure('user', 'user', { send: 'send to the load balancer', wait: 'wait for the reply' }),
-  procedure('balance', 'load balancer', { pass: 'pass to the next web server', back: 'pass its reply back' }),
+  procedure('user', 'user', { send: 'send a request to the load balancer', wait: 'wait for the reply' }),
+  procedure('balance', 'load balancer', {
+    pass: 'forward to the next web server',
+    back: 'forward the reply to the user',
+  }),
 ]

@@ -91,5 +91,5 @@ export function label(message: TiersMessage): string {
   if (!('key' in message)) return message.kind
   if (message.kind === 'ok' && message.missing > 0) return `failed(${message.key})`
   const version = 'version' in message && message.version ? `, v${message.version}` : ''
-  return `${message.kind}(${message.key}${version})`
+  return `${message.kind === 'ask' ? 'get' : message.kind}(${message.key}${version})`
 }

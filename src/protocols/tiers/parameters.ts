@@ -9,13 +9,13 @@ export function parameters({ config }: Scenario): Record<string, string> {
   const { shards, replicas, fanOut, cacheSize, warm, skew, slow, hedge_ms, updates } = config as TiersConfig
   return {
     shards: shards === 1 ? '1 shard' : `${shards} shards`,
-    replicas: replicas === 1 ? '1 copy' : `${replicas} copies`,
-    fanOut: `k = ${fanOut}`,
-    cacheSize: `caches of ${cacheSize}`,
+    replicas: replicas === 1 ? '1 replica per shard' : `${replicas} replicas per shard`,
+    fanOut: `a fan-out of ${fanOut}`,
+    cacheSize: `a cache size of ${cacheSize}`,
     warm: warm ? 'warm caches' : 'cold caches',
-    skew: `a skew of ${skew}`,
-    slow: `${oddsText(slow)} slow`,
-    hedge: hedge_ms > 0 ? `a hedge after ${hedge_ms} ms` : 'no hedge',
-    updates: updates === 'wait' ? 'updates that wait' : 'updates in the background',
+    skew: `a popularity skew of ${skew}`,
+    slow: slow === 0 ? 'no slow replies' : `${oddsText(slow)} replies slow`,
+    hedge: hedge_ms > 0 ? `hedging after ${hedge_ms} ms` : 'no hedging',
+    updates: updates === 'wait' ? 'updates that wait for all replicas' : 'background updates',
   }
 }

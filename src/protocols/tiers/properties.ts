@@ -38,23 +38,24 @@ export const tiersProperties: PropertySuite<TiersState> = propertySuite(
   [
     {
       name: 'AllAnswered',
-      label: 'Every user has a reply',
-      meaning: 'No request and no update is still waiting.',
+      label: 'Every request gets a reply',
+      meaning: 'Every read and update that a user has sent has received a reply.',
       kind: 'eventually',
       check: nobody((one) => one.returned_us === undefined),
     },
     {
       name: 'AnswersComplete',
-      label: 'Answers complete',
-      meaning: 'No web server has given up on a part of a page, or on a write that it waited for.',
+      label: 'Replies are complete',
+      meaning:
+        'No page is returned with a part missing, and no update fails because an acknowledgment is missing.',
       kind: 'always',
       isViolationPermanent: true,
       check: nobody((one) => (answerOf(one)?.missing ?? 0) > 0),
     },
     {
       name: 'NoStaleAnswer',
-      label: 'No stale answer',
-      meaning: 'No part of a page is older than an update that was confirmed before the page was asked for.',
+      label: 'No stale reads',
+      meaning: 'A page always includes every update that was confirmed before the page was requested.',
       kind: 'always',
       isViolationPermanent: true,
       check: nobody(isStale),

@@ -7,6 +7,7 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { type TiersAction, type TiersConfig, USERS } from './config.ts'
 import { copyOf } from './copy.ts'
 import { exploring } from './exploring.ts'
+import { fieldLabels } from './fieldLabels.ts'
 import { tiersFormat } from './format.ts'
 import { balancer, user } from './front.ts'
 import { listing } from './listing.ts'
@@ -33,6 +34,7 @@ export const tiers: LabProtocol<TiersState, TiersMessage, TiersTimer, TiersComma
   lab: 'tiers',
   format: tiersFormat,
   suite: tiersProperties,
+  fieldLabels,
   listing: ({ config }) => listing(config as TiersConfig),
   parameters,
   behaviour,
@@ -43,11 +45,11 @@ export const tiers: LabProtocol<TiersState, TiersMessage, TiersTimer, TiersComma
     const needed = action.do === 'recover' ? 'crashed' : 'up'
     return who === undefined || world.status(who) === needed
       ? []
-      : [fault('node', `a node that is ${needed}`, who)]
+      : [fault('node', needed === 'up' ? 'a node that is running' : 'a node that has crashed', who)]
   },
   judge: judgeStale,
   remark: (one) =>
-    say`, after ${Math.round(latencyOf(one) ?? 0)} ms${isStale(one) ? say`: ${wrong('it is stale')}` : ''}`,
+    say` after ${Math.round(latencyOf(one) ?? 0)} ms${isStale(one) ? say`. This is ${wrong('a stale read')}: a newer version was confirmed before the request` : ''}`,
   exploring: () => exploring,
   stuck,
   label,

@@ -27,26 +27,26 @@ export const index: TiersRole<IndexState> = {
       state.versions = { ...message.versions }
       ctx.announce?.({
         line: 'rebuild.publish',
-        says: say`${node(INDEX)} ${change('is replaced')} by the new one`,
+        says: say`The ${node(INDEX)} ${change('switches to the new version')} that the background job has built`,
         milestone: milestones.publishIndex(),
       })
     } else if (message.kind === 'row') {
       ctx.send(message.asker, { ...message, seeks: 0 })
       ctx.explain?.({
         line: 'find.return',
-        sends: say`returns ${call(label(message))} to ${node(message.asker)}`,
+        says: say`The ${node(INDEX)} forwards ${call(label(message))} from the database to ${message.asker === message.web ? 'web server' : 'replica'} ${node(message.asker)}`,
       })
     } else if (state.line.length >= LONGEST_LINE) {
       state.refused++
       ctx.explain?.({
         line: 'find.line',
-        says: say`${node(INDEX)} ${wrong('drops')} ${call(label(message))}: its line is full`,
+        says: say`The ${node(INDEX)} ${wrong('drops')} ${call(label(message))}, because its queue is full`,
       })
     } else if (message.kind === 'find') {
       if (state.line.push({ ...message }) === 1) work(LOOKUP_ms, ctx)
       ctx.explain?.({
         line: 'find.line',
-        says: say`${call(label(message))} is number ${state.line.length} in the line at ${node(INDEX)}`,
+        says: say`The ${node(INDEX)} adds ${call(label(message))} to its queue, at position ${state.line.length}`,
       })
     }
   },
@@ -57,13 +57,13 @@ export const index: TiersRole<IndexState> = {
     if (state.line.length > 0) work(LOOKUP_ms, ctx)
     ctx.explain?.({
       line: 'find.place',
-      says: say`${node(INDEX)} finds where ${key(miss.key)} lies`,
+      says: say`The ${node(INDEX)} looks up where ${key(miss.key)} is stored`,
       sends: say`sends ${call(`read(${miss.key})`)} to the database`,
     })
   },
   onRecover(state, ctx) {
     state.line = []
-    ctx.explain?.({ says: say`${node(INDEX)} is back, with nobody in line` })
+    ctx.explain?.({ says: say`The ${node(INDEX)} recovers with an empty queue` })
   },
 }
 
@@ -78,8 +78,8 @@ export const database: TiersRole<DatabaseState> = {
       ctx.send(from, row)
       ctx.explain?.({
         line: 'db.read',
-        says: say`${node(DATABASE)} goes to its disk${row.seeks > 1 ? ' twice: the row is newer than the index' : ''}`,
-        sends: say`returns ${call(label(row))}`,
+        says: say`Database ${node(DATABASE)} reads ${key(miss.key)} from disk${row.seeks > 1 ? ' with two seeks, because the index is out of date' : ''}`,
+        sends: say`returns ${call(label(row))} to the index`,
       })
     } else if (message.kind === 'write') {
       const version = (state.versions[message.key] ?? 0) + 1
@@ -87,13 +87,16 @@ export const database: TiersRole<DatabaseState> = {
       ctx.send(from, { ...message, kind: 'written', version })
       ctx.announce?.({
         line: 'db.write',
-        says: say`${node(DATABASE)} ${change(`writes v${version}`)} of ${key(message.key)}`,
-        sends: say`tells ${node(from)}`,
+        says: say`Database ${node(DATABASE)} ${change(`writes version ${version}`)} of ${key(message.key)}`,
+        sends: say`confirms the write to web server ${node(from)}`,
         milestone: milestones.writeDatabase(version),
       })
     } else {
       ctx.send(from, { kind: 'table', versions: { ...state.versions } })
-      ctx.explain?.({ line: 'db.scan', sends: say`sends its whole ${call('table')} to ${node(from)}` })
+      ctx.explain?.({
+        line: 'db.scan',
+        says: say`Database ${node(DATABASE)} sends its whole ${call('table')} to the ${node(from)} node`,
+      })
     }
   },
 }
@@ -103,7 +106,8 @@ export const jobs: TiersRole<JobsState> = {
     ctx.send(DATABASE, { kind: 'scan' })
     ctx.explain?.({
       line: 'rebuild.scan',
-      sends: say`sends ${call('scan')} to the database; no user waits for it`,
+      says: say`The ${node(ctx.self)} node starts a background job to rebuild the index`,
+      sends: say`sends ${call('scan')} to the database`,
     })
   },
   onMessage(state, message, _, ctx) {
@@ -112,7 +116,7 @@ export const jobs: TiersRole<JobsState> = {
     state.input = { ...message.versions }
     ctx.announce?.({
       line: 'rebuild.work',
-      says: say`${node(ctx.self)} works through all rows, for ${JOB_ms / 1000} s`,
+      says: say`The ${node(ctx.self)} node processes all rows. This takes ${JOB_ms / 1000} s, but no user is waiting for it`,
       milestone: milestones.startRebuild(),
     })
   },
@@ -121,11 +125,12 @@ export const jobs: TiersRole<JobsState> = {
     state.input = null
     ctx.explain?.({
       line: 'rebuild.publish',
-      sends: say`is done and sends ${call('publish')} to ${node(INDEX)}`,
+      says: say`The ${node(ctx.self)} node finishes the background job`,
+      sends: say`sends the result to the ${node(INDEX)} with ${call('publish')}`,
     })
   },
   onRecover(state, ctx) {
     state.input = null
-    ctx.explain?.({ says: say`${node(ctx.self)} is back, without a job` })
+    ctx.explain?.({ says: say`The ${node(ctx.self)} node recovers. Any job that was running is lost` })
   },
 }

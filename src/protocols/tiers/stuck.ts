@@ -16,9 +16,9 @@ export function stuck(world: World<TiersState>): Stuck[] {
   return [...latest.values()]
     .filter((one) => one.returned_us === undefined)
     .map((one) => ({
-      says: say`${node(one.node)} has no reply to ${call(`${askedOf(one).do}(${askedOf(one).key})`)}`,
+      says: say`User ${node(one.node)} has received no reply to ${call(`${askedOf(one).do}(${askedOf(one).key})`)}`,
       remedy: {
-        label: mending.length > 0 ? 'Mend all and ask again' : 'Ask again',
+        label: mending.length > 0 ? 'Repair all failures and retry' : 'Retry the request',
         actions: [...mending, { ...askedOf(one), user: one.node }],
       },
     }))

@@ -31,7 +31,7 @@ export function webOf(config: TiersConfig, code: Code): TiersRole<WebState> {
       if (open === undefined || place < 0 || !('version' in message) || message.version === null) {
         ctx.explain?.({
           line: isPart ? 'answer.reply' : 'update.reply',
-          says: say`${node(ctx.self)} no longer waits for ${call(label(message))} from ${node(from)}`,
+          says: say`Web server ${node(ctx.self)} ignores ${call(label(message))} from ${node(from)}, because it is no longer waiting for this reply`,
         })
         return
       }
@@ -51,13 +51,13 @@ export function webOf(config: TiersConfig, code: Code): TiersRole<WebState> {
       const isRequest = open.do === 'request'
       if (timer.do === 'hedge') {
         ctx.announce?.({
-          says: say`After ${config.hedge_ms} ms ${lacking(open, ctx)}`,
+          says: say`After ${config.hedge_ms} ms, web server ${lacking(open, ctx)}, so it hedges`,
           milestone: milestones.hedge(ctx.self),
         })
         askCopies(open, 'answer.hedge', config, ctx)
         return
       }
-      ctx.explain?.({ says: say`${wrong('Time is up')}, and ${lacking(open, ctx)}` })
+      ctx.explain?.({ says: say`${wrong('Timeout')}: web server ${lacking(open, ctx)}` })
       if (isRequest && open.tries < config.replicas && code.has('answer.retry')) {
         ctx.announce?.({ milestone: milestones.retry(ctx.self) })
         askCopies(open, 'answer.retry', config, ctx)
@@ -68,7 +68,9 @@ export function webOf(config: TiersConfig, code: Code): TiersRole<WebState> {
     },
     onRecover(web, ctx) {
       web.open = []
-      ctx.explain?.({ says: say`${node(ctx.self)} is back and waits for nothing` })
+      ctx.explain?.({
+        says: say`Web server ${node(ctx.self)} recovers. Any requests that it was handling are lost`,
+      })
     },
   }
 }
@@ -80,6 +82,10 @@ function wake(open: Open, why: 'hedge' | 'timeout', after_ms: number, ctx: Tiers
 function fanOut(open: Open, config: TiersConfig, ctx: TiersContext): void {
   open.missing = shardsOf(open.key, config)
   ctx.announce?.({
+    says:
+      open.missing.length > 1
+        ? say`Web server ${node(ctx.self)} fans out the request to ${open.missing.length} shards in parallel`
+        : say`Web server ${node(ctx.self)} finds that page ${open.key} belongs to shard ${open.missing[0] as number}`,
     milestone:
       open.missing.length > 1
         ? milestones.fanOut(ctx.self, open.missing.length)
@@ -96,7 +102,7 @@ function askCopies(open: Open, line: string, { replicas }: TiersConfig, ctx: Tie
   ctx.explain?.({
     line,
     value: `${asked.length} sent`,
-    sends: say`sends ${call(label(message))} to ${open.tries > 1 ? 'another' : 'one'} copy${asked.length > 1 ? ` of each of ${asked.length} shards` : say`, ${node(asked[0] as string)}`}`,
+    sends: say`sends ${call(label(message))} to ${asked.length > 1 ? `${open.tries > 1 ? 'another' : 'one'} replica of each shard` : say`replica ${node(asked[0] as string)}`}`,
   })
 }
 
@@ -107,7 +113,7 @@ function askIndex(open: Open, { replicas }: TiersConfig, ctx: TiersContext): voi
     ctx.send(INDEX, { kind: 'find', op, key, shard: shard as number, web: ctx.self, asker: ctx.self })
   ctx.announce?.({
     line: 'answer.index',
-    sends: say`sends ${call(`find(${key})`)} to the second tier itself`,
+    sends: say`sends ${call(`find(${key})`)} directly to the index in the second tier`,
     milestone: milestones.askIndex(ctx.self),
   })
 }
@@ -115,7 +121,10 @@ function askIndex(open: Open, { replicas }: TiersConfig, ctx: TiersContext): voi
 function write(open: Open, ctx: TiersContext): void {
   open.missing = [DATABASE]
   ctx.send(DATABASE, { kind: 'write', op: open.op, key: open.key })
-  ctx.explain?.({ line: 'update.write', sends: say`sends ${call(`write(${open.key})`)} to the database` })
+  ctx.explain?.({
+    line: 'update.write',
+    says: say`Web server ${node(ctx.self)} starts the update by sending ${call(`write(${open.key})`)} to the database`,
+  })
 }
 
 /** Returns the copies that are sent the new version. */
@@ -126,7 +135,8 @@ function spread({ op, key }: Open, version: number, config: TiersConfig, ctx: Ti
   ctx.announce?.({
     line: 'update.put',
     value: `${copies.length} sent`,
-    sends: say`sends ${call(label(message))} to every copy that has a part`,
+    says: say`Web server ${node(ctx.self)} updates the caches`,
+    sends: say`sends ${call(label(message))} to every replica of the page`,
     milestone: milestones.propagate(ctx.self, version),
   })
   return copies
@@ -139,8 +149,8 @@ function tellArrival(open: Open, from: Address, ctx: TiersContext): void {
     value: `${left} left`,
     says:
       left > 0
-        ? say`${node(from)} has answered; ${lacking(open, ctx)}`
-        : say`${node(ctx.self)} has the last answer, from ${node(from)}`,
+        ? say`Web server ${node(ctx.self)} receives the reply from ${node(from)} and is still waiting for ${whom(open)}`
+        : say`Web server ${node(ctx.self)} receives the reply from ${node(from)} and now has all the replies that it needs`,
   })
   if (left === 1) ctx.announce?.({ milestone: milestones.awaitLastReply() })
 }
@@ -154,14 +164,15 @@ function reply(web: WebState, open: Open, ctx: TiersContext): void {
   ctx.send(BALANCER, message)
   ctx.explain?.({
     line: isPage ? 'answer.reply' : 'update.reply',
-    sends: say`replies with ${call(label(message))}`,
+    sends: say`sends ${call(label(message))} back to the user`,
   })
 }
 
 function whom({ do: verb, missing }: Open): string {
-  if (missing.length > 1) return `${missing.length} ${verb === 'request' ? 'shards' : 'copies'}`
-  return `${verb === 'request' ? 'shard ' : ''}${missing[0]}`
+  if (missing.length > 1) return `${missing.length} ${verb === 'request' ? 'shards' : 'replicas'}`
+  if (missing[0] === DATABASE) return 'the database'
+  return `${verb === 'request' ? 'shard' : 'replica'} ${missing[0]}`
 }
 
 const lacking = (open: Open, ctx: TiersContext): Sentence =>
-  say`${node(ctx.self)} still waits for ${whom(open)}`
+  say`${node(ctx.self)} is still waiting for ${whom(open)}`

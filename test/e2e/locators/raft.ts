@@ -2,7 +2,7 @@
 import { button, byRole, menuItem, type Scope } from './common.ts'
 
 const SERVER_ACTIONS = {
-  pause: 'Stop',
+  pause: 'Pause',
   resume: 'Resume',
   crash: 'Crash',
   recover: 'Recover',
@@ -19,21 +19,21 @@ export const raft = {
   serverButton: (scope: Scope, action: ServerAction) => button(SERVER_ACTIONS[action])(scope),
   serverForm: (scope: Scope, action: ServerAction) => byRole('form', SERVER_ACTIONS[action])(scope),
   timersMenu: button('Timers'),
-  holdItem: menuItem(/^Hold/),
-  releaseItem: menuItem(/^Release/),
-  timersHeldNote: (scope: Scope) => scope.locator('svg').getByText('timers are held'),
-  heal: button('Heal'),
+  holdItem: menuItem(/^Freeze/),
+  releaseItem: menuItem(/^Unfreeze/),
+  timersHeldNote: (scope: Scope) => scope.locator('svg').getByText('timers frozen'),
+  heal: button('Heal the network'),
   rulesTab: button('Rules'),
-  ownTermRule: byRole('checkbox', /own term/),
-  oneVoteRule: byRole('checkbox', 'One vote a term'),
-  checkWithoutOneVote: button('Can this break? Without: One vote a term'),
+  ownTermRule: byRole('checkbox', /current-term/),
+  oneVoteRule: byRole('checkbox', 'Vote at most once per term'),
+  checkWithoutOneVote: button('Can this break? Check without the rule “Vote at most once per term”'),
   openCounterexample: button(/^Show counterexample/),
   nextCounterexampleStep: button(/^Next step/),
   counterexample: byRole('list', 'Steps of the counterexample'),
 }
 
 export const figure8 = {
-  withoutRule: button('left out'),
+  withoutRule: button('Disabled'),
   outcomes: byRole('table', 'The four outcomes'),
   violatedProperty: (scope: Scope, label: string) =>
     scope.locator('dt', { hasText: label }).locator('+ dd', { hasText: 'violated' }),

@@ -5,39 +5,39 @@ import { button, byRole, menuItem, type Scope } from './common.ts'
 const value = (name: string) => (scope: Scope) => scope.locator(`[data-value="${name}"]`)
 
 export const tiers = {
-  ownTailRow: byRole('row', /here, 8/),
-  hedgeDelay: byRole('slider', /hedge after/),
-  cacheSize: byRole('slider', /cache size/),
-  hedgedSlowShare: /hedged: 0\.\d % slow/,
-  waitsTable: byRole('table', /^Waits/),
+  ownTailRow: byRole('row', /8 \(this run\)/),
+  hedgeDelay: byRole('slider', /Hedge after/),
+  cacheSize: byRole('slider', /Cache size/),
+  hedgedSlowShare: /Hedged: 0\.\d% ≥ 80 ms/,
+  waitsTable: byRole('table', /^Replies needed/),
   clearCacheItem: menuItem(/^Clear/),
   loadTab: button('Load'),
 }
 
 export const rent = {
   lectureItem: button(/Is it cheaper to own servers or to rent them\?/),
-  loadPlot: byRole('slider', /^The load/),
+  loadPlot: byRole('slider', /^Load in machines/),
   owningCost: value('own'),
   rentingCost: value('rent'),
-  rejectedShare: value('requests turned away'),
+  rejectedShare: value('Requests rejected'),
   year: button('Year'),
   layers: button('Layers'),
-  infrastructureStack: byRole('img', 'You run app, OS. The provider runs hypervisor, hardware.'),
+  infrastructureStack: byRole('img', 'You manage: app, OS. The provider manages: hypervisor, hardware.'),
 }
 
 export const dataGrowth = {
-  diskRate: byRole('slider', 'r, a disk reads'),
-  machines: byRole('slider', 'n, machines'),
-  clusterScanTime: (scope: Scope, machines: number) => value(`a pass, by ${machines}`)(scope),
-  size: button('Size'),
+  diskRate: byRole('slider', 'r, Read speed'),
+  machines: byRole('slider', 'n, Machines'),
+  clusterScanTime: (scope: Scope, machines: number) => value(`Scan time, ${machines} machines`)(scope),
+  size: button('Data size'),
 }
 
 export const stacks = {
   part: (scope: Scope, name: string, relation?: keyof typeof RELATIONS) =>
     button(relation === undefined ? name : `${name}, ${RELATIONS[relation]}`)(scope),
   stoppedParts: byRole('button', new RegExp(`, ${RELATIONS.stopped}$`)),
-  remove: button('Take it away'),
-  restore: button('Put it back'),
+  remove: button('Remove component'),
+  restore: button('Restore component'),
   mapReduceLink: byRole('link', /Run MapReduce/),
   scenarioMenu: (scope: Scope) => scope.getByTitle('Scenarios'),
 }

@@ -90,7 +90,7 @@ test('a request to a dead web server is stuck, and its remedy helps', () => {
     { do: 'recover', node: 'w2' },
     { do: 'request', key: 1, user: 'u2' },
   ])
-  expect(says).toMatchInlineSnapshot(`"u2 has no reply to request(1)"`)
+  expect(says).toMatchInlineSnapshot(`"User u2 has received no reply to request(1)"`)
   expect(run({}, [...actions, ...remedy]).stuck).toEqual([])
 })
 

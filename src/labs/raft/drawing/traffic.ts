@@ -43,7 +43,7 @@ export function trafficOf({ frame }: Picture, plan: Plan, hasBeats: boolean): Dr
   const shown = shownMessages(frame)
     .map(({ record: { id, from, to, message }, look }) => {
       const sent = message as RaftMessage
-      const words = fitText(label(sent), 140, 15)
+      const words = fitText(label(sent), 180, 15)
       const isQuiet = 'isBeat' in sent && sent.isBeat && look.tone !== 'told' && !look.arrives
       return {
         ...look,

@@ -18,7 +18,7 @@ export function Conditions({ picture: { frame }, plan }: { picture: Picture; pla
   const free = width - x.logs - (held ? 120 : 0)
   const isCutBelow = lines.length > 0 && !isNamed && free >= CUT_WIDTH
   const room = free - (isCutBelow ? CUT_WIDTH : 0)
-  const open = ['not known to be committed', 'unconfirmed'].find((words) => 144 + textWidth(words, 13) < room)
+  const open = ['not known to be committed', 'uncommitted'].find((words) => 144 + textWidth(words, 13) < room)
   return (
     <>
       {lines.map((y) => (
@@ -26,7 +26,7 @@ export function Conditions({ picture: { frame }, plan }: { picture: Picture; pla
           <path className={styles.cut} d={`M0 ${y}${isNamed ? `H${x.heads - 6}m106 0` : ''}H${width}`} />
           {isNamed && (
             <text className={styles.failed} x={x.heads} y={y + 4.5}>
-              ✕ network cut
+              ✕ partition
             </text>
           )}
         </g>
@@ -70,13 +70,13 @@ export function Conditions({ picture: { frame }, plan }: { picture: Picture; pla
           <g transform={`translate(${free} 0)`}>
             <path className={styles.cut} d="M-102 0h19" />
             <text className={styles.failed} y={4.5} textAnchor="end">
-              network cut
+              partition
             </text>
           </g>
         )}
         {held && (
           <text className={styles.strong} x={width - x.logs} y={4.5} textAnchor="end">
-            timers are held
+            timers frozen
           </text>
         )}
       </g>

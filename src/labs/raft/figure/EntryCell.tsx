@@ -1,5 +1,5 @@
 import type { Entry } from '../../../protocols/raft/state.ts'
-import { commandWords } from '../../../protocols/raft/words.ts'
+import { formatCommand } from '../../../protocols/raft/words.ts'
 import { fitText, textWidth } from '../../../scene/fitText.ts'
 import { type Point, pair } from '../../../scene/geometry.ts'
 import type { Size } from '../../../ui/useSize.ts'
@@ -16,7 +16,7 @@ export function EntryCell({
   width,
   height,
 }: Point & Size & { entry: Entry; is: 'committed' | 'open' | 'deleted'; isNew?: boolean }) {
-  const whole = commandWords(command)
+  const whole = formatCommand(command)
   const band = 11 + 8 * String(term).length
   const isBeside = width >= 66
   const isUnder = !isBeside && width >= 38 && height >= 32

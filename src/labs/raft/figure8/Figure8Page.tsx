@@ -33,7 +33,7 @@ export function Figure8Page({ rest, keep }: PageProps) {
   const outcomes = <Outcomes stories={stories} place={place} />
   return (
     <Sheet
-      title="The paper’s figure 8"
+      title="Figure 8 of the Raft paper"
       sentence={sentenceOf(story, chosen)}
       nodes={chosen.rows.map(({ name }) => name)}
       figure={() => (
@@ -49,7 +49,10 @@ export function Figure8Page({ rest, keep }: PageProps) {
             ))}
             {outcomes}
           </div>
-          <p className={styles.legend}>An entry shows its term; solid: its server counts it as committed.</p>
+          <p className={styles.legend}>
+            Each box is a log entry and shows its term. A solid border means that the server considers the
+            entry committed.
+          </p>
         </div>
       )}
       table={
@@ -60,9 +63,9 @@ export function Figure8Page({ rest, keep }: PageProps) {
       }
       tools={
         <div className={styles.switch}>
-          own-term line
+          Commit only current-term entries
           <Segments
-            label="Own-term line"
+            label="Current-term rule"
             options={LINES}
             value={place.line}
             onChange={(line) => change((old) => ({ ...old, line }))}
@@ -84,7 +87,7 @@ function useStories(): Stories | undefined {
       if (failed)
         useNotices
           .getState()
-          .show({ kind: 'error', ofPlace: true, title: 'Figure 8 cannot be loaded', lines: failed.lines })
+          .show({ kind: 'error', ofPlace: true, title: 'Figure 8 could not be loaded', lines: failed.lines })
       else setStories(storiesOf(files.flatMap((file) => (file.ok ? [file.scenario] : []))))
     })
     return () => {

@@ -11,7 +11,7 @@ export function Outcomes({ stories, place }: { stories: Stories; place: Place })
   return (
     <div className={styles.outcomes}>
       <h2 data-aside>
-        In c, {copiesText(c)} have {ENTRY}. Is it committed?
+        In (c), {ENTRY} is on {copiesText(c)} servers. Is it committed?
       </h2>
       <table aria-label="The four outcomes">
         <thead>
@@ -21,7 +21,7 @@ export function Outcomes({ stories, place }: { stories: Stories; place: Place })
               <b>d</b> {c.leader} crashes first
             </th>
             <th scope="col">
-              <b>e</b> {c.leader} copies first
+              <b>e</b> {c.leader} replicates first
             </th>
           </tr>
         </thead>
@@ -29,9 +29,9 @@ export function Outcomes({ stories, place }: { stories: Stories; place: Place })
           {(['in', 'out'] as const).map((line) => (
             <tr key={line}>
               <th scope="row">
-                <b>{line === 'in' ? 'With' : 'Without'} the line</b>{' '}
+                <b>{line === 'in' ? 'With' : 'Without'} the rule</b>{' '}
                 <span data-aside>
-                  {panelOf(stories[line], 'c').wasCommitted ? 'yes, at once' : 'not yet'}
+                  {panelOf(stories[line], 'c').wasCommitted ? 'committed in (c)' : 'not committed in (c)'}
                 </span>
               </th>
               {ENDINGS.map((ending) => {
@@ -53,7 +53,7 @@ export function Outcomes({ stories, place }: { stories: Stories; place: Place })
           ))}
         </tbody>
       </table>
-      <p data-aside>Choose one of the four to play it from the count in c.</p>
+      <p data-aside>Select an outcome to step through it, starting from panel (c).</p>
     </div>
   )
 }

@@ -6,7 +6,7 @@ import { DISPUTED, type Panel, type Row, termsOf } from './picture.ts'
 import { captionOf, ENTRY, fateOf, ROLE_LABELS } from './words.ts'
 
 const rowText = ({ log, role, commitIndex }: Row) =>
-  `${termsOf({ log }).join(' ')} (${role === 'follows' ? '' : `${ROLE_LABELS[role]}, `}${commitIndex} committed)`
+  `${termsOf({ log }).join(' ')} (${role === 'follows' ? '' : `${ROLE_LABELS[role]}, `}commitIndex ${commitIndex})`
 
 /** One part of the figure: a stop on the track, and the logs as they stand at its end. */
 export function PanelFigure({
@@ -56,8 +56,8 @@ export function PanelFigure({
 export function PanelTable({ panels }: { panels: readonly Panel[] }) {
   return (
     <PlainTable
-      caption="The terms of the entries in each log"
-      titles={['part', ...(panels[0]?.rows ?? []).map(({ name }) => name), ENTRY]}
+      caption="The term of each log entry, by panel and server"
+      titles={['Panel', ...(panels[0]?.rows ?? []).map(({ name }) => name), `Status of ${ENTRY}`]}
       rows={panels.map((panel) => [panel.part, ...panel.rows.map(rowText), fateOf(panel)])}
     />
   )

@@ -16,7 +16,7 @@ export function Rail({ story, part }: { story: Story; part: Part }) {
       <Counting run={story.e} part="c" />
       <Counting run={story.e} part="e" />
       <Votes story={story} />
-      <Section title={`Properties in ${part}`}>
+      <Section title={`Invariants in panel (${part})`}>
         <Figures
           rows={raft.suite.properties.flatMap(({ label, kind }, i) =>
             kind === 'always'
@@ -37,7 +37,7 @@ function Counting({ run, part }: { run: Run; part: Part }) {
     .flatMap((one) => one.lines)
     .filter(({ id }) => RULE.includes(id))
   return (
-    <Section title={`The leader counts copies in ${part}`}>
+    <Section title={`The leader’s commit check in panel (${part})`}>
       {lines.map(({ id, text, indent }) => {
         const note = notes.find(({ line }) => line === id)
         const isOut = run.scenario.without?.includes(id)
@@ -52,7 +52,7 @@ function Counting({ run, part }: { run: Run; part: Part }) {
               {' '.repeat(indent - (lines[0]?.indent ?? 0))}
               {text}
             </code>{' '}
-            {isOut ? 'left out' : found}
+            {isOut ? 'disabled' : found}
           </div>
         )
       })}
@@ -63,12 +63,12 @@ function Counting({ run, part }: { run: Run; part: Part }) {
 function Votes({ story }: { story: Story }) {
   const { candidate, term, voters: all } = ballotOf(story.d)
   return (
-    <Section title={`Who votes for ${candidate} in term ${term}?`}>
-      <p>Servers whose last entry is newer than its own refuse.</p>
+    <Section title={`Which servers vote for ${candidate} in term ${term}?`}>
+      <p>A server refuses if its last entry has a higher term than the last entry of {candidate}.</p>
       <table className={styles.votes}>
         <thead>
           <tr>
-            {['last term', ...all.map(({ name }) => name), 'votes'].map((title) => (
+            {['Last term', ...all.map(({ name }) => name), 'Votes'].map((title) => (
               <th key={title} scope="col">
                 {title}
               </th>

@@ -3,7 +3,7 @@ import { namesOf, Query } from '../../../ui/sheet/query.ts'
 export const PARTS = ['a', 'b', 'c', 'd', 'e'] as const
 export type Part = (typeof PARTS)[number]
 
-export const LINES = { in: 'in', out: 'left out' } as const
+export const LINES = { in: 'Enabled', out: 'Disabled' } as const
 export type Line = keyof typeof LINES
 
 export interface Place {

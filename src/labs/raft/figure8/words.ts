@@ -1,9 +1,9 @@
 import { ballotOf, DISPUTED, type Panel, panelOf } from './picture.ts'
 import type { Ending, Story } from './runs.ts'
 
-export const ENTRY = `the entry of term ${DISPUTED.term}`
+export const ENTRY = `the term-${DISPUTED.term} entry`
 
-export const ROLE_LABELS = { leads: 'leads', down: 'down' } as const
+export const ROLE_LABELS = { leads: 'leader', down: 'down' } as const
 
 export const VOTE_LABELS = { yes: 'yes', no: 'no', down: 'down' } as const
 
@@ -11,27 +11,26 @@ export const copiesText = ({ holders, rows }: Panel): string => `${holders.lengt
 
 export function captionOf(panel: Panel): string {
   const { part, leader, term, holders } = panel
-  const leads = `${leader} leads term ${term}`
   return {
-    a: `${leads}, and copies to ${holders.filter((name) => name !== leader).join(', ')} only`,
-    b: `${leads}, with an entry of its own`,
-    c: `${leads}: its old entry is on ${copiesText(panel)}`,
-    d: `${leads}, and overwrites that entry`,
-    e: `Or ${leader} first copies an entry of its term, ${term}`,
+    a: `Term ${term}: ${leader} replicates an entry only to ${holders.filter((name) => name !== leader).join(', ')}`,
+    b: `Term ${term}: ${leader} appends a different entry`,
+    c: `Term ${term}: ${leader}’s old entry is on ${copiesText(panel)} servers`,
+    d: `Term ${term}: ${leader} overwrites ${ENTRY}`,
+    e: `Instead, ${leader} replicates a term-${term} entry first`,
   }[part]
 }
 
 export function fateOf({ part, isLost, wasCommitted, holders }: Panel): string {
   if (isLost) return 'committed, then lost'
-  if (holders.length === 0) return 'overwritten, no harm'
+  if (holders.length === 0) return 'safely overwritten'
   if (!wasCommitted) return 'not committed'
-  return part === 'e' ? 'committed for good' : 'counted as committed'
+  return part === 'e' ? 'safely committed' : 'treated as committed'
 }
 
 export function consequenceOf(story: Story, ending: Ending): string {
   const { candidate, wins } = ballotOf(story[ending])
-  if (!wins) return `${candidate} can no longer win`
-  return panelOf(story, ending).isAnswered ? 'its client was told ok' : 'its client was told nothing'
+  if (!wins) return `${candidate} cannot be elected`
+  return panelOf(story, ending).isAnswered ? 'the client had received ok' : 'the client never received ok'
 }
 
 export function sentenceOf(story: Story, panel: Panel): string {
@@ -40,14 +39,14 @@ export function sentenceOf(story: Story, panel: Panel): string {
   const copies = `${copiesText(panel)} servers`
   switch (part) {
     case 'a':
-      return `${leader} leads term ${term} and takes a client’s put. Its entry reaches *${copies}*, and is ${fateOf(panel)}.`
+      return `${leader} is the leader of term ${term} and appends a client’s write. The entry reaches only *${copies}*, so it is ${fateOf(panel)}.`
     case 'b':
-      return `${first} crashes. ${leader} wins term ${term}, and puts *another entry* at index ${DISPUTED.index}.`
+      return `${first} crashes. ${leader} is elected leader of term ${term} and appends *a different entry* at index ${DISPUTED.index}.`
     case 'c':
-      return `${leader} is back, leads term ${term} and has ${ENTRY} on ${copies}. ${wasCommitted ? 'Without the line, it *counts as committed*' : 'Being of an older term, it is *not committed*'}.`
+      return `${leader} wins term ${term} and replicates ${ENTRY} to ${copies}. ${wasCommitted ? 'With the rule disabled, the entry is *treated as committed*' : 'The entry is from an older term, so it is *not committed*'}.`
     case 'd':
-      return `${first} crashes, and ${leader} overwrites ${ENTRY}. It ${wasCommitted ? 'had counted as committed, and is *lost*' : 'was *never committed*'}: ${consequenceOf(story, part)}.`
+      return `${first} crashes, and ${leader} overwrites ${ENTRY}. ${wasCommitted ? '*A committed entry is lost*' : 'The entry was *never committed*'}, and ${consequenceOf(story, part)}.`
     case 'e':
-      return `Or ${leader} first copies an entry of its own term, ${term}. With it ${ENTRY} is *${fateOf(panel)}*, and ${consequenceOf(story, part)}.`
+      return `Instead, ${leader} first replicates a term-${term} entry to a majority. Now ${ENTRY} is *${fateOf(panel)}*, and ${consequenceOf(story, part)}.`
   }
 }

@@ -11,14 +11,14 @@ export function HistoryPane() {
   const { verdict, witness } = historyOf(frame.operations)
   const words =
     verdict === null
-      ? 'Too many orders to judge.'
+      ? 'The history has too many possible orders to check.'
       : verdict
-        ? 'Linearizable: one order explains every answer.'
-        : 'Not linearizable: no order explains those with ✕.'
+        ? 'Linearizable: one sequential order of the requests explains all results.'
+        : 'Not linearizable: no sequential order explains the results marked ✕.'
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a long history scrolls
-    <section className={styles.pane} aria-label="Clients’ history" tabIndex={0}>
-      <p>{requests.length > 0 ? words : 'No client has asked anything yet.'}</p>
+    <section className={styles.pane} aria-label="History of client requests" tabIndex={0}>
+      <p>{requests.length > 0 ? words : 'No client has sent a request yet.'}</p>
       <ol className={styles.history}>
         {requests.map(({ operation, client, asked, answer, time }, i) => {
           const isAtOdds = verdict === false && witness.includes(operation)

@@ -5,9 +5,9 @@ import { Button } from '../../../ui/Button.tsx'
 import styles from './panes.module.css'
 
 const RULES = [
-  { line: 'vote.once', words: 'One vote a term', guards: 'ElectionSafety' },
-  { line: 'vote.complete', words: 'Vote only for logs at least as complete', guards: 'LeaderCompleteness' },
-  { line: 'commit.ownTerm', words: 'Commit only entries of the own term', guards: 'LeaderCompleteness' },
+  { line: 'vote.once', words: 'Vote at most once per term', guards: 'ElectionSafety' },
+  { line: 'vote.complete', words: 'Vote only for up-to-date candidates', guards: 'LeaderCompleteness' },
+  { line: 'commit.ownTerm', words: 'Commit only current-term entries', guards: 'LeaderCompleteness' },
 ] as const
 
 /** The lines that safety rests on, at hand whichever procedure the listing shows. */
@@ -29,8 +29,8 @@ export function RulesPane() {
     ask(property)
   }
   return (
-    <section className={styles.pane} aria-label="Rules to cross out">
-      <p>Cross a rule out, or ask what breaks without it.</p>
+    <section className={styles.pane} aria-label="Safety rules">
+      <p>Disable a rule, or check what breaks without it.</p>
       {rules.map(({ line, words, guards, text, holds }) => (
         <div key={line} className={styles.rule}>
           <label title={text}>
@@ -42,8 +42,8 @@ export function RulesPane() {
             <span>{words}</span>
           </label>
           <Button
-            aria-label={`Can this break? Without: ${words}`}
-            title="Crosses out this rule alone, and looks for the shortest run that goes wrong"
+            aria-label={`Can this break? Check without the rule “${words}”`}
+            title="Disable only this rule and search for the shortest counterexample"
             onClick={() => askWithout(line, guards)}
           >
             Can this break?

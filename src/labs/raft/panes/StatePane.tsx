@@ -49,10 +49,10 @@ export function StatePane() {
       >
         {seen === undefined ? (
           <>
-            <Field title="asks" name="server">
+            <Field title="sends to" name="server">
               {(now as Client).server}
             </Field>
-            <Field title="seq" name="seq">
+            <Field title="sequence no." name="seq">
               {(now as Client).seq}
             </Field>
           </>
@@ -72,13 +72,13 @@ export function StatePane() {
               <>
                 {isCampaigning(seen)
                   ? field('votes', 'votes', (s) => s.votes.join(' ') || 'none')
-                  : field('votedFor', 'votedFor', (s) => s.votedFor ?? 'nobody')}
+                  : field('votedFor', 'votedFor', (s) => s.votedFor ?? 'none')}
                 {field('members', 'log', (s) => membersWords(configurationOf(s, config.servers)))}
               </>
             )}
             <Field title="commitIndex" name="commitIndex" wraps>
               <span className={styles.follower}>{shown((s) => s.commitIndex)}</span>
-              <small className={styles.aside}>state</small>
+              <small className={styles.aside}>state machine</small>
               {shown(machineWords)}
             </Field>
           </>

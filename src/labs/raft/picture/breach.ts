@@ -14,13 +14,15 @@ const EVIDENCE: Readonly<Record<string, Evidence>> = {
     const term = s.past.ledTerms.find((one) => other.past.ledTerms.includes(one))
     return name !== another && term !== undefined && `${name} and ${another} both won term ${term}`
   },
-  LeaderAppendOnly: (name, s) => s.past.rewroteAsLeader && `${name} deleted entries while it led`,
+  LeaderAppendOnly: (name, s) =>
+    s.past.rewroteAsLeader && `${name} deleted log entries while it was the leader`,
   LogMatching(name, s, another, other) {
     const [a, b] = [wholeLog(s), wholeLog(other)]
     const last = a.findLastIndex(({ term }, i) => term === b[i]?.term)
     const first = a.findIndex((entry, i) => i <= last && !isSameEntry(entry, b[i]))
     return (
-      first >= 0 && `${name} and ${another} had one term at index ${last + 1}, yet differed at ${first + 1}`
+      first >= 0 &&
+      `the logs of ${name} and ${another} had the same term at index ${last + 1} but differed at index ${first + 1}`
     )
   },
   LeaderCompleteness(name, s, _, other) {
@@ -28,14 +30,18 @@ const EVIDENCE: Readonly<Record<string, Evidence>> = {
     const lost = other.past.applied.findIndex(
       ({ entry, inTerm }, i) => inTerm < s.currentTerm && !isSameEntry(entry, log[i]),
     )
-    return s.role === 'leader' && lost >= 0 && `${name} led without the committed entry ${lost + 1}`
+    return (
+      s.role === 'leader' &&
+      lost >= 0 &&
+      `${name} was the leader but did not have committed entry ${lost + 1}`
+    )
   },
   StateMachineSafety(name, { past }, another, { past: { applied } }) {
     const at = past.applied.findIndex(
       ({ entry }, i) => i < applied.length && !isSameEntry(entry, applied[i]?.entry),
     )
     if (at >= 0) return `${name} and ${another} applied different entries at index ${at + 1}`
-    return past.appliedOtherwise && `${name} applied two entries at one index`
+    return past.appliedOtherwise && `${name} applied two different entries at the same index`
   },
 }
 
@@ -50,7 +56,7 @@ export function breachWords(property: string, shown: Frame<unknown>): string | u
     const read = requestsOf(frame).findLast(
       ({ operation }) => witness.includes(operation) && isAnsweredGet(operation),
     )
-    return read && `${read.client} ${read.answer}, which no order of the requests explains`
+    return read && `client ${read.client} ${read.answer}, which no sequential order of the requests explains`
   }
   const servers = serversOf(frame)
   return servers.flatMap((one) => servers.flatMap((other) => EVIDENCE[property]?.(...one, ...other) || []))[0]

@@ -2,7 +2,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { tally } from '../../../protocols/raft/log.ts'
 import { isSameEntry } from '../../../protocols/raft/past.ts'
 import type { Asked, Configuration, Outcome, RaftState, Server } from '../../../protocols/raft/state.ts'
-import { commandWords } from '../../../protocols/raft/words.ts'
+import { formatCommand } from '../../../protocols/raft/words.ts'
 import { type DisplayedRole, displayedRole, type Picture, type Seen } from './picture.ts'
 
 const ROLE_LABELS: Readonly<Record<DisplayedRole, string>> = {
@@ -10,8 +10,8 @@ const ROLE_LABELS: Readonly<Record<DisplayedRole, string>> = {
   precandidate: 'pre-vote',
   candidate: 'candidate',
   leader: 'leader',
-  nonmember: 'no member',
-  stopped: 'stopped',
+  nonmember: 'non-member',
+  stopped: 'paused',
   crashed: 'crashed',
 }
 
@@ -24,7 +24,7 @@ export const isCampaigning = ({ s, isUp }: Seen): boolean =>
 export function standingWords(seen: Seen): string {
   const { role, leaderId, votedFor } = seen.s
   return seen.isUp && role === 'follower' && leaderId === null && votedFor !== null
-    ? `voted ${votedFor}`
+    ? `voted for ${votedFor}`
     : roleWords(seen)
 }
 
@@ -46,7 +46,7 @@ export function countOf(seen: Seen, { servers }: Picture): { count: string; of: 
   if (!isUp || s.role !== 'leader' || last === undefined) return undefined
   const holds = (name: string) =>
     servers.some((one) => one.name === name && isSameEntry(last, one.log[log.length - 1]))
-  return { count: tally(configuration, holds, ', '), of: `with entry ${log.length}` }
+  return { count: tally(configuration, holds, ', '), of: `have entry ${log.length}` }
 }
 
 /** What the clients have asked and heard, in the order of asking. */
@@ -56,7 +56,7 @@ export function requestsOf({ operations }: Frame<RaftState>) {
     return {
       operation,
       client: String(node),
-      asked: commandWords(description as Asked),
+      asked: formatCommand(description as Asked),
       answer: answerWords(description as Asked, result as Outcome | undefined),
       time:
         returned_us === undefined
@@ -67,7 +67,7 @@ export function requestsOf({ operations }: Frame<RaftState>) {
 }
 
 function answerWords(asked: Asked, outcome: Outcome | undefined): string {
-  if (outcome === undefined) return 'waits'
+  if (outcome === undefined) return 'pending'
   if (outcome.status === 'unknown') return 'gave up'
-  return asked.do === 'get' ? `got ${outcome.value ?? 'nothing'}` : 'ok'
+  return asked.do === 'get' ? `got ${outcome.value ?? 'NIL'}` : 'ok'
 }

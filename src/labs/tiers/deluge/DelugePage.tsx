@@ -20,7 +20,7 @@ export function DelugePage({ rest, keep }: PageProps) {
   const set = (to: Partial<Place>) => change((old) => ({ ...old, ...to }))
   return (
     <Sheet
-      title="Why clusters"
+      title="Data growth"
       sentence={sentenceOf(place)}
       figure={({ height }) => (
         <Chart
@@ -31,7 +31,7 @@ export function DelugePage({ rest, keep }: PageProps) {
       )}
       table={<ChartTable picture={picture} />}
       tools={
-        <Segments label="Figure" options={FIGURES} value={place.show} onChange={(show) => set({ show })} />
+        <Segments label="Chart" options={FIGURES} value={place.show} onChange={(show) => set({ show })} />
       }
       rail={<DelugeRail place={place} onChange={set} />}
       foot={<Sources />}

@@ -6,25 +6,26 @@ import { yearly } from './growth.ts'
 export function Sources() {
   return (
     <>
-      <Section title="Published">
+      <Section title="Published figures">
         <p>
-          A disk of 1990 held 1,370 MB and read 4.4 MB/s; some 20 years later, 1 TB and 100 MB/s (Tom White,{' '}
-          <cite>Hadoop: The Definitive Guide</cite>): that is {START.disk_percent} % and {START.rate_percent}{' '}
-          % a year. IDC forecast ten times the world’s data from 2006 to 2011: {START.data_percent} % a year.
+          In 1990 a typical disk stored 1,370 MB and read 4.4 MB/s. About 20 years later, it stored 1 TB and
+          read 100 MB/s (Tom White, <cite>Hadoop: The Definitive Guide</cite>). So capacity grew by{' '}
+          {START.disk_percent}% per year and read speed by {START.rate_percent}%. IDC forecast that the
+          world’s data would grow tenfold from 2006 to 2011, which is {START.data_percent}% per year.
         </p>
       </Section>
-      <Section title="Assumed">
+      <Section title="Assumptions">
         <p>
-          The size of the data in 2010. That every growth goes on unchanged, which flatters disks. Moore’s law
-          doubles in two years. A machine has one disk, and n machines read n times as fast: a pass takes D /
-          (n × r).
+          The data size in 2010 is an example. All growth rates stay constant, which is optimistic for disks.
+          Moore’s law doubles the number of transistors every two years. Each machine has one disk, and n
+          machines read n times as fast, so a full scan takes D / (n × r).
         </p>
       </Section>
-      <Section title="On the slide">
+      <Section title="Comparison with the slide">
         <p>
-          Slide 37 projects particle accelerators and DNA sequencers against Moore’s law from 2010 to 2015, on
-          a linear axis up to 60 times. Its curves are not drawn here. To reach the top of that axis, let the
-          data grow by {Math.round(yearly(60, 5))} % a year.
+          Slide 37 compares the data from particle accelerators and DNA sequencers with Moore’s law, from 2010
+          to 2015, on a linear axis that ends at 60×. Those curves are not drawn here. To reach 60× in five
+          years, set the data growth to {Math.round(yearly(60, 5))}% per year.
         </p>
       </Section>
     </>

@@ -1,7 +1,7 @@
 import { namesOf, Query, wholeNumbers } from '../../../ui/sheet/query.ts'
 import { type Growth, YEARS, yearly } from './growth.ts'
 
-export const FIGURES = { growth: 'Growth', size: 'Size', pass: 'One pass' } as const
+export const FIGURES = { growth: 'Growth', size: 'Data size', pass: 'Scan time' } as const
 
 export interface Place extends Growth {
   readonly year: number

@@ -10,32 +10,36 @@ export const delugeBeats: PageBeats = {
   beats: [
     {
       rest: at({ show: 'growth', year: 2015 }),
-      claim: 'If data grows *tenfold* in five years, Moore’s law falls behind: it makes 5.7 times.',
+      claim:
+        'The *data deluge*: in five years, data grows 10×, while Moore’s law gives only 5.7× as many transistors.',
       check: [
         { path: 'data_times', equals: 10 },
         { path: 'moore_times', equals: 5.7 },
       ],
       notes:
-        'Tenfold is IDC’s forecast for 2006 to 2011. All curves are projections at a constant rate, not measurements.',
+        'The tenfold growth is IDC’s forecast for 2006 to 2011. All curves are projections at a constant rate, not measurements.',
     },
     {
       rest: at({ show: 'size', year: 2016, machines: 1 }),
-      claim: 'What filled half a disk in 2010 no longer fits on the disk of *2016*.',
+      claim:
+        'Data grows faster than disks. A data set that filled half a disk in 2010 *no longer fits on one disk* in 2016.',
       check: [{ path: 'full_year', equals: 2016 }],
-      question: 'Would a larger disk help?',
+      question: 'Would a larger disk solve the problem?',
     },
     {
       rest: at({ machines: 1 }),
-      claim: 'From *2020* on, one machine takes longer than a day to read the data once.',
+      claim:
+        'Read speed grows even more slowly. From 2020, one machine needs *more than a day* to scan the data once.',
       check: [{ path: 'day_year', equals: 2020 }],
-      question: 'How long do 100 machines take?',
+      question: 'How long would 100 machines need?',
     },
     {
       rest: at({}),
-      claim: '100 machines read a hundredth each, and are done in *17 minutes*.',
+      claim:
+        'A cluster of 100 machines scans the same data in *17 minutes*, because each machine reads 1% of it in parallel.',
       check: [{ path: 'together_minutes', equals: 17 }],
       notes:
-        'This assumes equal parts and no time for coordination. MapReduce shows what a slow worker does to it.',
+        'This assumes that the data is split evenly and that coordination takes no time. The MapReduce lab shows the effect of one slow worker.',
     },
   ],
   draw: async (rest, size) =>

@@ -20,7 +20,7 @@ export function pictureOf(place: Place): Picture {
     title,
     y,
     x: {
-      label: 'year (projected, not measured)',
+      label: 'Year (projected, not measured)',
       scale: 'linear',
       from: FIRST_YEAR,
       to: LAST_YEAR,
@@ -50,17 +50,17 @@ function figureOf(place: Place): Omit<Picture, 'x'> {
   if (show === 'growth')
     return {
       title: 'Growth',
-      y: { label: `times as much as in ${FIRST_YEAR} (logarithmic)`, scale: 'log10' },
+      y: { label: `Growth factor since ${FIRST_YEAR} (log scale)`, scale: 'log10' },
       curves: [
         line('data', 'now', 0, (year) => increase(place.data_percent, year)),
         line('Moore’s law', 'cat-5', 3, (year) => increase(MOORE_percent, year)),
-        line('disk rate', 'cat-2', 1, (year) => increase(place.rate_percent, year)),
+        line('disk read speed', 'cat-2', 1, (year) => increase(place.rate_percent, year)),
       ],
     }
   if (show === 'size')
     return {
-      title: 'Size',
-      y: { label: 'data, and room for it (logarithmic)', scale: 'log10', text: bytesText },
+      title: 'Data size',
+      y: { label: 'Data size and disk capacity (log scale)', scale: 'log10', text: bytesText },
       curves: [
         line('data', 'now', 0, (year) => at(year).data_bytes),
         line('1 machine', 'cat-2', 1, (year) => at(year).disk_bytes),
@@ -68,13 +68,13 @@ function figureOf(place: Place): Omit<Picture, 'x'> {
       ],
     }
   return {
-    title: 'One pass',
-    y: { label: 'hours to read all data (logarithmic)', scale: 'log10' },
+    title: 'Scan time',
+    y: { label: 'Hours to read all the data (log scale)', scale: 'log10' },
     curves: [
       line('1 machine', 'cat-2', 1, (year) => at(year).alone_s / 3600),
       ...cluster((year) => at(year).together_s / 3600),
       {
-        name: 'a day',
+        name: 'one day',
         tone: 'reference',
         mark: 0,
         shape: 'line',

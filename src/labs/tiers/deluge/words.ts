@@ -8,17 +8,17 @@ export function sentenceOf(place: Place): string {
   const { data_bytes, disk_bytes, alone_s } = standingIn(place, year)
   if (show === 'growth') {
     const factor = (percent: number) => roundedText(increase(percent, year))
-    return `From ${FIRST_YEAR} to ${year} data grows by a factor of *${factor(place.data_percent)}*, chips by ${factor(MOORE_percent)}, and the rate of a disk by ${factor(place.rate_percent)}.`
+    return `From ${FIRST_YEAR} to ${year}, data grows *${factor(place.data_percent)}×*, transistor counts (Moore’s law) grow ${factor(MOORE_percent)}×, and disk read speed grows ${factor(place.rate_percent)}×.`
   }
   const first = firstYearShort(place, show === 'size' ? 'toHold' : 'toRead', 1)
   if (show === 'size') {
     const moment = first
-      ? `The first year in which it is too small: *${first}*`
-      : `It is large enough through ${LAST_YEAR}`
-    return `In ${year} there are ${bytesText(data_bytes)} of data, and one machine holds ${bytesText(disk_bytes)}. ${moment}.`
+      ? `The data first outgrows one machine in *${first}*`
+      : `One machine is enough through ${LAST_YEAR}`
+    return `In ${year}, the data size is ${bytesText(data_bytes)} and one machine stores ${bytesText(disk_bytes)}. ${moment}.`
   }
   const moment = first
-    ? `The first year in which a day is not enough: *${first}*`
-    : `A day is enough for it through ${LAST_YEAR}`
-  return `In ${year} one machine reads the ${bytesText(data_bytes)} of data in ${timeText(alone_s)}. ${moment}.`
+    ? `The scan first takes more than a day in *${first}*`
+    : `The scan takes at most a day through ${LAST_YEAR}`
+  return `In ${year}, one machine needs ${timeText(alone_s)} to scan ${bytesText(data_bytes)} of data. ${moment}.`
 }

@@ -2,6 +2,7 @@ import type { CopyState } from '../../../protocols/tiers/messages.ts'
 import { copiesOf } from '../../../protocols/tiers/names.ts'
 import type { Plan } from '../drawing/plan.ts'
 import type { Picture } from '../picture/picture.ts'
+import { FOUND_LABELS } from '../picture/words.ts'
 import styles from './figure.module.css'
 
 const WIDTH = 44
@@ -45,7 +46,7 @@ export function Caches({ picture: { frame, config, waits, load }, plan }: { pict
                   : undefined
             }
           >
-            {found}
+            {FOUND_LABELS[found]}
           </text>
         )}
         {hasWords && (

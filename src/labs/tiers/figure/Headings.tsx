@@ -13,29 +13,28 @@ export function Headings({
   return (
     <>
       <g className={styles.heading} transform="translate(0 12)">
-        <text>users</text>
+        <text>Users</text>
         {!isNarrow && (
           <text x={seats.get(BALANCER)?.x} textAnchor="middle">
-            balancer
+            Balancer
           </text>
         )}
         <text x={seats.get(WEBS[0])?.x} textAnchor="middle">
-          {isNarrow ? 'web' : 'web servers'}
+          {isNarrow ? 'Web' : 'Web servers'}
         </text>
         <text x={x.caches - 7} textAnchor="end">
-          {isWorded ? 'shards' : `${shards} shards`}
+          {isWorded ? 'Shards' : `${shards} shards`}
         </text>
-        {!isTiny && <text x={x.caches + 4}>caches</text>}
+        {!isTiny && <text x={x.caches + 4}>Caches</text>}
         {!isNarrow && isWorded && (
           <text x={x.shaft - 8} textAnchor="end">
-            asked
+            Reads
           </text>
         )}
-        <text x={x.waits}>{isNarrow ? 'waited, ms' : 'waited for the answer, ms'}</text>
       </g>
       <path className={styles.border} d={`M0 ${border}H${x.shaft + 12}`} />
-      <text y={border - 7}>first tier{!isNarrow && ': from memory'}</text>
-      <text y={border + 16}>second tier{!isNarrow && ': shielded'}</text>
+      <text y={border - 7}>First tier{!isNarrow && ': in memory'}</text>
+      <text y={border + 16}>Second tier{!isNarrow && ': on disk'}</text>
     </>
   )
 }

@@ -88,8 +88,8 @@ export function Nodes({
 }
 
 function doingOf(state: TiersState | undefined): string | undefined {
-  if (state?.role === 'index') return `${state.line.length} in line`
-  if (state?.role === 'database') return `${state.reads} read from disk`
-  if (state?.role === 'jobs') return state.input ? 'making an index' : 'in the background'
+  if (state?.role === 'index') return `queue length: ${state.line.length}`
+  if (state?.role === 'database') return `disk reads: ${state.reads}`
+  if (state?.role === 'jobs') return state.input ? 'rebuilding index' : 'idle'
   return undefined
 }

@@ -31,14 +31,17 @@ export function Tail({
   const isCut = tallies.some(({ percentiles_ms }) => (percentiles_ms.at(-2) ?? 0) > span_ms)
   const { isTiny } = plan
   const down = frame.addresses.filter((name) => frame.status(name) !== 'up').length
-  const aside = down > 0 ? `with ${down} down` : `formula: ${percentText(slowByFormula(config))}`
+  const aside =
+    down > 0
+      ? `${down} node${down === 1 ? '' : 's'} down`
+      : `predicted: ${percentText(slowByFormula(config))}`
   return (
     <>
       {hasDots &&
         tallies.map((tally, i) => {
           const lines = wordsOf(
             tally,
-            tallies.length === 1 ? '' : i > 0 ? 'hedged: ' : 'plain: ',
+            tallies.length === 1 ? '' : i > 0 ? 'Hedged: ' : 'Not hedged: ',
             aside,
             plan,
           ).slice(0, Math.max(1, Math.floor(height / 26)))
@@ -81,12 +84,14 @@ function wordsOf(
   { isTiny }: Plan,
 ): string[] {
   const share =
-    lost > 0 ? `${percentText(lost / (lost + answered))} lost` : `${percentText(slow / answered)} slow`
-  if (isTiny) return [share, `of ${numberText(answered + lost)}`]
+    lost > 0
+      ? `${percentText(lost / (lost + answered))} unanswered`
+      : `${percentText(slow / answered)} ${isTiny || name ? '' : 'took '}≥ ${SLOW_ms} ms`
+  if (isTiny) return [share, `${numberText(answered + lost)} requests`]
   return [
     name + share,
-    `of ${numberText(answered + lost)} requests`,
-    misses > 0 ? `${percentText(hits / (hits + misses))} hits` : aside,
+    `${numberText(answered + lost)} requests sent`,
+    misses > 0 ? `hit rate: ${percentText(hits / (hits + misses))}` : aside,
   ]
 }
 

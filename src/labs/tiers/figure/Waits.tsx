@@ -14,8 +14,18 @@ export function Waits({
   xOf(ms: number): number
 }) {
   const latest_ms = Math.max(...waits.map(({ to_ms }) => to_ms))
+  // The bars end at the web server. The user's latency also includes the two hops back, so it is shown separately.
+  const total = operation?.returned_us === undefined ? undefined : `${Math.round(elapsed_ms)} ms`
   return (
     <>
+      <g className={styles.heading} transform="translate(0 12)">
+        {!(plan.isNarrow && total) && <text x={plan.x.waits}>Reply time (ms)</text>}
+        {total && (
+          <text x={plan.width} textAnchor="end">
+            {plan.isTiny ? 'Total:' : 'User waited'} {total}
+          </text>
+        )}
+      </g>
       <path className={styles.rule} d={`M${xOf(0)} ${HEAD}V${plan.border - 6}`} />
       {operation && <path className={styles.way} d={`M${xOf(elapsed_ms)} ${HEAD}V${plan.border - 6}`} />}
       {[...grouped(waits, ({ shard }) => shard)].map(([shard, row]) => {

@@ -16,7 +16,7 @@ export function LoadPane() {
   const tally = useCrowds(({ own }) => own.tallies.at(-1))
   return (
     cloud && (
-      <section className={styles.pane} aria-label="Load of many requests">
+      <section className={styles.pane} aria-label="Load test results">
         <div className={styles.load}>{tally && <Load tally={tally} />}</div>
         <Playing whose="own" crowds={crowdsOf(cloud.scenario, cloud.frame)} label="Run again" />
       </section>
@@ -32,10 +32,10 @@ function Load({
   const asked = hits + misses
   const most = Math.max(...load)
   const figures = [
-    { id: 'hitRate', label: 'hit rate', value: percentText(hits / asked) },
-    { id: 'databaseReads', label: 'db reads', value: numberText(databaseReads) },
-    { id: 'p99', label: '99 % in', value: `${percentiles_ms[98]?.toFixed(0) ?? '–'} ms` },
-    { id: 'complete', label: 'complete', value: percentText((answered - incomplete) / sent) },
+    { id: 'hitRate', label: 'Hit rate', value: percentText(hits / asked) },
+    { id: 'databaseReads', label: 'Disk reads', value: numberText(databaseReads) },
+    { id: 'p99', label: 'p99 latency', value: `${percentiles_ms[98]?.toFixed(0) ?? '–'} ms` },
+    { id: 'complete', label: 'Full pages', value: percentText((answered - incomplete) / sent) },
   ]
   return (
     <>
@@ -48,10 +48,10 @@ function Load({
         ))}
       </dl>
       <p>
-        Busiest shard: <b>{percentText(most / asked)}</b> of {numberText(asked)} asks.
-        {refused > 0 && ` The index dropped ${numberText(refused)}.`}
+        The busiest shard received <b>{percentText(most / asked)}</b> of {numberText(asked)} reads.
+        {refused > 0 && ` The index dropped ${numberText(refused)} lookups.`}
       </p>
-      <div className={styles.bars} role="img" aria-label={`Asks of each shard: ${load.join(', ')}`}>
+      <div className={styles.bars} role="img" aria-label={`Reads per shard: ${load.join(', ')}`}>
         {load.map((one, i) => (
           <span key={i} style={{ height: `${(100 * one) / Math.max(1, most)}%` }}>
             {(load.length <= MOST_NAMED || i === 0 || i === load.length - 1) && <i>{i + 1}</i>}

@@ -15,8 +15,8 @@ export function Playing({ whose, crowds, label }: { whose: Whose; crowds: readon
         {state === 'playing' ? 'Stop' : label}
       </Button>
       {state === 'failed'
-        ? 'They could not be played.'
-        : (sent > 0 || state === 'playing') && `${numberText(sent)} of ${numberText(all)}`}
+        ? 'The load test failed to run.'
+        : (sent > 0 || state === 'playing') && `${numberText(sent)} of ${numberText(all)} sent`}
     </p>
   )
 }

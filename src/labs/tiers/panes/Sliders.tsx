@@ -8,25 +8,25 @@ import styles from './panes.module.css'
 const COUNTS = [1, 2, 3, 4, 6, 8, 12, 16, 32, 50, 100, 200]
 
 const SLIDERS = [
-  { name: 'fanOut', letter: 'k', words: 'shards asked', stops: COUNTS, text: String },
+  { name: 'fanOut', letter: 'k', words: 'Fan-out', stops: COUNTS, text: String },
   {
     name: 'slow',
     letter: 'p',
-    words: 'slow answers',
+    words: 'Slow replies',
     stops: [0, 0.0001, 0.001, 0.01, 0.02, 0.05, 0.1, 0.25],
     text: oddsText,
   },
   {
     name: 'hedge_ms',
     letter: 'h',
-    words: 'hedge after',
+    words: 'Hedge after',
     stops: [0, 10, 20, 30, 40, 60, 80],
     text: (ms: number) => (ms > 0 ? `${ms} ms` : 'never'),
   },
-  { name: 'shards', letter: 'n', words: 'shards', stops: COUNTS, text: String },
-  { name: 'replicas', letter: 'r', words: 'copies of each', stops: [1, 2, 3], text: String },
-  { name: 'cacheSize', letter: 'c', words: 'cache size', stops: [0, 1, 2, 5, 10, 20, 50, 100], text: String },
-  { name: 'skew', letter: 's', words: 'popularity skew', stops: [0, 0.5, 1, 1.5, 2, 3], text: String },
+  { name: 'shards', letter: 'n', words: 'Shards', stops: COUNTS, text: String },
+  { name: 'replicas', letter: 'r', words: 'Replicas', stops: [1, 2, 3], text: String },
+  { name: 'cacheSize', letter: 'c', words: 'Cache size', stops: [0, 1, 2, 5, 10, 20, 50, 100], text: String },
+  { name: 'skew', letter: 's', words: 'Popularity skew', stops: [0, 0.5, 1, 1.5, 2, 3], text: String },
 ] as const
 
 /** Each change runs the one request and the thousands again. */
@@ -35,7 +35,7 @@ export function Sliders() {
   if (cloud === undefined) return null
   const least = leastFor(cloud.scenario)
   return (
-    <section className={styles.sliders} aria-label="Sizes of the cloud">
+    <section className={styles.sliders} aria-label="Parameters">
       {SLIDERS.map(({ name, letter, words, stops, text }) => {
         const value = cloud.config[name]
         const values = [...new Set([...stops, value])]

@@ -24,16 +24,16 @@ export function TailPane() {
   const { hits = 1, misses = 0 } = own.tallies[0] ?? {}
   const missed = misses / (hits + misses)
   return (
-    <section className={styles.pane} aria-label="Slow requests">
+    <section className={styles.pane} aria-label="Tail latency">
       <TwinTable
-        caption={`Requests that take ${SLOW_ms} ms or more, not hedged`}
-        titles={['k', 'p', 'formula', 'run']}
+        caption={`Requests that take ≥ ${SLOW_ms} ms, without hedging`}
+        titles={['k', 'p', 'Predicted', 'Measured']}
       >
         {[cloud, ...examples].map(({ config }, i) => (
           <Row
             key={i}
             cells={[
-              `${i === 0 ? 'here, ' : ''}${numberText(config.fanOut)}`,
+              `${numberText(config.fanOut)}${i === 0 ? ' (this run)' : ''}`,
               oddsText(config.slow),
               percentText(slowByFormula(config)),
               measured(tallies[i]),
@@ -43,10 +43,10 @@ export function TailPane() {
       </TwinTable>
       <p>
         {missed > 0
-          ? `${percentText(missed)} of the asks miss the cache, and are slow too: 1 − (1 − p)^k leaves them out.`
-          : 'The formula is 1 − (1 − p)^k, without crashes and cache misses.'}
+          ? `The prediction 1 − (1 − p)^k ignores cache misses. Here ${percentText(missed)} of the reads miss, which adds latency.`
+          : 'The prediction 1 − (1 − p)^k ignores crashes and cache misses.'}
       </p>
-      <Playing whose="published" crowds={examples} label="Run 100 and 2,000" />
+      <Playing whose="published" crowds={examples} label="Measure k = 100 and 2,000" />
       <div className={styles.curves}>
         <Chart picture={formulaPicture(cloud.config.slow, examples)} height={90} small />
       </div>

@@ -13,7 +13,7 @@ export function TiersInspector() {
   if (cloud === undefined) return null
   const state = cloud.frame.state(name)
   const narrow = <TiersActions config={cloud.config} />
-  if (state === undefined) return <EmptyInspector hint="Choose a node to see its state." narrow={narrow} />
+  if (state === undefined) return <EmptyInspector hint="Select a node to see its state." narrow={narrow} />
   return (
     <Inspector
       address={name}

@@ -5,21 +5,24 @@ export const TITLES: Readonly<Record<TiersState['role'], string>> = {
   user: 'User',
   balancer: 'Load balancer',
   web: 'Web server',
-  copy: 'Copy',
+  copy: 'Replica',
   index: 'Index',
   database: 'Database',
   jobs: 'Background jobs',
 }
 
+/** The result of a web server's message to a replica. */
+export const FOUND_LABELS = { hit: 'hit', old: 'stale', miss: 'miss', put: 'put', lost: 'lost' } as const
+
 export const percentText = (share: number): string =>
-  Number.isFinite(share) ? `${(100 * share).toFixed(1)} %` : '–'
+  Number.isFinite(share) ? `${(100 * share).toFixed(1)}%` : '–'
 
 const updatedField = (versions: Versions): StateField => ({
   id: 'updated',
-  label: 'updated',
+  label: 'updated keys',
   value:
     Object.entries(versions)
-      .flatMap(([key, version]) => (version > 0 ? `${key}: v${version}` : []))
+      .flatMap(([key, version]) => (version > 0 ? `key ${key} (v${version})` : []))
       .join(', ') || 'none',
 })
 
@@ -35,27 +38,30 @@ export function fieldsOf(state: TiersState, { cacheSize }: TiersConfig): readonl
     case 'user':
       return []
     case 'balancer':
-      return [{ id: 'passed', label: 'passed', value: state.turn }]
+      return [{ id: 'passed', label: 'forwarded', value: state.turn }]
     case 'web': {
-      const open = state.open.map((one) => `${one.do}(${one.key}) lacks ${one.missing.length}`)
-      return [{ id: 'open', label: 'open', value: open.join(', ') || 'nothing' }]
+      const open = state.open.map(
+        (one) =>
+          `${one.do}(${one.key}) needs ${one.missing.length} more ${one.missing.length === 1 ? 'reply' : 'replies'}`,
+      )
+      return [{ id: 'open', label: 'pending', value: open.join(', ') || 'none' }]
     }
     case 'copy':
       return [
-        { id: 'cache', label: 'cache', value: `${state.cache.length} of ${cacheSize}` },
-        { id: 'lastUsed', label: 'last used', value: state.cache.slice(-5).reverse().join(', ') || 'none' },
+        { id: 'cache', label: 'cached', value: `${state.cache.length} of ${cacheSize} keys` },
+        { id: 'lastUsed', label: 'recent keys', value: state.cache.slice(-5).reverse().join(', ') || 'none' },
         updatedField(state.versions),
-        { id: 'hits', label: 'hits', value: `${state.hits} of ${state.hits + state.misses}` },
+        { id: 'hits', label: 'cache hits', value: `${state.hits} of ${state.hits + state.misses} reads` },
       ]
     case 'index':
       return [
-        { id: 'queued', label: 'in line', value: state.line.length },
+        { id: 'queued', label: 'queue length', value: state.line.length },
         { id: 'dropped', label: 'dropped', value: state.refused },
         updatedField(state.versions),
       ]
     case 'database':
-      return [{ id: 'reads', label: 'reads', value: state.reads }, updatedField(state.versions)]
+      return [{ id: 'reads', label: 'disk reads', value: state.reads }, updatedField(state.versions)]
     case 'jobs':
-      return [{ id: 'job', label: 'job', value: state.input ? 'a new index' : 'none' }]
+      return [{ id: 'job', label: 'job', value: state.input ? 'rebuilding the index' : 'none' }]
   }
 }

@@ -5,9 +5,9 @@ import { moneyText } from './words.ts'
 /** Three ways to pay, to scale: what is owned is solid, what is rented striped. */
 export function Bills({ costs: { owned, owning, renting, cheapest, turnedAway } }: { costs: Costs }) {
   const rows = [
-    { way: 'own', name: `own ${owned}${turnedAway > 0 ? ', too few' : ''}`, bill: owning },
-    { way: 'rent', name: 'rent all', bill: renting },
-    { way: 'both', name: `own ${cheapest.owned}, rent rest`, bill: cheapest },
+    { way: 'own', name: `Own ${owned}${turnedAway > 0 ? ' (too few)' : ''}`, bill: owning },
+    { way: 'rent', name: 'Rent all', bill: renting },
+    { way: 'both', name: `Own ${cheapest.owned}, rent the rest`, bill: cheapest },
   ]
   const most_ct = Math.max(1, ...rows.map(({ bill }) => total_ct(bill)))
   return rows.map(({ way, name, bill }) => (

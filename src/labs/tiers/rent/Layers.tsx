@@ -6,12 +6,12 @@ export function Layers() {
   return (
     <section className={styles.layers}>
       <div className={styles.key}>
-        <h2>Who runs which layer?</h2>
+        <h2>Who manages each layer?</h2>
         <p className={styles.layer} data-yours="true">
-          <span>you</span>
+          <span>You</span>
         </p>
         <p className={styles.layer}>
-          <span>the provider</span>
+          <span>The provider</span>
         </p>
       </div>
       {SERVICES.map((service) => (
@@ -22,7 +22,7 @@ export function Layers() {
           <div
             className={styles.stack}
             role="img"
-            aria-label={`You run ${yoursText(service)}. The provider runs ${providedText(service)}.`}
+            aria-label={`You manage: ${yoursText(service)}. The provider manages: ${providedText(service)}.`}
           >
             {service.layers.map((layer, depth) => (
               <div key={layer} className={styles.layer} data-yours={depth < service.yours} data-layer={layer}>

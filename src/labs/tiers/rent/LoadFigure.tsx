@@ -65,12 +65,12 @@ export function LoadFigure({
           className={styles.label}
           style={{ top: y(isNear ? Math.max(owned, cheapest.owned) : owned) - LABEL_px }}
         >
-          owned: {isNear ? `${owned}, cheapest: ${cheapest.owned}` : machinesText(owned)}
+          Owned: {isNear ? `${owned} (cheapest: ${cheapest.owned})` : machinesText(owned)}
         </b>
         {!isNear && (
           <b className={styles.label} style={{ top: y(cheapest.owned) - LABEL_px }}>
-            cheapest: own {cheapest.owned}
-            {isWide && ', rent what is above'}
+            Cheapest: own {cheapest.owned}
+            {isWide && ' machines and rent the rest'}
           </b>
         )}
         {card && (
@@ -83,14 +83,18 @@ export function LoadFigure({
           <Pencil size={15} aria-hidden="true" />
           {pointed === undefined
             ? isWide
-              ? 'draw the load'
-              : 'draw'
-            : `${spanOf(load).slots[pointed]}: ${load[pointed]}`}
+              ? 'Drag to draw the load'
+              : 'Draw'
+            : `${spanOf(load).slots[pointed]}: ${machinesText(load[pointed] ?? 0)}`}
         </span>
         <LoadPad load={load} slot={pointed ?? load.indexOf(peak)} onPoint={setPointed} onStroke={onStroke} />
         {/* The keys have the slider of the rail for this. */}
         <div className={styles.track} onPointerDown={drag} onPointerMove={drag} aria-hidden="true">
-          <span className={styles.handle} style={{ top: y(owned) }} title="Drag: machines owned">
+          <span
+            className={styles.handle}
+            style={{ top: y(owned) }}
+            title="Drag to change the number of machines owned"
+          >
             <i />
           </span>
         </div>

@@ -56,7 +56,7 @@ export function LoadPad({
       className={styles.pad}
       role="slider"
       tabIndex={0}
-      aria-label={`The load. Left and right choose the ${span.slot}, up and down change it`}
+      aria-label={`Load in machines. Use the left and right arrow keys to select the ${span.slot}, and the up and down arrow keys to change its load.`}
       aria-orientation="vertical"
       aria-valuemin={0}
       aria-valuemax={MOST_MACHINES}
@@ -74,7 +74,7 @@ export function LoadPad({
       onBlur={() => onPoint(undefined)}
       onKeyDown={press}
     >
-      <span>← → {span.slot}, ↑ ↓ machines, Shift ← → draws on</span>
+      <span>← → select {span.slot}, ↑ ↓ change load, Shift ← → copy load</span>
     </div>
   )
 }

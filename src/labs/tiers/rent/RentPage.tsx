@@ -37,7 +37,7 @@ export function RentPage({ rest, keep }: PageProps) {
     load: loadSentence(load, costs),
     even: `${breakEvenText(costs)}. ${usageText(costs)}`,
     layers:
-      'A hypervisor divides one machine among several systems. A provider can then run the lower layers, or all of them.',
+      'A hypervisor divides one physical machine into virtual machines. A cloud provider can then manage some or all of the layers.',
   }
   const figure = (room: Size) => {
     if (show === 'layers') return <Layers />
@@ -62,12 +62,12 @@ export function RentPage({ rest, keep }: PageProps) {
       tools={
         <>
           {presenting && (
-            <Segments label="Figure" options={FIGURES} value={show} onChange={(to) => set({ show: to })} />
+            <Segments label="Chart" options={FIGURES} value={show} onChange={(to) => set({ show: to })} />
           )}
           {show !== 'layers' && (
             <>
               <Segments
-                label="Time"
+                label="Time span"
                 options={{ day: 'Day', year: 'Year' }}
                 value={span}
                 onChange={(to) => to !== span && choose(to === 'day' ? 'sale' : 'shop')}
@@ -86,7 +86,7 @@ export function RentPage({ rest, keep }: PageProps) {
             disabled={place.owned === 'peak'}
             onClick={() => set({ owned: 'peak' })}
           >
-            Own for the peak
+            Own enough for the peak
           </Button>
         </>
       }

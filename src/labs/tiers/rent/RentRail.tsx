@@ -6,7 +6,7 @@ import { Bills } from './Bills.tsx'
 import { breakEvenPicture } from './breakEven.ts'
 import type { Costs, Plan } from './costs.ts'
 import { MOST_MACHINES, spanOf } from './loads.ts'
-import { breakEvenText, shareText, usageText } from './words.ts'
+import { breakEvenText, moneyText, shareText, usageText } from './words.ts'
 
 export function RentRail({
   plan,
@@ -21,10 +21,10 @@ export function RentRail({
   const { owned, use, turnedAway } = costs
   return (
     <>
-      <Section title="Machines, at prices that you assume">
+      <Section title="Machines and example prices">
         <Slider
           letter="n"
-          words="owned"
+          words="Machines owned"
           min={0}
           max={MOST_MACHINES}
           value={owned}
@@ -32,33 +32,33 @@ export function RentRail({
         />
         <Slider
           letter="o"
-          words="owning, an hour"
+          words="Own, per hour"
           max={DEAREST_ct}
           value={own_ct}
-          text={`${own_ct} ct`}
+          text={moneyText(own_ct)}
           onChange={(to) => onChange({ own_ct: to })}
         />
         <Slider
           letter="r"
-          words="renting, an hour"
+          words="Rent, per hour"
           max={DEAREST_ct}
           value={rent_ct}
-          text={`${rent_ct} ct`}
+          text={moneyText(rent_ct)}
           onChange={(to) => onChange({ rent_ct: to })}
         />
       </Section>
-      <Section title={`Cost of the ${spanOf(plan.load).name}`} isProjected>
+      <Section title={`Cost per ${spanOf(plan.load).name}`} isProjected>
         <Bills costs={costs} />
         <Figures
           rows={[
-            ['owned, but idle', owned === 0 ? 'none' : shareText(1 - use)],
-            ['requests turned away', turnedAway === 0 ? 'none' : shareText(turnedAway), turnedAway > 0],
+            ['Idle time of owned machines', owned === 0 ? 'none' : shareText(1 - use)],
+            ['Requests rejected', turnedAway === 0 ? 'none' : shareText(turnedAway), turnedAway > 0],
           ]}
         />
       </Section>
       <Section title={breakEvenText(costs)}>
         <p>
-          o / r = {shareText(costs.breakEven)}. {usageText(costs)}
+          Break-even: o / r = {shareText(costs.breakEven)}. {usageText(costs)}
         </p>
         <Chart picture={breakEvenPicture(plan, costs)} height={230} small />
       </Section>

@@ -6,7 +6,10 @@ export function RentTables({ load, owned }: { load: Load; owned: number }) {
   const { slot, slots } = spanOf(load)
   return (
     <>
-      <TwinTable caption={`Machines, with ${owned} owned`} titles={[slot, 'needed', 'idle', 'missing']}>
+      <TwinTable
+        caption={`Machines needed per ${slot}, with ${owned} owned`}
+        titles={['Time', 'Needed', 'Idle', 'Shortfall']}
+      >
         {load.map((need, i) => (
           <tr key={i}>
             <th scope="row">{slots[i]}</th>
@@ -16,7 +19,7 @@ export function RentTables({ load, owned }: { load: Load; owned: number }) {
           </tr>
         ))}
       </TwinTable>
-      <TwinTable caption="Who runs which layer" titles={['stack', 'you', 'the provider']}>
+      <TwinTable caption="Who manages each layer?" titles={['Model', 'You', 'The provider']}>
         {SERVICES.map((service) => (
           <tr key={service.name}>
             <th scope="row">{service.name}</th>

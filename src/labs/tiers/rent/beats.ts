@@ -11,35 +11,40 @@ export const rentBeats: PageBeats = {
   beats: [
     {
       rest: at({}),
-      claim: 'The peak is ten times the mean: to own for it is to pay for *ten times the use*.',
+      claim:
+        'The peak load is ten times the average. If you buy machines for the peak, they are *idle 90% of the time*.',
       check: [
         { path: 'peak', equals: 100 },
         { path: 'mean', equals: 10 },
         { path: 'idle_h', equals: 2160 },
       ],
-      question: 'What if one owns fewer?',
+      question: 'What happens if you buy fewer machines?',
       notes:
-        'Loads and prices are examples. A rented hour costs 2.5 times an owned one, and renting still wins.',
+        'The loads and prices are examples. Owning is a capital expense and renting an operating expense. A rented hour costs 2.5 times as much as an owned hour, but renting is still cheaper here.',
     },
     {
       rest: at({ owned: 24 }),
-      claim: 'With 24 machines, *32 %* of the requests are turned away.',
+      claim:
+        'Owned machines have no *elasticity*: 24 machines cannot scale up for the peak, so 32% of the requests are rejected.',
       check: [{ path: 'turnedAway', equals: 0.32 }],
     },
     {
       rest: at({ show: 'even' }),
-      claim: 'At 4 ct to own and 10 ct to rent, owning is cheaper *from 40 % use on*.',
+      claim:
+        '*Utility computing* is pay as you go. At $0.10 per hour to rent and $0.04 to own, owning wins only above 40% utilization.',
       check: [{ path: 'breakEven', equals: 0.4 }],
-      question: 'Which load uses its machines that much?',
+      question: 'What kind of load keeps its machines that busy?',
     },
     {
       rest: at({ load: LOADS.shop }),
-      claim: 'Over the year of a gift shop it is cheapest to *own 20* and rent what is above.',
+      claim:
+        'For a gift shop’s seasonal load, the cheapest plan is to *own 20 machines* and rent more on demand.',
       check: [{ path: 'cheapest.owned', equals: 20 }],
     },
     {
       rest: at({ load: LOADS.steady }),
-      claim: 'A steady load uses 93 % of its machines: *owning is cheaper*.',
+      claim:
+        'A steady load keeps its machines at 93% utilization, far above the break-even point, so *owning is cheaper*.',
       check: [
         { path: 'use', equals: 0.93 },
         { path: 'owningIsCheaper', equals: true },
@@ -47,7 +52,8 @@ export const rentBeats: PageBeats = {
     },
     {
       rest: at({ show: 'layers' }),
-      claim: 'Infrastructure, platform, software as a service: each leaves *fewer layers to you*.',
+      claim:
+        '*Virtualization*: a hypervisor runs several virtual machines. From IaaS to PaaS to SaaS, the provider manages more of the layers.',
       check: [{ path: 'yours', equals: [3, 4, 2, 1, 0] }],
     },
   ],

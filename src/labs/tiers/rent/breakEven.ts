@@ -1,6 +1,7 @@
 import type { Curve, Picture } from '../../../ui/chart/picture.ts'
 import { wholeNumbers } from '../../../ui/sheet/query.ts'
 import type { Costs, Plan } from './costs.ts'
+import { moneyText } from './words.ts'
 
 /** What an hour costs of a machine that is needed for a share of the time, owned and rented. */
 export function breakEvenPicture({ own_ct, rent_ct }: Plan, { use, owned }: Costs): Picture {
@@ -16,13 +17,19 @@ export function breakEvenPicture({ own_ct, rent_ct }: Plan, { use, owned }: Cost
     mark: 0,
   }
   return {
-    title: 'Cost by use',
-    x: { label: 'use', scale: 'linear', from: 0, to: 100, text: (percent) => `${Math.round(percent)} %` },
+    title: 'Cost by utilization',
+    x: {
+      label: 'Utilization',
+      scale: 'linear',
+      from: 0,
+      to: 100,
+      text: (percent) => `${Math.round(percent)}%`,
+    },
     y: {
-      label: 'a machine, an hour',
+      label: 'Cost per machine per hour',
       scale: 'linear',
       to: Math.max(own_ct + 1, rent_ct),
-      text: (ct) => `${ct} ct`,
+      text: moneyText,
     },
     curves: [
       { name: 'own', points: percents.map((x) => [x, own_ct]), shape: 'line', tone: 'now', mark: 0 },

@@ -26,14 +26,14 @@ const PLATFORM: readonly Layer[] = ['app', 'platform', 'guestOs', 'hypervisor', 
 export const SERVICES: readonly Service[] = [
   {
     name: 'Traditional',
-    example: 'your machine room',
+    example: 'Your data center',
     layers: ['app', 'hostOs', 'hardware'],
     yours: 3,
   },
-  { name: 'Virtualized', example: 'your machine room', layers: VIRTUAL, yours: 4 },
-  { name: 'Infrastructure as a service', example: 'Amazon EC2', layers: VIRTUAL, yours: 2 },
-  { name: 'Platform as a service', example: 'Google App Engine', layers: PLATFORM, yours: 1 },
-  { name: 'Software as a service', example: 'Gmail, Salesforce', layers: PLATFORM, yours: 0 },
+  { name: 'Virtualized', example: 'Your data center', layers: VIRTUAL, yours: 4 },
+  { name: 'Infrastructure as a service', example: 'IaaS: Amazon EC2', layers: VIRTUAL, yours: 2 },
+  { name: 'Platform as a service', example: 'PaaS: Google App Engine', layers: PLATFORM, yours: 1 },
+  { name: 'Software as a service', example: 'SaaS: Gmail, Salesforce', layers: PLATFORM, yours: 0 },
 ]
 
 /** Whether one machine has several of it side by side. */

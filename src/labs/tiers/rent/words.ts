@@ -8,7 +8,7 @@ export function shareText(share: number): string {
   const isNearAnEnd = share < 0.01 || (share > 0.99 && share < 1)
   // Both halves would be rounded up, and use and idleness add up to 101.
   const isHalf = (share * 100).toFixed(2).endsWith('.50')
-  return `${Number((share * 100).toFixed(isNearAnEnd || isHalf ? 2 : 0))}\u00a0%`
+  return `${Number((share * 100).toFixed(isNearAnEnd || isHalf ? 2 : 0))}%`
 }
 
 /** `$96`, `$19.06`, `$33,288`. */
@@ -19,16 +19,16 @@ export function moneyText(ct: number): string {
 
 export function loadSentence(load: Load, { peak, mean, owned, turnedAway }: Costs): string {
   const { name, when, slots } = spanOf(load)
-  if (peak === 0) return `Nothing is needed all ${name}. Draw a load.`
-  const need = `${when} ${slots[load.indexOf(peak)]} the load needs *${machinesText(peak)}*, on average ${roundedText(mean)}.`
+  if (peak === 0) return `The load is zero for the whole ${name}. Drag on the chart to draw a load.`
+  const need = `${when} ${slots[load.indexOf(peak)]} the load peaks at *${machinesText(peak)}*; the average is ${roundedText(mean)}.`
   if (owned < peak)
-    return `${need} To own ${owned} and rent none turns ${shareText(turnedAway)} of the requests away.`
+    return `${need} If you own ${owned} and rent none, ${shareText(turnedAway)} of the requests are rejected.`
   const times = roundedText(owned / mean)
-  return `${need} To own ${owned === peak ? 'enough for the peak' : owned} is to pay for ${times === '1' ? 'about what is used' : `${times} times the use`}.`
+  return `${need} If you own ${owned === peak ? 'enough for the peak' : owned}, you pay for ${times === '1' ? 'about as much as' : `${times} times what`} you use.`
 }
 
 export const breakEvenText = ({ breakEven }: Costs): string =>
-  breakEven < 1 ? `Owning is cheaper from ${shareText(breakEven)} use on` : 'Owning is never cheaper'
+  breakEven < 1 ? `Owning is cheaper above ${shareText(breakEven)} utilization` : 'Owning is never cheaper'
 
 export const usageText = ({ owned, use }: Costs): string =>
-  owned === 0 ? 'Nothing is owned.' : `This load uses ${shareText(use)} of what is owned.`
+  owned === 0 ? 'You own no machines.' : `With this load, utilization is ${shareText(use)}.`

@@ -72,11 +72,11 @@ export function Legend() {
       ))}
       <li>
         <i className={styles.box} data-third />
-        third party
+        third-party component
       </li>
       <li>
         <Play size={10} fill="currentColor" aria-hidden="true" />
-        has a lab
+        can be run in a lab
       </li>
     </ul>
   )

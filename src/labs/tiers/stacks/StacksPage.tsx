@@ -21,7 +21,7 @@ export function StacksPage({ rest, keep }: PageProps) {
   const leaveOut = (parts: readonly Part[]) => change((old) => ({ ...old, without: parts }))
   return (
     <Sheet
-      title="Two stacks"
+      title="Software stacks"
       sentence={sentenceOf(place)}
       figure={() => <StacksFigure place={place} onChoose={(to) => change((old) => ({ ...old, part: to }))} />}
       table={<StacksTables place={place} />}
@@ -31,7 +31,7 @@ export function StacksPage({ rest, keep }: PageProps) {
             <Button
               onClick={() => leaveOut(isGone ? without.filter((one) => one !== part) : [...without, part])}
             >
-              {isGone ? 'Put it back' : 'Take it away'}
+              {isGone ? 'Restore component' : 'Remove component'}
             </Button>
             {part.way && (
               <a className={`${buttons.button} ${buttons.solid} ${styles.way}`} href={`#/${part.way.path}`}>
@@ -52,19 +52,21 @@ export function StacksPage({ rest, keep }: PageProps) {
       }
       foot={
         <>
-          <Section title={`${part.name} stands on`}>
-            <p>{needsText(needsOf(part)) || 'The machines alone'}.</p>
+          <Section title={`${part.name} depends on`}>
+            <p>{needsText(needsOf(part)) || 'No other component'}.</p>
           </Section>
-          <Section title="It can carry">
-            <p>{listText(PARTS.filter((one) => standsOn(one, part))) || 'The programs of its users'}.</p>
+          <Section title="Components that depend on it">
+            <p>
+              {listText(PARTS.filter((one) => standsOn(one, part))) || 'None; applications use it directly'}.
+            </p>
           </Section>
-          <Section title="The same job is done by">
-            <p>{listText(counterpartsOf(part)) || 'No part of the other stack'}.</p>
+          <Section title="Equivalent components">
+            <p>{listText(counterpartsOf(part)) || 'None in the other stack'}.</p>
           </Section>
           <Section title="Source">
             <p>
-              Parts and layers are those of slides 41 to 46, of 2017. What needs what is simplified, and holds
-              within these stacks: Spark, Storm and Impala can also run without Yarn or Mesos.
+              The components and layers come from slides 41 to 46 (2017). The dependencies are simplified and
+              apply only within these stacks: Spark, Storm and Impala can also run without Yarn or Mesos.
             </p>
           </Section>
         </>

@@ -9,7 +9,7 @@ export function StacksTables({ place }: { place: Place }) {
     <TwinTable
       key={stack}
       caption={STACKS[stack]}
-      titles={['part', 'layer', 'what it does', 'stands on', 'same job', 'now', 'lab']}
+      titles={['Component', 'Layer', 'Purpose', 'Depends on', 'Equivalent', 'Status', 'Lab']}
     >
       {PARTS.filter((part) => part.stack === stack).map((part) => {
         const relation = relationOf(part, place)

@@ -10,33 +10,38 @@ export const stacksBeats: PageBeats = {
   beats: [
     {
       rest: 'part=processing',
-      claim: 'Both stacks have *three layers*: processing stands on resource management and storage.',
+      claim:
+        'A big data stack has *three layers*: the processing layer runs on the resource management layer and the storage layer.',
       check: [{ path: 'base', equals: ['resources', 'storage'] }],
     },
     {
       rest: 'part=hive',
-      claim: '*Hive* stands on HadoopMR, Yarn and HDFS. In BDAS, SparkSQL does its job.',
+      claim:
+        'In the Hadoop stack, *Hive* depends on HadoopMR, Yarn and HDFS. Its equivalent in the Berkeley stack (BDAS) is SparkSQL.',
       check: [
         { path: 'base', equals: ['mr', 'yarn', 'hdfs'] },
         { path: 'counterparts', equals: ['sql'] },
       ],
-      question: 'What stops without HadoopMR?',
+      question: 'Which components stop working without HadoopMR?',
     },
     {
       rest: 'part=mr&without=mr',
-      claim: 'Without HadoopMR only *Hive and Pig* stop: the others are engines of their own.',
+      claim:
+        'Without HadoopMR, only *Hive and Pig* stop working, because Storm, Impala and Giraph have their own execution engines.',
       check: [{ path: 'stopped', equals: ['hive', 'pig'] }],
-      question: 'And without Spark Core?',
-      notes: 'Giraph stands on Yarn here. It is often started as a MapReduce job that only has maps.',
+      question: 'Which components stop working without Spark Core?',
+      notes:
+        'In this diagram Giraph runs directly on Yarn. In practice it is often started as a map-only MapReduce job.',
     },
     {
       rest: 'part=spark&without=spark',
-      claim: 'BDAS has one engine for all: without Spark Core *8 parts* stop.',
+      claim: 'BDAS uses a single execution engine, so without Spark Core *8 components* stop working.',
       check: [{ path: 'stopped.length', equals: 8 }],
     },
     {
       rest: 'part=mesos',
-      claim: '*Mesos* does in BDAS what Yarn does in Hadoop: it shares the machines among frameworks.',
+      claim:
+        '*Mesos* is the resource manager of BDAS, as Yarn is for Hadoop: it shares the cluster’s machines among frameworks.',
       check: [{ path: 'counterparts', equals: ['yarn'] }],
     },
   ],

@@ -2,11 +2,11 @@ import type { Part } from './parts.ts'
 import { needsOf, type Place, type Relation, stopped, works } from './relations.ts'
 
 export const RELATIONS: Readonly<Record<Relation, string>> = {
-  chosen: 'chosen',
-  base: 'under it',
-  counterpart: 'same job',
-  gone: 'taken away',
-  stopped: 'stops',
+  chosen: 'selected',
+  base: 'dependency',
+  counterpart: 'equivalent',
+  gone: 'removed',
+  stopped: 'stops working',
 }
 
 /** `Hive, Pig and Impala`; empty where there are none. */
@@ -25,12 +25,12 @@ export function sentenceOf({ part, without }: Place): string {
   if (without.includes(part)) {
     const isBeside = ({ stack }: Part) => stack === part.stack
     const few = (parts: readonly Part[]) =>
-      parts.length > MOST_NAMES ? `${parts.length} parts` : listText(parts)
+      parts.length > MOST_NAMES ? `${parts.length} components` : listText(parts)
     const lost = stopped(without).filter(isBeside)
-    return `Take away ${few(without.filter(isBeside))}: *${few(lost) || 'nothing else'}* ${lost.length > 1 ? 'stop' : 'stops'}.`
+    return `Without ${few(without.filter(isBeside))}, *${few(lost) || 'no other component'}* ${lost.length > 1 ? 'stop' : 'stops'} working.`
   }
   const missing = needsOf(part).filter((any) => !any.some((one) => works(one, without)))
   return missing.length > 0
-    ? `*${part.name}* stops: it needs ${needsText(missing)}.`
+    ? `*${part.name}* stops working, because it needs ${needsText(missing)}.`
     : `*${part.name}* ${part.does}.`
 }

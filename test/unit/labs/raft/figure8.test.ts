@@ -58,7 +58,7 @@ test('of an address, what fits is kept and the rest is named', () => {
   expect(faults).toHaveLength(1)
   expect(faults).toMatchInlineSnapshot(`
     [
-      "“z” is no value for “part”.",
+      "“z” is not a valid value for “part”.",
     ]
   `)
 })

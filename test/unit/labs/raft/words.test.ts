@@ -45,8 +45,8 @@ test('a line that is left out, or put back, is told in a sentence', () => {
   expect(summaries[0]).toContain('99')
   expect(summaries).toMatchInlineSnapshot(`
     [
-      "“<title>”, but with seed 99 instead of 1, and without “keep votedFor”.",
-      "“<title>”, but with “keep votedFor” put back.",
+      "This is “<title>”, but with seed 99 instead of 1, and without “read votedFor from disk”.",
+      "This is “<title>”, but with “read votedFor from disk” restored.",
     ]
   `)
 })
@@ -59,7 +59,7 @@ test('the table of steps names what a client asks', () => {
   expect([start, request].map((step) => eventWords(step, raft))).toMatchInlineSnapshot(`
     [
       "S1 starts",
-      "A begins put x = 3",
+      "A starts put x = 3",
     ]
   `)
 })
@@ -72,6 +72,6 @@ test('a sweep draws no point for elections that were given up, and says so', asy
   expect(curves[0].points.map(([x]) => x)).toEqual([50])
   expect(curves.at(-1).points.map(([, y]) => y)).toEqual([10_000, 10_000])
   expect(curves.at(-1).source).toMatchInlineSnapshot(
-    `"no leader within 10 s. Beyond it, and not drawn: the median at 0; the 99th percentile at 0"`,
+    `"no leader within 10 s. These points lie above the cut-off and are not shown: the median at 0; the 99th percentile at 0"`,
   )
 })

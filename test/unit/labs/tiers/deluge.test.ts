@@ -28,7 +28,7 @@ test('S1: the first year in which a pass takes longer than a day follows from si
   expect(firstYearShort({ ...doubling, rate_mb_s: 10 }, 'toRead', 1)).toBe(2010)
   expect(firstYearShort({ ...doubling, data_percent: 0 }, 'toRead', 1)).toBeUndefined()
   expect(sentenceOf({ ...doubling, data_percent: 0 })).toMatchInlineSnapshot(
-    `"In 2020 one machine reads the 1 TB of data in 2.8 hours. A day is enough for it through 2030."`,
+    `"In 2020, one machine needs 2.8 hours to scan 1 TB of data. The scan takes at most a day through 2030."`,
   )
 })
 
@@ -36,7 +36,7 @@ test('S1: a faster disk postpones that year from 2020 to 2022, and 200 machines 
   const faster = { ...START, rate_mb_s: STOPS.rate_mb_s[STOPS.rate_mb_s.indexOf(START.rate_mb_s) + 1] }
   expect([START, faster].map((place) => firstYearShort(place, 'toRead', 1))).toEqual([2020, 2022])
   expect(sentenceOf(START)).toMatchInlineSnapshot(
-    `"In 2020 one machine reads the 48 TB of data in 1.2 days. The first year in which a day is not enough: *2020*."`,
+    `"In 2020, one machine needs 1.2 days to scan 48 TB of data. The scan first takes more than a day in *2020*."`,
   )
   const { together_s } = standingIn({ ...faster, machines: 200 }, faster.year)
   expect(together_s / 60).toBeCloseTo(4.2, 1)
@@ -50,7 +50,7 @@ test('the chart writes years as years and sizes with their units', () => {
     [2010, 100e12],
   ])
   expect(describe(picture)).toMatchInlineSnapshot(
-    `"Size: data, and room for it (logarithmic) over year (projected, not measured). data: 500 GB at 2010, 4.7 PB at 2030. 1 machine: 1 TB at 2010, 720 TB at 2030. 100 machines: 100 TB at 2010, 72 PB at 2030. 2020: at 2020."`,
+    `"Data size: Data size and disk capacity (log scale) versus Year (projected, not measured). data: from 500 GB at 2010 to 4.7 PB at 2030. 1 machine: from 1 TB at 2010 to 720 TB at 2030. 100 machines: from 100 TB at 2010 to 72 PB at 2030. 2020: vertical line at 2020."`,
   )
 })
 
@@ -59,5 +59,5 @@ test('the address keeps the values, and names those that no slider has', () => {
   expect(readAddress(formatPlace(place))).toEqual({ place, faults: [] })
   const refused = readAddress('machines=0')
   expect(refused).toEqual({ place: START, faults: [expect.stringContaining('machines')] })
-  expect(refused.faults[0]).toMatchInlineSnapshot(`"“0” is no value for “machines”."`)
+  expect(refused.faults[0]).toMatchInlineSnapshot(`"“0” is not a valid value for “machines”."`)
 })

@@ -33,10 +33,10 @@ test('K1: owning is cheaper than renting for the same work from the use on that 
   )
   const [cheap, dear] = [costsOf(START), costsOf({ ...START, own_ct: 10 })]
   expect([cheap.breakEven, dear.breakEven]).toEqual([0.4, 1])
-  expect(breakEvenText(cheap)).toMatchInlineSnapshot(`"Owning is cheaper from 40 % use on"`)
+  expect(breakEvenText(cheap)).toMatchInlineSnapshot(`"Owning is cheaper above 40% utilization"`)
   expect(breakEvenText(dear)).toMatchInlineSnapshot(`"Owning is never cheaper"`)
   expect(loadSentence(START.load, cheap)).toMatchInlineSnapshot(
-    `"At 20:00 the load needs *100 machines*, on average 10. To own enough for the peak is to pay for 10 times the use."`,
+    `"At 20:00 the load peaks at *100 machines*; the average is 10. If you own enough for the peak, you pay for 10 times what you use."`,
   )
 })
 
@@ -70,7 +70,7 @@ test('nothing needed, nothing owned, and one request in thousands are said as th
   const load = LOADS.sale.map(() => 0)
   expect(costsOf({ ...START, load })).toMatchObject({ use: 0, turnedAway: 0 })
   expect(loadSentence(load, costsOf({ ...START, load }))).toMatchInlineSnapshot(
-    `"Nothing is needed all day. Draw a load."`,
+    `"The load is zero for the whole day. Drag on the chart to draw a load."`,
   )
   expect(costsOf({ ...START, owned: 0 })).toMatchObject({ use: 0, turnedAway: 1 })
   expect([1 / 2400, 0.475, 0.999].map(shareText).map(Number.parseFloat)).toEqual([0.04, 47.5, 99.9])

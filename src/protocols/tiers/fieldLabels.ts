@@ -1,0 +1,20 @@
+/** Display names of the fields in the states of the cloud's nodes. */
+export const fieldLabels: Readonly<Record<string, string>> = {
+  turn: 'request number',
+  open: 'pending requests',
+  do: 'type',
+  kind: 'message type',
+  op: 'request ID',
+  tries: 'attempts',
+  missing: 'missing replies',
+  cache: 'cached keys',
+  hits: 'cache hits',
+  misses: 'cache misses',
+  isStalled: 'stalled',
+  line: 'queue',
+  web: 'web server',
+  asker: 'requester',
+  refused: 'dropped lookups',
+  reads: 'disk reads',
+  input: 'job input',
+}
