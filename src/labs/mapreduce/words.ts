@@ -72,7 +72,7 @@ export function nodeWords(world: World<MapReduceState>, address: string): string
       if (job === null) return 'no job yet'
       if (job.phase === 'failed') return `the job has failed: ${formatFailureCode(job.why)}`
       if (job.phase === 'splitting') return 'looking up the input blocks'
-      return `${job.mapsDone} of ${counted(job.maps.length, 'map task')} and ${job.reducesDone} of ${counted(job.reduces.length, 'reducer')} done`
+      return `${job.mapsDone}/${job.maps.length} maps, ${job.reducesDone}/${job.reduces.length} reducers done`
     }
     case 'namenode': {
       const files = Object.values(state.files)

@@ -1,17 +1,16 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import { RELEASED_LABELS } from './releasedLabels.ts'
-import { formatTask } from './words.ts'
 
 /** The milestones of MapReduce and HDFS. */
 export const milestones = defineMilestones(
   {
     inputWritten: () => 'Input in HDFS',
-    backupTask: (task: string) => `Backup of ${formatTask(task)}`,
-    rerunTask: (task: string) => `Re-execute ${formatTask(task)}`,
+    backupTask: (task: string) => `Backup of ${task}`,
+    rerunTask: (task: string) => `Re-execute ${task}`,
     mapsDone: () => 'Maps done',
     mapsDoneAgain: () => 'Maps done again',
     shuffleDone: () => 'Shuffle done',
-    reduceDone: (reducer: number) => `Reducer ${reducer} done`,
+    reduceDone: (reducer: number) => `r${reducer} done`,
     jobDone: () => 'Job done',
     jobFailed: () => 'Job failed',
     rerunJob: () => 'Job restarted',

@@ -143,7 +143,7 @@ function copyNext(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: Map
       ctx.explain?.({
         line: 'reduce.fetch',
         value: `m${map} on ${worker}`,
-        sends: say`asks ${node(worker)} for its partition from map task ${map}`,
+        sends: say`asks ${node(worker)} for partition ${a.task} of map task ${map}`,
       })
     }
   }

@@ -17,7 +17,7 @@ import { capsuleText, wayOf } from './places.ts'
 /** Height of a capsule and width of one of its characters, in pixels before zoom. */
 const CAPSULE = { height: 28, character: 9.05, padding: 22 } as const
 /** Longer words do not fit between the columns. */
-const MOST_CHARACTERS = 20
+const MOST_CHARACTERS = 16
 /** With more messages than this on their way, only the one that the frame is about and the next one have their words. */
 const MOST_WORDS = 10
 

@@ -53,8 +53,8 @@ export function ScanPage({ rest, keep }: PageProps) {
             <tr data-way="seek">
               <th scope="row">Random access</th>
               <td>
-                {countText(updated(update))} updates × ({SEEKS} seeks × {numberText(seek_ms)} ms + the record,
-                time to read and write one record)
+                {countText(updated(update))} updates × ({SEEKS} seeks × {numberText(seek_ms)} ms + time to
+                read and write one record)
               </td>
               <td>{timeText(seeking_s(update))}</td>
             </tr>

@@ -17,7 +17,7 @@ export const scanBeats: PageBeats = {
         { path: 'percent', equals: 1 },
         { path: 'seeking_days', equals: 35 },
       ],
-      question: 'Why can it be faster to rewrite the whole database than to update 1% of it?',
+      question: 'Could rewriting all records be faster?',
     },
     {
       rest: at({ percent: 100 }),
