@@ -16,7 +16,7 @@ function scenarioOf({ program: both, threads, rounds }: Values): ParseResult {
   const [program, variant] = String(both).split('-')
   const config = { program, variant, rounds, ...(threads !== 0 && { threads }) }
   return checkScenario(
-    { schema: SCHEMA, lab: 'threads', title: 'All orders', config, actions: [] },
+    { schema: SCHEMA, lab: 'threads', title: 'All interleavings', config, actions: [] },
     { threads: threadsFormat },
   )
 }
@@ -24,8 +24,9 @@ function scenarioOf({ program: both, threads, rounds }: Values): ParseResult {
 /** K8: what all interleavings of a program come to. */
 export const orders: Experiment = {
   name: 'threads/orders',
-  title: 'All orders of a program',
-  summary: 'In how many orders threads can run their lines, and how many of them go wrong.',
+  title: 'All interleavings of a program',
+  summary:
+    'Counts the interleavings of a multithreaded program, and how many of them end in an error or a deadlock.',
   parameters: [
     {
       kind: 'choice',
@@ -36,21 +37,21 @@ export const orders: Experiment = {
         Object.keys(PROGRAMS[name].variants).map((variant) => `${name}-${variant}`),
       ),
     },
-    count('threads', 'Threads of the kind that it has several of; 0 for its usual number.', 0, 7, 0),
-    count('rounds', 'How often each does its work.', 1, MOST_ROUNDS),
+    count('threads', 'Number of threads in the program’s main role; 0 uses the program’s default.', 0, 7, 0),
+    count('rounds', 'How many times each thread repeats its work.', 1, MOST_ROUNDS),
   ],
   figures: {
-    states: 'States that the threads can reach.',
-    results: 'Different results.',
-    orders: 'Orders of their lines; absent where runs can go round in circles.',
-    wrongOrders: 'Orders that end wrong, or in a deadlock.',
-    wrongByChance: 'How likely such an end is where chance chooses among the threads that can run.',
+    states: 'Number of reachable states.',
+    results: 'Number of distinct results.',
+    orders: 'Number of interleavings. Omitted if a run can loop forever.',
+    wrongOrders: 'Number of interleavings that end in an error or a deadlock.',
+    wrongByChance: 'Probability of an error or a deadlock if the scheduler picks threads at random.',
   },
   charts: [
     {
-      title: 'States by the fewest lines that lead to them',
-      x: { label: 'lines run', scale: 'linear' },
-      y: { label: 'states', scale: 'linear', from: 0 },
+      title: 'Reachable states by distance from the start',
+      x: { label: 'Lines executed (shortest path)', scale: 'linear' },
+      y: { label: 'States', scale: 'linear', from: 0 },
       kind: 'line',
       shows: ['states'],
     },
@@ -79,7 +80,7 @@ export const orders: Experiment = {
           ...head,
           summary: {},
           series: [],
-          note: `There are more than ${MOST_STATES.toLocaleString('en')} states. Take fewer threads or rounds.`,
+          note: `The program has more than ${MOST_STATES.toLocaleString('en')} states. Use fewer threads or rounds.`,
         }
       await rest(search.states / MOST_STATES)
     }
@@ -91,13 +92,13 @@ export const orders: Experiment = {
       wrongByChance: wrong.reduce((sum, one) => sum + Number(one.chance), 0),
     }
     const results = all.results.map(
-      (one) => `${formatOutcome(one.words)} (${one.count?.toLocaleString('en') ?? 'endlessly many'})`,
+      (one) => `${formatOutcome(one.words)} (${one.count?.toLocaleString('en') ?? 'infinitely many'})`,
     )
     return {
       ...head,
       summary: { states: all.states, results: all.results.length, ...counted },
       series: [{ name: 'states', points: all.levels.map(({ states }, level) => [level, states]) }],
-      note: `Results, with their orders: ${results.join('; ')}.`,
+      note: `Results, with the number of interleavings for each: ${results.join('; ')}.`,
     }
   },
 }

@@ -37,10 +37,10 @@ export function PathGrid({
   return (
     <figure>
       <figcaption>
-        <b>Every order is a path.</b>{' '}
+        <b>Each interleaving is a path.</b>{' '}
         {code.lines.has('add.lock')
-          ? 'The lock keeps it out of the square, where both have read.'
-          : 'In the square both have read: an update will be lost.'}
+          ? 'The lock keeps it out of the red area, where an update would be lost.'
+          : 'In the red area both threads have read the same value, so an update will be lost.'}
       </figcaption>
       <svg width={LEFT + WIDTH + 8} height={TOP + HEIGHT + 40} aria-hidden="true">
         <rect className={styles.square} {...from} width={to.x - from.x} height={to.y - from.y} rx={8} />

@@ -18,7 +18,7 @@ export function StatePane() {
         <table>
           <thead>
             <tr>
-              {['thread', 'holds', 'next'].map((title) => (
+              {['Thread', 'Holds', 'Next line'].map((title) => (
                 <th key={title} scope="col">
                   {title}
                 </th>

@@ -58,12 +58,12 @@ export function ThreadsParameters() {
   return (
     <ParameterBar
       label="Program"
-      title="Program: what the threads do, how many they are, and how often"
+      title="Choose the program, the number of threads and the number of rounds"
       run={<SeedStepper />}
       protocol={
         <>
           <Choice
-            label="program"
+            label="Program"
             options={TITLES}
             value={setup.program}
             onChange={(program) =>
@@ -72,7 +72,7 @@ export function ThreadsParameters() {
           />
           {min < max && (
             <Stepper
-              label={called}
+              label={called.replace(/^./, (first) => first.toUpperCase())}
               title={`Number of ${called}`}
               value={setup.threads}
               min={min}
@@ -82,8 +82,8 @@ export function ThreadsParameters() {
           )}
           {Code.of(setup).routines.some(({ rounds }) => rounds !== undefined) && (
             <Stepper
-              label="rounds"
-              title="How often each thread does its work"
+              label="Rounds"
+              title="How many times each thread repeats its work"
               value={setup.rounds}
               min={1}
               max={MOST_ROUNDS}
@@ -94,7 +94,7 @@ export function ThreadsParameters() {
       }
     >
       <Choice
-        label="variant"
+        label="Variant"
         options={variants}
         value={setup.variant}
         onChange={(variant) => edit('the variant', (old) => ({ ...old, variant }))}

@@ -97,13 +97,13 @@ function Stage({ picture }: { picture: Picture }) {
       layersInRow
       actionsStay
       actions={
-        <div className={styles.bar} role="group" aria-label="Who runs next?">
-          <span>Who runs next?</span>
+        <div className={styles.bar} role="group" aria-label="Choose the next thread">
+          <span>Run next:</span>
           {code.threads.map((name) => (
             // It keeps the focus when its thread comes to wait.
             <Button
               key={name}
-              aria-label={`Let ${name} run`}
+              aria-label={`Run thread ${name}`}
               aria-disabled={!ready.includes(name)}
               onClick={() => ready.includes(name) && letRun(name)}
             >
@@ -111,8 +111,12 @@ function Stage({ picture }: { picture: Picture }) {
             </Button>
           ))}
           {!isChallenge && (
-            <Button title="Chance chooses from here on" disabled={ready.length === 0} onClick={leaveToChance}>
-              Chance
+            <Button
+              title="Let the scheduler pick threads at random from now on"
+              disabled={ready.length === 0}
+              onClick={leaveToChance}
+            >
+              Random
             </Button>
           )}
           <LayerMenu layers={switches} inRow />

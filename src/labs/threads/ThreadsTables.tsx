@@ -8,7 +8,7 @@ export function ThreadsTables({ survey }: { survey: Survey }) {
     <TwinTables>
       <PlainTable
         caption="Threads"
-        titles={['thread', 'next', 'its own', 'holds', 'waits for']}
+        titles={['Thread', 'Next line', 'Local variables', 'Holds', 'Waits for']}
         rows={survey.threads.map((seen) => [
           seen.name,
           standingWords(survey, seen),
@@ -19,7 +19,7 @@ export function ThreadsTables({ survey }: { survey: Survey }) {
       />
       <PlainTable
         caption="Shared memory"
-        titles={['name', 'kind', 'now', 'who waits there']}
+        titles={['Name', 'Type', 'Value', 'Waiting threads']}
         rows={Object.entries(survey.code.shared).map(([name, { kind }]) => [
           name,
           kind === 'tally' ? 'count' : kind,

@@ -1,4 +1,4 @@
 export const LAYERS = [
-  { name: 'orders', label: 'all orders', on: true },
-  { name: 'table', label: 'as a table', on: false },
+  { name: 'orders', label: 'All interleavings', on: true },
+  { name: 'table', label: 'Table view', on: false },
 ] as const

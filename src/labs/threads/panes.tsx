@@ -1,6 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import { foreignProperties } from '../../protocols/threads/properties.ts'
-import { ringWords } from '../../protocols/threads/words.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Checks } from '../../ui/Checks.tsx'
@@ -26,9 +25,9 @@ export function ThreadsChecks() {
   const survey = usePicture()?.survey
   if (survey === undefined) return null
   const named: Readonly<Record<string, string>> = {
-    NoDeadlock: `Deadlock: ${survey.ring.length > 1 ? ringWords(survey.code) : 'nobody can run'}`,
-    NoLivelock: 'Livelock: each gives way',
-    NoRace: `A race for ${survey.race?.on}`,
+    NoDeadlock: `Deadlock: ${survey.ring.length > 1 ? 'circular wait' : 'no thread can run'}`,
+    NoLivelock: 'Livelock: all threads retry',
+    NoRace: `Data race on ${survey.race?.on}`,
   }
   return (
     <Checks
@@ -42,6 +41,6 @@ export function OrdersPane() {
   return useLayers(LAYERS).orders ? (
     <Orders />
   ) : (
-    <Button onClick={() => useView.getState().setLayer('orders', true)}>Try all orders</Button>
+    <Button onClick={() => useView.getState().setLayer('orders', true)}>Count all interleavings</Button>
   )
 }

@@ -39,14 +39,14 @@ export function turnsOf(steps: readonly Step<unknown>[]): Turn[] {
 }
 
 export const PHASES = {
-  ready: 'can run',
-  running: 'runs',
-  waiting: 'waits',
-  done: 'done',
+  ready: 'ready',
+  running: 'running',
+  waiting: 'blocked',
+  done: 'finished',
   killed: 'killed',
 } as const
 
-/** "waits for fork 2 of P2", or what it does next. */
+/** "waits for fork 2 (held by P2)", or what it does next. */
 export function standingWords(survey: Survey, seen: Seen): string {
   if (seen.phase === 'waiting') return `waits for ${waitWords(survey, seen)}`
   return seen.phase === 'ready' ? (survey.code.lineAt(seen.state)?.text.trim() ?? '') : PHASES[seen.phase]
@@ -68,7 +68,7 @@ export function cellWords({ code, memory }: Survey, name: string): string {
     case 'lock':
       return holder ?? 'free'
     case 'condition':
-      return queue.length === 0 ? 'none' : `${queue.length} wait`
+      return `${queue.length} waiting`
     case 'barrier':
       return `${queue.length} of ${value}`
     default:

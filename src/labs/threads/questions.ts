@@ -9,13 +9,14 @@ const askResult: Asker = (step, trace) => {
   const draft = askValue(step, trace)
   const line = procedureOf(step, trace)?.lines.find(({ id }) => id === runningLine(step))
   return (
-    draft && line && { ...draft, asks: say`${node(step.node)} runs ${call(line.text)}. What comes of it?` }
+    draft &&
+    line && { ...draft, asks: say`Thread ${node(step.node)} runs ${call(line.text)}. What is the result?` }
   )
 }
 
 const askTurn: Asker = (step, trace) => ({
   kind: 'line',
-  asks: say`It is the turn of ${node(step.node)}. Which line does it run?`,
+  asks: say`Thread ${node(step.node)} is scheduled next. Which line does it run?`,
   choices: (procedureOf(step, trace)?.lines ?? []).map(({ id, text }, i) => ({
     label: `${i + 1}: ${text}`,
     line: id,

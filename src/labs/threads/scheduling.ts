@@ -43,21 +43,25 @@ export const leaveToChance = (): boolean => betweenLines({ do: 'chance' })
 
 /** The scenario with this order in the place of its own, from the start. */
 export function takeOrder(order: readonly Address[]): void {
-  editScenario('the order', (old) => ({ ...old, actions: order.map((node) => ({ do: 'run', node })) }), 0)
+  editScenario(
+    'the interleaving',
+    (old) => ({ ...old, actions: order.map((node) => ({ do: 'run', node })) }),
+    0,
+  )
 }
 
 export function threadMenu({ threads }: Survey, name: string): MenuItem[] {
   const phase = threads.find((one) => one.name === name)?.phase
   return [
     {
-      label: `Let ${name} run`,
-      hint: 'One line; then you choose again',
+      label: `Run thread ${name}`,
+      hint: 'Runs one line, then waits for your next choice',
       disabled: phase !== 'ready',
       run: () => letRun(name),
     },
     {
-      label: 'Kill',
-      hint: 'What it holds stays taken',
+      label: 'Kill thread',
+      hint: 'Its locks are never released',
       disabled: phase === 'done' || phase === 'killed',
       run: () => betweenLines({ do: 'crash', node: name }),
     },

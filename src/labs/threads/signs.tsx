@@ -8,12 +8,14 @@ export const threadsSigns: readonly Sign[] = [
   {
     drawing: arrow(false),
     name: 'Waits for',
-    means: 'From a thread to the one that holds its lock, or to each that could let it go on.',
+    means:
+      'An arrow from a blocked thread to the holder of its lock, or to each thread that could unblock it.',
   },
-  { drawing: arrow(true), name: 'Deadlock', means: 'The waiting never ends.' },
+  { drawing: arrow(true), name: 'Deadlock', means: 'A red arrow shows a wait that can never end.' },
   {
     drawing: <path className={styles.waitsAt} d="M4 16H60" />,
-    name: 'Waits at',
-    means: 'From a thread to a lock, semaphore, condition or barrier.',
+    name: 'Blocked on',
+    means:
+      'A line from a blocked thread to the lock, semaphore, condition variable or barrier that blocks it.',
   },
 ]

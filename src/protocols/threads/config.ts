@@ -21,15 +21,20 @@ export const MOST_ROUNDS = 5
 const name = v.pipe(v.string(), v.maxLength(40, 'at most 40 characters'))
 
 export const threadsConfigSchema = fields({
-  program: about('The code that the threads run.', v.picklist(PROGRAM_NAMES)),
-  variant: v.optional(about('Which version of it. Without it: the first, which goes wrong.', name)),
-  threads: v.optional(
-    about('How many there are of the threads that the program has several of.', integer(1, 7)),
+  program: about('The program that the threads run.', v.picklist(PROGRAM_NAMES)),
+  variant: v.optional(
+    about('The variant of the program. The default is the first variant, which has a concurrency bug.', name),
   ),
-  rounds: v.optional(about('How often each does its work.', integer(1, MOST_ROUNDS)), 1),
+  threads: v.optional(
+    about(
+      'The number of threads in the program’s main role, such as philosophers or customers.',
+      integer(1, 7),
+    ),
+  ),
+  rounds: v.optional(about('How many times each thread repeats its work.', integer(1, MOST_ROUNDS)), 1),
   scheduler: v.optional(
     about(
-      'Who chooses the next thread once the actions are done: with "hand" the run stands still.',
+      'How threads are scheduled after the last action: "chance" picks them at random, and "hand" waits for the user.',
       v.picklist(['chance', 'hand']),
     ),
     'chance',
@@ -39,12 +44,12 @@ export const threadsConfigSchema = fields({
 export const threadsActionSchema = v.variant('do', [
   action(
     'run',
-    'The thread runs one line, if it can. With at_step it takes the place of the order that was to come.',
+    'Run one line of a thread, unless it is blocked or finished. With at_step, this replaces the rest of the scenario’s schedule.',
     {
-      node: about('The thread.', name),
+      node: about('The name of the thread.', name),
     },
   ),
-  action('chance', 'Chance chooses the next thread from here on.', {}),
+  action('chance', 'Schedule the threads at random from now on.', {}),
   ...commonActions(name),
 ])
 

@@ -35,7 +35,7 @@ export const threadsFormat: ScenarioFormat = {
     return [
       ...['loss', 'duplication'].flatMap((field) =>
         isObject(network) && sound(['network', field]) && network[field]
-          ? fault(`network.${field}`, '0, since threads share one machine', network[field])
+          ? fault(`network.${field}`, '0, because all threads run on one machine', network[field])
           : [],
       ),
       ...(Array.isArray(actions) ? (actions as Action[]) : []).flatMap((one, i) =>

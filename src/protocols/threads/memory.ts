@@ -13,7 +13,10 @@ export function memoryRole(code: Code): Role<Memory, ThreadsMessage, ThreadsTime
       for (const name of answer.woken)
         if (waitsAt(memory, name) === undefined) ctx.send(name, { kind: 'wake' })
       ctx.send(from, answer)
-      ctx.announce?.({ routine: true, says: say`Memory serves ${call(label(access))} of ${node(from)}` })
+      ctx.announce?.({
+        routine: true,
+        says: say`Shared memory performs ${call(label(access))} for thread ${node(from)}`,
+      })
     },
     onTimer() {},
     onCommand(memory, command, ctx) {
@@ -22,7 +25,7 @@ export function memoryRole(code: Code): Role<Memory, ThreadsMessage, ThreadsTime
       memory.isTakenOver = true
       ctx.announce?.({
         routine: true,
-        says: say`From here on ${command.by === 'hand' ? 'you choose' : 'chance chooses'} which thread runs`,
+        says: say`${command.by === 'hand' ? 'From now on, you choose which thread runs next' : 'From now on, the scheduler picks the next thread at random'}`,
       })
     },
   }

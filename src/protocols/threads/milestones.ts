@@ -6,8 +6,9 @@ import { RELEASED_LABELS } from './releasedLabels.ts'
 
 export const milestones = defineMilestones(
   {
-    block: (thread: Address) => `${thread} waits`,
-    violation: (violation: Violation) => OUTCOME_TEXTS[violation],
+    block: (thread: Address) => `${thread} blocks`,
+    violation: (violation: Violation) =>
+      OUTCOME_TEXTS[violation].replace(/^./, (first) => first.toUpperCase()),
   },
   RELEASED_LABELS,
 )

@@ -6,6 +6,7 @@ import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
 import { procedure } from '../listing.ts'
 import { Code, linesOf, PROGRAMS, setupOf } from './code.ts'
 import type { ThreadsConfig } from './config.ts'
+import { fieldLabels } from './fieldLabels.ts'
 import { threadsFormat } from './format.ts'
 import { memoryRole } from './memory.ts'
 import { threadsProperties } from './properties.ts'
@@ -34,6 +35,7 @@ export const threads: LabProtocol<ThreadsState, ThreadsMessage, ThreadsTimer, Th
   suite: threadsProperties,
   skipsAction,
   bookkeeping: ['setup', 'gaveWay', 'scheduler', 'isTakenOver'],
+  fieldLabels,
   listing: (scenario) =>
     Code.of(setupOf(scenario)).routines.map((routine) =>
       procedure(
@@ -81,7 +83,7 @@ export const threads: LabProtocol<ThreadsState, ThreadsMessage, ThreadsTimer, Th
   instructions,
   objections: ({ do: verb, node: name }, world) =>
     verb === 'run' && !new Survey(world).ready.includes(name as string)
-      ? [{ path: '', text: `${name} cannot run now.` }]
+      ? [{ path: '', text: `Thread ${name} cannot run now.` }]
       : [],
   unfinished(world) {
     const { memory, ready } = new Survey(world)
@@ -95,9 +97,9 @@ export const threads: LabProtocol<ThreadsState, ThreadsMessage, ThreadsTimer, Th
     confirms: ({ kind }) => kind !== 'mail',
     onlyOrders: (action) => action.do === 'run' || action.do === 'chance',
     allows: (action) => action.node !== MEMORY,
-    rules: ['Any thread that does not wait may run its next line, whatever order the scenario gives.'],
+    rules: ['Any thread that is not blocked may run next, regardless of the scenario’s schedule.'],
   }),
-  crashMeans: (name) => say`${node(name)} is killed. What it holds stays taken`,
+  crashMeans: (name) => say`Thread ${node(name)} is killed. Any locks that it holds are never released`,
   label,
   eventWords: ({ kind, node: name, from }) =>
     kind === 'timer' || (kind === 'message' && from === MEMORY) ? `${name} runs a line` : undefined,

@@ -5,18 +5,19 @@ import type { ThreadsState } from './state.ts'
 import { type Seen, Survey } from './survey.ts'
 import { threadsInWords } from './words.ts'
 
-/** What a thread waits for: "fork 2 of P2". */
+/** What a thread waits for: "fork 2 (held by P2)". */
 export function waitWords({ memory }: Survey, { waitsAt }: Seen): string {
   if (waitsAt === undefined) return 'a message'
   const holder = memory.cells[waitsAt]?.holder
-  return holder == null ? `“${waitsAt}”` : `${waitsAt} of ${holder}`
+  return holder == null ? `“${waitsAt}”` : `${waitsAt} (held by ${holder})`
 }
 
 /** Why a run ends with work left. That it waits for the user's choice is no trouble. */
 export function stuck(world: World<ThreadsState>): Stuck[] {
   const survey = new Survey(world)
   const { deadlocked, ring, ready } = survey
-  if (ring.length > 1) return [{ says: say`Deadlock: ${threadsInWords(ring)} wait in a ring, for ever` }]
+  if (ring.length > 1)
+    return [{ says: say`Deadlock: threads ${threadsInWords(ring)} wait for each other in a cycle` }]
   if (deadlocked.length > 0) {
     const waits = survey.threads
       .filter(({ name }) => deadlocked.includes(name))
@@ -27,6 +28,6 @@ export function stuck(world: World<ThreadsState>): Stuck[] {
     return [{ says: say`Deadlock: ${waits}` }]
   }
   return ready.length > 0 && survey.memory.scheduler === 'chance' && survey.memory.gaveWay.length > 0
-    ? [{ says: say`The run ends while ${threadsInWords(ready)} could try again and again` }]
+    ? [{ says: say`The run stops here, but threads ${threadsInWords(ready)} could keep retrying forever` }]
     : []
 }

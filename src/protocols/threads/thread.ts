@@ -31,7 +31,7 @@ export function threadRole(code: Code): Role<Thread, ThreadsMessage, ThreadsTime
   return {
     onCommand(thread, _start, ctx) {
       getReady(thread, ctx)
-      ctx.announce?.({ routine: true, says: say`${node(ctx.self)} is ready to run` })
+      ctx.announce?.({ routine: true, says: say`Thread ${node(ctx.self)} is ready to run` })
     },
     onRecover(thread, ctx) {
       if (thread.phase === 'ready') getReady(thread, ctx)
@@ -41,13 +41,13 @@ export function threadRole(code: Code): Role<Thread, ThreadsMessage, ThreadsTime
       if (message.kind === 'answer' && thread.phase === 'running') hear(code, thread, message, ctx)
       else if (message.kind === 'wake' && thread.phase === 'waiting') {
         ctx.announce?.({ routine: true })
-        finishLine(code, thread, NOTHING, say`stops waiting`, ctx)
+        finishLine(code, thread, NOTHING, say`is unblocked and can run again`, ctx)
       } else if (message.kind === 'mail') {
         thread.inbox.push({ from: from as string, value: message.value })
         if (thread.phase === 'waiting') receive(code, thread, ctx)
         else
           ctx.explain?.({
-            says: say`${call(label(message))} lies in the inbox of ${node(ctx.self)} until it is received`,
+            says: say`Thread ${node(ctx.self)} is not receiving yet, so the message ${call(label(message))} waits in its inbox`,
           })
       }
     },
@@ -69,13 +69,16 @@ function takeTurn(code: Code, thread: Thread, ctx: ThreadsContext): void {
     ctx.send(MEMORY, access)
     ctx.announce?.({
       routine: true,
-      says: say`${node(ctx.self)} has its turn and asks memory for ${call(label(access))}`,
+      says: say`Thread ${node(ctx.self)} is scheduled and starts ${call(label(access))} on shared memory`,
     })
   } else if (line.send) {
     const { to, ...content } = line.send(own)
     const mail = { kind: 'mail', ...content } as const
     ctx.send(to, mail)
-    ctx.explain?.({ sends: say`sends ${call(label(mail))} to ${node(to)}` })
+    ctx.explain?.({
+      says: say`Thread ${node(ctx.self)} calls send()`,
+      sends: say`sends the message ${call(label(mail))} to ${node(to)}`,
+    })
     finishLine(code, thread, NOTHING, [], ctx)
   } else if (line.receives) receive(code, thread, ctx)
   else finishLine(code, thread, NOTHING, [], ctx)
@@ -83,13 +86,13 @@ function takeTurn(code: Code, thread: Thread, ctx: ThreadsContext): void {
 
 function receive(code: Code, thread: Thread, ctx: ThreadsContext): void {
   const letter = thread.inbox.shift()
-  if (letter === undefined) block(thread, say`finds its inbox empty and waits for a message`, ctx)
+  if (letter === undefined) block(thread, say`calls receive() and blocks, because its inbox is empty`, ctx)
   else
     finishLine(
       code,
       thread,
       { ...NOTHING, ...letter },
-      say`receives ${letter.value} from ${node(letter.from)}`,
+      say`receives the value ${letter.value} from ${node(letter.from)}`,
       ctx,
     )
 }
@@ -105,8 +108,8 @@ function block(thread: Thread, words: Sentence, ctx: ThreadsContext): void {
   thread.phase = 'waiting'
   ctx.announce?.({
     line: thread.line as string,
-    value: 'waits',
-    says: say`${node(ctx.self)} ${words}`,
+    value: 'blocked',
+    says: say`Thread ${node(ctx.self)} ${words}`,
     milestone: milestones.block(ctx.self),
   })
 }
@@ -124,7 +127,7 @@ function finishLine(code: Code, thread: Thread, got: Got, words: Sentence, ctx: 
     ...(set && { value: Object.values(set).join(', ') }),
     ...(outcome !== undefined && { value: outcome ? 'yes' : 'no' }),
     ...(!line.send && {
-      says: say`${node(name)} ${line.says?.(own, got) ?? words}${violation ? say`: ${wrong(OUTCOME_TEXTS[violation])}` : ''}`,
+      says: say`Thread ${node(name)} ${line.says?.(own, got) ?? words}${violation ? say`. Error: ${wrong(OUTCOME_TEXTS[violation])}` : ''}`,
     }),
   })
   if (violation) {

@@ -7,7 +7,7 @@ export function label(message: ThreadsMessage): string {
     case 'access':
       return `${message.op}(${message.on}${message.value === undefined ? '' : `, ${message.value}`})`
     case 'answer':
-      return message.waits ? 'wait' : 'done'
+      return message.waits ? 'blocked' : 'done'
     case 'wake':
       return 'wake'
     case 'mail':
@@ -23,8 +23,8 @@ export function threadsInWords(names: readonly string[]): Sentence {
   ])
 }
 
-export const ringWords = ({ program }: Code): string =>
-  `each waits for the ${program.lockWord ?? 'lock'} of the next`
+const ringWords = ({ program }: Code): string =>
+  `each thread waits for another’s ${program.lockWord ?? 'lock'}`
 
 /** What a thread has done to memory, without its name. */
 export function accessWords(code: Code, thread: string, { op, on }: Access, answer: Answer): Sentence {
@@ -34,43 +34,44 @@ export function accessWords(code: Code, thread: string, { op, on }: Access, answ
   const others = threadsInWords(woken)
   switch (op) {
     case 'read':
-      return say`reads ${on} and finds ${change(String(value))}`
+      return say`reads ${change(String(value))} from the shared variable “${on}”`
     case 'write':
-      return say`${change(`writes ${value}`)} over the ${before} in ${on}`
+      return say`${change(`writes ${value}`)} to the shared variable “${on}”, which was ${before}`
     case 'add':
-      return say`changes ${on} ${change(`from ${before} to ${value}`)}`
+      return say`changes the shared variable “${on}” ${change(`from ${before} to ${value}`)}`
     case 'lock':
-      if (!waits) return say`${change(`takes ${lock}`)}`
-      if (holder === thread) return say`asks for ${lock}, which it holds: ${wrong('it waits for itself')}`
-      return say`asks for ${lock}, which ${node(holder as string)} holds${answer.closesRing ? say`. Now ${wrong(ringWords(code))}` : ', and waits'}`
+      if (!waits) return say`${change(`acquires ${lock}`)}`
+      if (holder === thread)
+        return say`requests ${lock}, which it already holds, so ${wrong('it blocks forever')}`
+      return say`requests ${lock} and blocks, because ${node(holder as string)} holds it${answer.closesRing ? say`. Deadlock: ${wrong(ringWords(code))}` : ''}`
     case 'try':
       return value === 1
-        ? say`tries ${lock} and ${change('gets it')}`
-        : say`tries ${lock} in vain: ${node(holder as string)} holds it`
+        ? say`tries to acquire ${lock} and ${change('succeeds')}`
+        : say`fails to acquire ${lock}, because ${node(holder as string)} holds it`
     case 'unlock':
       if (woken.length > 0)
-        return say`gives ${lock} back. ${others} has waited longest and ${change('gets it')}`
+        return say`releases ${lock}. Thread ${others} is first in the queue and ${change('acquires it')}`
       return holder === null
-        ? say`leaves ${change(`${lock} free`)}`
-        : say`cannot give ${lock} back: ${node(holder)} holds it`
+        ? say`${change(`releases ${lock}`)}`
+        : say`cannot release ${lock}, because ${node(holder)} holds it`
     case 'down':
       return waits
-        ? say`finds “${on}” at 0 and waits`
-        : say`counts “${on}” down ${change(`from ${before} to ${value}`)} and goes on`
+        ? say`blocks, because the semaphore “${on}” is 0`
+        : say`decrements the semaphore “${on}” ${change(`from ${before} to ${value}`)} and continues`
     case 'up':
       return woken.length > 0
-        ? say`gives one to “${on}”. ${others} has waited for it and ${change('goes on')}`
-        : say`counts “${on}” up ${change(`from ${before} to ${value}`)}`
+        ? say`signals the semaphore “${on}”, which ${change('unblocks')} thread ${others}`
+        : say`increments the semaphore “${on}” ${change(`from ${before} to ${value}`)}`
     case 'wait':
-      return say`sleeps${guard ? `, without lock ${guard},` : ''} until “${on}” is notified${woken.length > 0 ? say`. ${others} gets the lock` : ''}`
+      return say`${guard ? `releases lock ${guard} and ` : ''}waits on the condition variable “${on}”${woken.length > 0 ? say`. Thread ${others} acquires the lock` : ''}`
     case 'notify':
     case 'broadcast':
       if (woken.length === 0)
-        return say`notifies “${on}”, where nobody waits. A condition does not remember that`
-      return say`notifies “${on}” and ${change('wakes')} ${others}${guard ? `, who must get lock ${guard} again` : ''}`
+        return say`notifies the condition variable “${on}”. No thread is waiting, so the notification has no effect`
+      return say`notifies the condition variable “${on}” and ${change('wakes')} ${others}${guard ? `, which must acquire lock ${guard} again` : ''}`
     case 'arrive':
       return waits
-        ? say`reaches the barrier and waits for the others`
-        : say`is the last at the barrier, which ${change('opens')} for ${others} too`
+        ? say`reaches the barrier and waits for the other threads`
+        : say`is the last to reach the barrier, so ${change('the barrier opens')} and ${others} can continue`
   }
 }

@@ -116,7 +116,7 @@ function Middle({ survey, table: { x, y }, isSmall }: { survey: Survey; table: T
         <text className={styles.words} x={x} y={y + 18}>
           {survey.busy.length === 0
             ? survey.outcome && formatOutcome(survey.outcome.code)
-            : `${waiting} waiting, ${survey.ready.length} can run`}
+            : `${waiting} blocked, ${survey.ready.length} ready`}
         </text>
       )}
     </>

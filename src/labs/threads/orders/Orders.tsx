@@ -29,17 +29,21 @@ function Counted({ opened }: { opened: Opened }) {
   const { all, states } = useOrders(opened.scenario)
   const isTooLarge = states > MOST_STATES
   return (
-    <section className={styles.orders} aria-label="All orders" aria-busy={all === undefined && !isTooLarge}>
+    <section
+      className={styles.orders}
+      aria-label="All interleavings"
+      aria-busy={all === undefined && !isTooLarge}
+    >
       {all ? (
         <Results all={all} opened={opened} />
       ) : isTooLarge ? (
         <p>
-          These threads can be in more than {MOST_STATES.toLocaleString('en')} states. Take fewer threads or
-          rounds to count all orders here; “Experiments” goes further.
+          This program has more than {MOST_STATES.toLocaleString('en')} states. Use fewer threads or rounds,
+          or open “Experiments”, which has a higher limit.
         </p>
       ) : (
         <p className={styles.head}>
-          Trying all orders: {states.toLocaleString('en')} states
+          Counting interleavings: {states.toLocaleString('en')} states
           <Button onClick={() => useView.getState().setLayer('orders', false)}>Stop</Button>
         </p>
       )}
@@ -60,13 +64,13 @@ function Results({
   return (
     <>
       <h2>
-        {all.count === undefined ? 'Endlessly many orders' : `All ${amount(all.count)} orders`}
+        {all.count === undefined ? 'Infinitely many interleavings' : `All ${amount(all.count)} interleavings`}
         <small>
           {all.count === undefined
-            ? `${all.results.length === 0 ? 'all' : 'some'} go round in circles for ever: livelock`
+            ? `${all.results.length === 0 ? 'all' : 'some'} loop forever (livelock)`
             : all.results.some(({ isWrong }) => isWrong)
               ? ''
-              : 'none goes wrong'}
+              : 'all are correct'}
         </small>
       </h2>
       {all.results.map((result) => (
@@ -88,7 +92,7 @@ function Results({
         </div>
       ))}
       {!all.isListed && all.count !== undefined && all.results.length > 1 && (
-        <p>Chance prefers orders that leave it few choices.</p>
+        <p>A random scheduler does not make all interleavings equally likely.</p>
       )}
       {!all.isListed && <StateDots all={all} />}
     </>
@@ -110,19 +114,19 @@ function Head({
           {isWrong ? '✕' : '✓'} {words}
         </b>{' '}
         {count !== undefined && (
-          <span title="By chance each thread that can run is as likely to be next as any other, so some orders come more often than others">
-            in {amount(count)} {count === 1n ? 'order' : 'orders'}
-            {!isListed && `; by\u00a0chance\u00a0${PERCENT.format(chance)}`}
+          <span title="The probability assumes a scheduler that picks each ready thread with equal chance">
+            in {amount(count)} {count === 1n ? 'interleaving' : 'interleavings'}
+            {!isListed && `; probability\u00a0${PERCENT.format(chance)}`}
           </span>
         )}
       </p>
       {!isListed && (
         <Button
           data-control
-          aria-label={`Open one order: ${words}`}
+          aria-label={`Show an interleaving with this result: ${words}`}
           onClick={() => takeOrder(orders[0] ?? [])}
         >
-          Open one
+          Show one
         </Button>
       )}
     </div>

@@ -33,9 +33,13 @@ export const StateDots = memo(function StateDots({ all: { levels, states } }: { 
         )}
       </svg>
       <figcaption>
-        {states.toLocaleString('en')} states{each > 1 && `, ${each} to a dot`}, from the start on the left to
-        the end after {levels.length - 1} lines.{' '}
-        {wrong === 0 ? 'None is a bad end.' : wrong === 1 ? 'One is a bad end.' : `${wrong} are bad ends.`}
+        {states.toLocaleString('en')} reachable states{each > 1 && ` (${each} per dot)`}, from the start
+        (left) to {levels.length - 1} executed lines (right).{' '}
+        {wrong === 0
+          ? 'No final state is incorrect.'
+          : wrong === 1
+            ? 'One final state is incorrect.'
+            : `${wrong} final states are incorrect.`}
       </figcaption>
     </figure>
   )

@@ -7,12 +7,12 @@ const CHAIRS = 2
 /** Dijkstra's sleeping barber. A bell is not heard by who is about to sleep; a semaphore remembers. */
 export const barber: Program = {
   title: 'Sleeping barber',
-  variants: { bell: 'a bell', semaphores: 'semaphores' },
+  variants: { bell: 'Bell (notify)', semaphores: 'Semaphores' },
   threads: { called: 'customers', singular: 'customer', min: 1, usual: 3, max: 4 },
   promise: {
     name: 'AChairEach',
-    label: 'A chair for each',
-    meaning: 'No more customers wait than there are chairs.',
+    label: 'Every customer has a chair',
+    meaning: 'The number of waiting customers never exceeds the number of chairs.',
   },
   shared: ({ variant }) => ({
     ...(variant === 'bell'
@@ -45,7 +45,7 @@ export const barber: Program = {
           cut: {
             text: 'cut hair',
             access: adding('cuts', 1),
-            says: (_, { value }) => say`cuts hair: ${change(`haircut ${value}`)}`,
+            says: (_, { value }) => say`cuts a customer’s hair and completes ${change(`haircut ${value}`)}`,
           },
         },
       },
@@ -62,8 +62,8 @@ export const barber: Program = {
             test: { holds: (_, { value }) => value >= CHAIRS, otherwise: 'sit' },
           },
           leave: hasBell
-            ? { text: '  go away', says: () => say`finds no chair and goes away`, goto: 'end' }
-            : { text: '  unlock(m), go away', access: () => ({ op: 'unlock', on: 'm' }), goto: 'end' },
+            ? { text: '  leave', says: () => say`finds no free chair and leaves`, goto: 'end' }
+            : { text: '  unlock(m); leave', access: () => ({ op: 'unlock', on: 'm' }), goto: 'end' },
           sit: {
             text: 'seated = seated + 1',
             access: adding('seated', 1),

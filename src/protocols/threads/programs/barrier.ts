@@ -4,12 +4,12 @@ import { OUTCOME_CODES } from '../releasedCodes.ts'
 /** Work in phases: each thread needs what its neighbour has made in the same round. */
 export const barrier: Program = {
   title: 'Barrier',
-  variants: { none: 'no barrier', barrier: 'a barrier' },
+  variants: { none: 'No barrier', barrier: 'Barrier' },
   threads: { called: 'threads', min: 2, usual: 3, max: 4 },
   promise: {
     name: 'SameRound',
-    label: 'Parts of this round',
-    meaning: 'Every thread reads what its neighbour has written in the same round.',
+    label: 'Reads see the current round',
+    meaning: 'Every thread reads the value that its neighbor wrote in the same round.',
   },
   shared: ({ variant, threads }) => ({
     ...Object.fromEntries(numbered('part ', threads).map((name) => [name, { kind: 'variable' }])),

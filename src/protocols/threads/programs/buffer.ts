@@ -6,13 +6,13 @@ const SLOTS = 2
 
 /** Producers and consumers around a bounded buffer. */
 export const buffer: Program = {
-  title: 'Producer and consumer',
-  variants: { lockFirst: 'lock, then down', downFirst: 'down, then lock' },
+  title: 'Producer-consumer',
+  variants: { lockFirst: 'lock() before down()', downFirst: 'down() before lock()' },
   threads: { called: 'pairs', singular: 'pair', min: 1, usual: 1, max: 2 },
   promise: {
     name: 'BufferInBounds',
-    label: 'Buffer within bounds',
-    meaning: 'Nothing is put into a full buffer, or taken from an empty one.',
+    label: 'No overflow or underflow',
+    meaning: 'No producer adds to a full buffer, and no consumer takes from an empty buffer.',
   },
   shared: () => ({
     slots: { kind: 'semaphore', value: SLOTS, givenBy: 'consume' },
@@ -33,10 +33,10 @@ export const buffer: Program = {
         lines: {
           ...entry('slots'),
           put: {
-            text: 'put an item',
+            text: 'add an item to buffer',
             access: adding('buffer', 1),
             says: (_, { value }) =>
-              say`puts an item into the buffer, which ${change(`holds ${value} of ${SLOTS}`)}`,
+              say`adds an item to the buffer, so ${change(`${value} of its ${SLOTS} slots`)} ${value === 1 ? 'is' : 'are'} full`,
             wrong: (_, { value }) => value > SLOTS && 'bufferOverflow',
           },
           unlock: calling('unlock', 'm'),
@@ -51,10 +51,10 @@ export const buffer: Program = {
         lines: {
           ...entry('items'),
           take: {
-            text: 'take an item',
+            text: 'take an item from buffer',
             access: adding('buffer', -1),
             says: (_, { value }) =>
-              say`takes an item from the buffer, which ${change(`holds ${value} of ${SLOTS}`)}`,
+              say`takes an item from the buffer, so ${change(`${value} of its ${SLOTS} slots`)} ${value === 1 ? 'is' : 'are'} full`,
             wrong: (_, { value }) => value < 0 && 'bufferUnderflow',
           },
           unlock: calling('unlock', 'm'),

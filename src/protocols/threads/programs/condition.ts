@@ -4,12 +4,12 @@ import { OUTCOME_CODES } from '../releasedCodes.ts'
 /** Who is notified must get the lock again, as in pthreads: by then another may have taken what it waited for. */
 export const condition: Program = {
   title: 'Condition variable',
-  variants: { if: 'if before wait', while: 'while around wait' },
-  threads: { called: 'takers', singular: 'taker', min: 1, usual: 2, max: 3 },
+  variants: { if: 'Check with if', while: 'Check with while' },
+  threads: { called: 'consumers', singular: 'consumer', min: 1, usual: 2, max: 3 },
   promise: {
     name: 'TakesWhatIsThere',
-    label: 'Only items are taken',
-    meaning: 'No thread takes an item when there is none.',
+    label: 'Item count is never negative',
+    meaning: 'A consumer takes an item only if one is available.',
   },
   shared: () => ({
     m: { kind: 'lock' },
@@ -19,7 +19,7 @@ export const condition: Program = {
   routines: ({ variant, threads, rounds }) => [
     {
       name: 'give',
-      signature: 'give()',
+      signature: 'producer()',
       threads: ['G'],
       rounds: threads * rounds,
       lines: {
@@ -31,7 +31,7 @@ export const condition: Program = {
     },
     {
       name: 'take',
-      signature: 'take()',
+      signature: 'consumer()',
       threads: numbered('T', threads),
       rounds,
       lines: {

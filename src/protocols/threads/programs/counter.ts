@@ -5,12 +5,12 @@ import { counterCode } from '../releasedCodes.ts'
 /** The lost update. */
 export const counter: Program = {
   title: 'Shared counter',
-  variants: { plain: 'no lock', lock: 'a lock' },
+  variants: { plain: 'No lock', lock: 'With a lock' },
   threads: { called: 'threads', min: 2, usual: 2, max: 4 },
   promise: {
     name: 'NoLostUpdate',
     label: 'No update is lost',
-    meaning: 'Every write makes the counter greater by 1.',
+    meaning: 'Every write increases the counter by 1, so no increment is overwritten.',
   },
   shared: ({ variant }) => ({
     counter: { kind: 'variable' },
@@ -29,7 +29,7 @@ export const counter: Program = {
           text: 'r = r + 1',
           sets: ({ locals: { r = 0 } }) => ({ r: r + 1 }),
           says: ({ locals: { r } }) =>
-            say`adds 1 to its own copy: ${change(`r is ${r}`)}. No other thread sees that`,
+            say`increments its local variable: ${change(`r = ${r}`)}. Other threads cannot see this change`,
         },
         write: {
           text: 'counter = r',

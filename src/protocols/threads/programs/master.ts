@@ -4,13 +4,13 @@ import { OUTCOME_CODES } from '../releasedCodes.ts'
 
 /** Messages instead of memory: nothing is shared, and the order still matters. Slave i squares i + 1. */
 export const master: Program = {
-  title: 'Master and slaves',
-  variants: { arrival: 'filed by arrival', sender: 'filed by sender' },
-  threads: { called: 'slaves', min: 2, usual: 3, max: 4 },
+  title: 'Master-worker',
+  variants: { arrival: 'Store by arrival', sender: 'Store by sender' },
+  threads: { called: 'workers', min: 2, usual: 3, max: 4 },
   promise: {
     name: 'ResultsInPlace',
-    label: 'Results in their places',
-    meaning: 'The master files each result under the part that it was made of.',
+    label: 'Results are in the right slots',
+    meaning: 'The master stores each result in the slot of the worker that computed it.',
   },
   shared: () => ({}),
   routines({ variant, threads, rounds }) {
@@ -26,7 +26,7 @@ export const master: Program = {
         receives: true,
         sets: (_, got) => ({ [`r${place(got)}`]: got.value }),
         says: (_, got) =>
-          say`receives ${got.value} from ${node(got.from as string)} and ${change(`files it as r${place(got)}`)}`,
+          say`receives the result ${got.value} from ${node(got.from as string)} and ${change(`stores it in r${place(got)}`)}`,
         wrong: (_, got) => got.value !== (place(got) + 1) ** 2 && 'misplacedResult',
       }
     }
@@ -43,7 +43,7 @@ export const master: Program = {
       },
       {
         name: 'slave',
-        signature: 'slave()',
+        signature: 'worker()',
         threads: slaves,
         rounds,
         lines: {

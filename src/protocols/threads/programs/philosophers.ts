@@ -5,7 +5,7 @@ import { OUTCOME_CODES } from '../releasedCodes.ts'
 /** Dijkstra's dining philosophers. Fork i lies at the left hand of philosopher i. */
 export const philosophers: Program = {
   title: 'Dining philosophers',
-  variants: { left: 'all left first', oneRight: 'one right first', polite: 'all give way' },
+  variants: { left: 'Left fork first', oneRight: 'One starts right', polite: 'Release and retry' },
   threads: { called: 'philosophers', min: 2, usual: 5, max: 7 },
   lockWord: 'fork',
   shared: ({ threads }) =>
@@ -16,23 +16,23 @@ export const philosophers: Program = {
     type Fork = typeof left
     const using = (op: 'lock' | 'try' | 'unlock', fork: Fork) => (own: Own) => ({ op, on: fork.of(own) })
     const meal = (first: Fork, second: Fork): Routine['lines'] => ({
-      first: { text: `take ${first.text}`, access: using('lock', first) },
+      first: { text: `lock(${first.text})`, access: using('lock', first) },
       second:
         variant === 'polite'
           ? {
-              text: `if not try ${second.text}`,
+              text: `if not tryLock(${second.text})`,
               access: using('try', second),
               test: { holds: (_, { value }) => value === 0, otherwise: 'eat' },
             }
-          : { text: `take ${second.text}`, access: using('lock', second) },
+          : { text: `lock(${second.text})`, access: using('lock', second) },
       yield: variant === 'polite' && {
-        text: `  put ${first.text} back, retry`,
+        text: `  unlock(${first.text}); retry`,
         access: using('unlock', first),
         goto: 'first',
       },
-      eat: { text: 'eat', says: () => say`has both forks and ${change('eats')}` },
-      putSecond: { text: `put ${second.text} back`, access: using('unlock', second), canGo: true },
-      putFirst: { text: `put ${first.text} back`, access: using('unlock', first), canGo: true },
+      eat: { text: 'eat', says: () => say`holds both forks and ${change('eats')}` },
+      putSecond: { text: `unlock(${second.text})`, access: using('unlock', second), canGo: true },
+      putFirst: { text: `unlock(${first.text})`, access: using('unlock', first), canGo: true },
     })
     const names = numbered('P', threads)
     const usual = {

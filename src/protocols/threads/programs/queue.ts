@@ -7,12 +7,12 @@ const JOBS = 3
 /** Workers take the next job from a shared queue until it is empty. */
 export const queue: Program = {
   title: 'Work queue',
-  variants: { plain: 'no lock', lock: 'a lock' },
+  variants: { plain: 'No lock', lock: 'With a lock' },
   threads: { called: 'workers', min: 2, usual: 2, max: 4 },
   promise: {
     name: 'EachJobOnce',
     label: 'No job is done twice',
-    meaning: 'Each job of the queue goes to one worker.',
+    meaning: 'Each job in the queue is taken by only one worker.',
   },
   shared: ({ variant }) => ({
     ...(variant === 'lock' && { m: { kind: 'lock' } }),
@@ -37,10 +37,12 @@ export const queue: Program = {
           test: { holds: ({ locals: { j = 0 } }) => j > JOBS, otherwise: 'job' },
           goto: 'exit',
           says: ({ locals: { j = 0 } }) =>
-            j > JOBS ? say`finds the queue empty` : say`finds that there is a job ${j}`,
+            j > JOBS
+              ? say`finds that the queue is empty and stops`
+              : say`finds that job ${j} exists, so it continues`,
         },
         job: {
-          text: 'do job j, repeat',
+          text: 'do job j; repeat',
           access: ({ locals: { j } }) => ({ op: 'add', on: `job ${j}`, value: 1 }),
           says: ({ locals: { j } }) => say`${change(`does job ${j}`)}`,
           wrong: (_, { value }) => value > 1 && 'duplicateJob',

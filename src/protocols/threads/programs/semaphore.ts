@@ -7,12 +7,12 @@ const PLACES = 2
 /** A semaphore looks and takes in one step; a variable needs two. */
 export const semaphore: Program = {
   title: 'Semaphore',
-  variants: { variable: 'a variable', semaphore: 'a semaphore' },
+  variants: { variable: 'Plain variable', semaphore: 'Semaphore' },
   threads: { called: 'threads', min: 3, usual: 3, max: 5 },
   promise: {
     name: 'AtMostTwoInside',
-    label: 'At most two inside',
-    meaning: 'No more threads are in the room than it has places.',
+    label: 'At most two in the room',
+    meaning: 'No more than two threads are in the room at the same time.',
   },
   shared: ({ variant }) => ({
     free: { kind: variant === 'variable' ? 'variable' : 'semaphore', value: PLACES, givenBy: 'visit' },
@@ -28,7 +28,7 @@ export const semaphore: Program = {
         rounds,
         lines: {
           look: isPlain && {
-            text: 'if free ≤ 0: go away',
+            text: 'if free ≤ 0: return',
             access: reading('free'),
             test: { holds: (_, { value }) => value <= 0, otherwise: 'take' },
             goto: 'end',
@@ -38,13 +38,15 @@ export const semaphore: Program = {
           enter: {
             text: 'enter the room',
             access: adding('inside', 1),
-            says: (_, { value }) => say`enters the room, which now has ${change(`${value} inside`)}`,
+            says: (_, { value }) =>
+              say`enters the room, which now holds ${change(value === 1 ? '1 thread' : `${value} threads`)}`,
             wrong: (_, { value }) => value > PLACES && 'tooManyInside',
           },
           leave: {
             text: 'leave the room',
             access: adding('inside', -1),
-            says: (_, { value }) => say`leaves the room, which now has ${change(`${value} inside`)}`,
+            says: (_, { value }) =>
+              say`leaves the room, which now holds ${change(value === 1 ? '1 thread' : `${value} threads`)}`,
           },
           give: isPlain && { text: 'free = free + 1', access: adding('free', 1) },
           up: !isPlain && calling('up', 'free'),

@@ -9,20 +9,26 @@ const lacked = (i: number, which: 0 | 1) => THINGS[(i + which) % 3] as string
 /** The agent serves the smokers in turn. */
 const served = (round: number) => (round % 3) + 1
 
-const smoke: Line = { text: 'smoke', says: () => say`has all three things and ${change('smokes')}` }
+const smoke: Line = { text: 'smoke', says: () => say`has all three ingredients and ${change('smokes')}` }
 
 const ONE_BY_ONE: Readonly<Record<'agent' | 'smoker', Routine['lines']>> = {
   agent: {
-    first: { text: 'up(one thing)', access: ({ round }) => ({ op: 'up', on: lacked(served(round), 0) }) },
+    first: {
+      text: 'up(first ingredient)',
+      access: ({ round }) => ({ op: 'up', on: lacked(served(round), 0) }),
+    },
     second: {
-      text: 'up(another thing)',
+      text: 'up(second ingredient)',
       access: ({ round }) => ({ op: 'up', on: lacked(served(round), 1) }),
     },
     wait: calling('down', 'smoked'),
   },
   smoker: {
-    first: { text: 'down(one that i lacks)', access: ({ i }) => ({ op: 'down', on: lacked(i, 0) }) },
-    second: { text: 'down(the other one)', access: ({ i }) => ({ op: 'down', on: lacked(i, 1) }) },
+    first: { text: 'down(first missing ingredient)', access: ({ i }) => ({ op: 'down', on: lacked(i, 0) }) },
+    second: {
+      text: 'down(second missing ingredient)',
+      access: ({ i }) => ({ op: 'down', on: lacked(i, 1) }),
+    },
     smoke,
     tell: calling('up', 'smoked'),
   },
@@ -33,10 +39,10 @@ const BOTH: typeof ONE_BY_ONE = {
   agent: {
     lock: calling('lock', 'm'),
     lay: {
-      text: 'table = a pair',
+      text: 'table = next pair',
       access: ({ round }) => ({ op: 'write', on: 'table', value: served(round) }),
       says: (_, { value }) =>
-        say`lays ${change(`pair ${value}`)} on the table: ${lacked(value, 0)} and ${lacked(value, 1)}`,
+        say`puts ${change(`${lacked(value, 0)} and ${lacked(value, 1)}`)} (pair ${value}) on the table`,
     },
     call: calling('broadcast', 'laid'),
     unlock: calling('unlock', 'm'),
@@ -53,7 +59,7 @@ const BOTH: typeof ONE_BY_ONE = {
     take: {
       text: 'table = 0',
       access: () => ({ op: 'write', on: 'table', value: 0 }),
-      says: ({ i }) => say`takes ${change(`${lacked(i, 0)} and ${lacked(i, 1)}`)} at once`,
+      says: ({ i }) => say`takes ${change(`${lacked(i, 0)} and ${lacked(i, 1)}`)} in one atomic step`,
     },
     unlock: calling('unlock', 'm'),
     smoke,
@@ -64,7 +70,7 @@ const BOTH: typeof ONE_BY_ONE = {
 /** Patil's cigarette smokers. */
 export const smokers: Program = {
   title: 'Cigarette smokers',
-  variants: { oneByOne: 'one by one', both: 'both at once' },
+  variants: { oneByOne: 'Take one at a time', both: 'Take both at once' },
   threads: { called: 'smokers', min: 3, usual: 3, max: 3 },
   shared: ({ variant }) => ({
     ...(variant === 'both'
