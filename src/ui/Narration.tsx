@@ -106,9 +106,9 @@ function Piece({
   const mention = { 'data-mention': kind, 'data-text': text }
   if ('node' in segment)
     return first ? (
-      <NodeId isMention address={segment.node} tone={toneOf(segment.node)} />
+      <NodeId isMention address={segment.node} label={segment.label} tone={toneOf(segment.node)} />
     ) : (
-      <bdi {...mention}>{withShortWords(String(segment.node))}</bdi>
+      <bdi {...mention}>{withShortWords(segment.label ?? String(segment.node))}</bdi>
     )
   if ('call' in segment)
     return (

@@ -7,11 +7,14 @@ export type NodeTone = 'plain' | 'joining' | 'down' | 'faint'
 /** A node, drawn as itself inside a sentence, a table or the listing; the selected one has a second ring. */
 export function NodeId({
   address,
+  label,
   tone = 'plain',
   selected = false,
   isMention = false,
 }: {
   address: Address
+  /** Text to show in place of the address. */
+  label?: string | undefined
   tone?: NodeTone
   selected?: boolean
   /** It stands in a sentence, where it can be pointed at. */
@@ -23,7 +26,7 @@ export function NodeId({
       dir="auto"
       {...(isMention && { 'data-mention': 'node', 'data-text': address })}
     >
-      {address}
+      {label ?? address}
     </span>
   )
 }

@@ -17,7 +17,8 @@ export type OperationId = number
  */
 export type Segment =
   | string
-  | { readonly node: Address }
+  /** `label` is shown in place of the address. */
+  | { readonly node: Address; readonly label?: string }
   | { readonly call: string }
   | { readonly key: Address }
   | { readonly change: string }
@@ -139,7 +140,7 @@ export function plain(sentence: Sentence): string {
   return sentence
     .map((segment) => {
       if (typeof segment === 'string') return segment
-      if ('node' in segment) return String(segment.node)
+      if ('node' in segment) return segment.label ?? String(segment.node)
       if ('call' in segment) return segment.call
       if ('key' in segment) return `key ${segment.key}`
       return 'change' in segment ? segment.change : segment.wrong

@@ -8,6 +8,8 @@ export interface Part {
   outer(local: Address): Address
   /** Its own address of a node of the kernel; undefined where that is another part's. */
   inner(address: Address): Address | undefined
+  /** The name of a node in the part's own sentences, which already give its role: "w1" in "Agent w1". */
+  labelOf?(local: Address): string
 }
 
 /** What travels between the nodes of parts. */

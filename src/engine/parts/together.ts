@@ -63,8 +63,12 @@ function contextOf(part: Part, ctx: Context<Envelope, unknown>): PartContext<unk
 
 function outerNote<N extends Note>(part: Part, note: N): N {
   const { line, says, sends } = note
+  const outerNode = (local: Address) => ({
+    node: part.outer(local),
+    ...(part.labelOf && { label: part.labelOf(local) }),
+  })
   const renamed = (sentence: Sentence) =>
-    sentence.map((one) => (typeof one === 'object' && 'node' in one ? { node: part.outer(one.node) } : one))
+    sentence.map((one) => (typeof one === 'object' && 'node' in one ? outerNode(one.node) : one))
   return {
     ...note,
     ...(line && { line: `${part.name}/${line}` }),

@@ -23,7 +23,7 @@ export function StackActions({ picture }: { picture: Picture }) {
     return (
       <ActionForm
         label={label}
-        fields={[{ name: 'node', label: 'machine', kind: 'choice', options, initial }]}
+        fields={[{ name: 'node', label: 'Machine', kind: 'choice', options, initial }]}
         onSubmit={({ node = initial }) => switchMachine(verb, node)}
         {...opening(label)}
       />
@@ -36,12 +36,12 @@ export function StackActions({ picture }: { picture: Picture }) {
         Submit
       </Button>
       {ofMachine('Crash', 'crash')}
-      {ofMachine('Restart', 'recover')}
+      {ofMachine('Recover', 'recover')}
       <ActionForm
-        label="Get"
-        fields={[{ name: 'key', label: 'word', kind: 'text', initial: word }]}
+        label="Read"
+        fields={[{ name: 'key', label: 'Word', kind: 'text', initial: word }]}
         onSubmit={({ key }) => perform({ do: 'get', key })}
-        {...opening('Get')}
+        {...opening('Read')}
       />
       <LayerMenu layers={SWITCHES} inRow />
     </div>

@@ -21,27 +21,27 @@ export function StackParameters() {
   } = scenario.config as StackConfig
   const sizes = [
     [
-      'block copies',
-      'How many machines keep each block',
+      'HDFS replicas',
+      'Replication factor: the number of machines that store each block',
       'mapreduce',
       'replication',
       mapreduce.replication,
       count,
     ],
-    ['N', 'How many machines keep each count', 'quorum', 'n', quorum.n, Math.min(7, count)],
-    ['W', 'Acks that a put waits for', 'quorum', 'w', quorum.w, quorum.n],
-    ['R', 'Answers that a get waits for', 'quorum', 'r', quorum.r, quorum.n],
+    ['N', 'Number of replicas that store each word count', 'quorum', 'n', quorum.n, Math.min(7, count)],
+    ['W', 'Write quorum: acknowledgments that a write waits for', 'quorum', 'w', quorum.w, quorum.n],
+    ['R', 'Read quorum: replies that a read waits for', 'quorum', 'r', quorum.r, quorum.n],
   ] as const
   const clocks = [
-    ['MapReduce waits', 'mapreduce', 'timeout_s', mapreduce.timeout_s, [6, 10, 20, 30]],
-    ['agents report every', 'mesos', 'report_interval_s', mesos.report_interval_s, [1, 3, 5, 15]],
-    ['HDFS waits', 'mapreduce', 'datanode_timeout_s', mapreduce.datanode_timeout_s, [6, 15, 30, 60]],
-    ['Chord asks every', 'chord', 'stabilize_s', chord.stabilize_s, [1, 3, 5, 10]],
+    ['Worker timeout', 'mapreduce', 'timeout_s', mapreduce.timeout_s, [6, 10, 20, 30]],
+    ['Agent report interval', 'mesos', 'report_interval_s', mesos.report_interval_s, [1, 3, 5, 15]],
+    ['Datanode timeout', 'mapreduce', 'datanode_timeout_s', mapreduce.datanode_timeout_s, [6, 15, 30, 60]],
+    ['Stabilization interval', 'chord', 'stabilize_s', chord.stabilize_s, [1, 3, 5, 10]],
   ] as const
   return (
     <ParameterBar
       label="Protocol"
-      title="Protocol: copies, quorums, and how long each layer waits"
+      title="Set the replication factor, the quorum sizes and each layer’s timeout"
       run={<SeedStepper />}
       protocol={
         <>
@@ -69,8 +69,8 @@ export function StackParameters() {
       }
     >
       <Stepper
-        label="machines"
-        title="Number of machines; those that the script names stay"
+        label="Machines"
+        title="Number of machines. Machines that the scenario’s actions use cannot be removed"
         value={count}
         min={fewestMachines(scenario)}
         max={8}

@@ -12,16 +12,16 @@ export function StackTables({ picture }: { picture: Picture }) {
     <TwinTables>
       <PlainTable
         caption="Machines"
-        titles={['machine', ...LAYERS.map((layer) => TITLES[layer])]}
+        titles={['Machine', ...LAYERS.map((layer) => TITLES[layer])]}
         rows={picture.machines.map((one) => [
-          one.isUp ? one.name : `${one.name}, dead`,
+          one.isUp ? one.name : `${one.name} (crashed)`,
           ...LAYERS.map((layer) => cellWords(layer, one)),
         ])}
       />
       {picture.failure && (
         <PlainTable
-          caption={`What the death of ${picture.failure.machine} costs`}
-          titles={['layer', 'noticed after', 'why so late', 'lost', 'mended', 'whole after']}
+          caption={`Effects of the crash of ${picture.failure.machine}`}
+          titles={['Layer', 'Detected after', 'Failure detection', 'Lost', 'Repair', 'Recovered after']}
           rows={costsOf(picture).map(({ layer, when, why, lost = 'nothing', mended = '–', whole = '–' }) => [
             TITLES[layer],
             when,
@@ -34,7 +34,7 @@ export function StackTables({ picture }: { picture: Picture }) {
       )}
       <PlainTable
         caption="Layers"
-        titles={['layer', 'now']}
+        titles={['Layer', 'Status']}
         rows={LAYERS.map((layer) => [TITLES[layer], lines[layer].join(', ')])}
       />
     </TwinTables>

@@ -2,12 +2,16 @@ import type { LabContents } from '../lab.ts'
 
 export const contents: LabContents = {
   scenarios: [
-    { name: 'stack-word-count', title: 'Word count, through all layers', keywords: 'together hadoop rose' },
-    { name: 'stack-machine-dies', title: 'A machine dies in the job', keywords: 'failure notices repair' },
+    { name: 'stack-word-count', title: 'Word count through all layers', keywords: 'together hadoop rose' },
+    {
+      name: 'stack-machine-dies',
+      title: 'A machine crashes during the job',
+      keywords: 'failure detection repair dies',
+    },
     {
       name: 'stack-replica-dies',
-      title: 'A machine dies with the results',
-      keywords: 'failure replica owner',
+      title: 'A machine crashes after the job',
+      keywords: 'failure replica owner dies results',
     },
   ],
   pages: [],

@@ -25,24 +25,32 @@ export function nodeActions(node: Address, picture: Picture): MenuItem[] {
       isUp(frame, name)
         ? {
             label: `Crash ${name}`,
-            hint: 'It dies in all layers at once',
+            hint: 'Stops this machine’s node in every layer',
             run: () => switchMachine('crash', name),
           }
         : {
-            label: `Restart ${name}`,
-            hint: 'It comes back with what is on its disk',
+            label: `Recover ${name}`,
+            hint: 'Restarts the machine with the data on its disk',
             run: () => switchMachine('recover', name),
           },
     )
   else if (layer === 'mapreduce' && maySubmit(picture))
-    items.push({ label: 'Submit', hint: 'The client runs its job', run: () => perform({ do: 'submit' }) })
+    items.push({
+      label: 'Submit',
+      hint: 'The client submits its MapReduce job',
+      run: () => perform({ do: 'submit' }),
+    })
   if (layer === 'quorum') {
     const words = machines.find((one) => one.name === name)?.words ?? wordsPut(frame)
     for (const key of [...words.keys()].slice(0, MOST_WORDS))
-      items.push({ label: `Get “${key}”`, hint: '', run: () => perform({ do: 'get', key }) })
+      items.push({ label: `Read “${key}”`, hint: '', run: () => perform({ do: 'get', key }) })
   }
   return [
     ...items,
-    { label: `Open ${TITLES[layer]}`, hint: 'In its own lab, at this moment', run: () => zoomInto(layer) },
+    {
+      label: `Open ${TITLES[layer]}`,
+      hint: 'Shows this layer in its own lab, at the same step',
+      run: () => zoomInto(layer),
+    },
   ]
 }

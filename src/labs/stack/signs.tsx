@@ -9,28 +9,36 @@ export const stackSigns: readonly Sign[] = [
   {
     drawing: tile('running', 'm0', 12),
     name: 'Task',
-    means: 'a map or reduce; under it, the CPU and memory that it has',
+    means: 'A map or reduce task. The CPU and memory that it uses are shown below it.',
   },
   {
     drawing: tile('offered', '4', 3),
     name: 'Offer',
-    means: 'so much of the machine is offered to a framework',
+    means: 'Resources of this machine that Mesos has offered to a framework.',
   },
-  { drawing: tile('other', 'MPI', 3), name: 'Another framework', means: 'room that the job cannot have' },
+  {
+    drawing: tile('other', 'MPI', 3),
+    name: 'Another framework',
+    means: 'Resources that another framework uses, so the job cannot have them.',
+  },
   {
     drawing: <Tile box={{ x: 20, y: 3, width: 24, height: 26 }} tone="read" wordings={['1']} />,
     name: 'Block',
-    means: 'filled where the map of this step reads it',
+    means: 'A replica of an HDFS block. It is filled when the current map task reads it.',
   },
   {
     drawing: tile('held', 'rose 4', 5),
-    name: 'Count',
-    means: 'filled where the store has heard from the replica',
+    name: 'Word count',
+    means: 'A word and its count. It is filled when this replica has answered the current request.',
   },
   {
     drawing: tile('due', 'rose', 5),
-    name: 'Due',
-    means: 'a count or block that belongs here, and has not come yet',
+    name: 'Pending replica',
+    means: 'A word count or block that belongs on this machine but has not arrived yet.',
   },
-  { drawing: tile('again', 'm0', 12), name: 'Made again', means: 'in place of what a dead machine had' },
+  {
+    drawing: tile('again', 'm0', 12),
+    name: 'Restored',
+    means: 'A task or replica that replaces one lost in a crash.',
+  },
 ]

@@ -1,4 +1,4 @@
 export const SWITCHES = [
-  { name: 'upkeep', label: 'heartbeats', on: false },
-  { name: 'table', label: 'as a table', on: false },
+  { name: 'upkeep', label: 'Heartbeats', on: false },
+  { name: 'table', label: 'Table view', on: false },
 ] as const

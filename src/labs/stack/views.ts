@@ -17,7 +17,7 @@ export const stackViews: LabViews = {
     { id: 'Layers', label: 'Layers', Content: LayersPane, kind: 'state', tabbed: true, projected: true },
     { id: 'State', label: 'State', Content: StatePane, kind: 'state', tabbed: true },
     { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', tabbed: true },
-    { id: 'Checks', label: 'Checks', Content: Checks, kind: 'state', tabbed: true, projected: true },
+    { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', tabbed: true, projected: true },
   ],
   glossary,
   signs: stackSigns,

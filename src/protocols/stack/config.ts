@@ -18,18 +18,18 @@ const seconds = (meaning: string, usual: number, most: number) =>
 
 export const stackConfigSchema = fields({
   machines: about(
-    'The machines w1, w2, …: each is a worker with its datanode, an agent, a node of the ring and a replica.',
+    'The machines w1, w2, …. Each runs a MapReduce worker, a datanode, a Mesos agent, a Chord node and a replica of the store.',
     fields({
-      count: about('How many.', integer(4, 8)),
-      cpus: v.optional(about('Of each; a map or reduce takes 2.', integer(2, 16)), 4),
-      mem_gb: v.optional(about('Of each; a map or reduce takes 4.', integer(4, 64)), 8),
+      count: about('Number of machines.', integer(4, 8)),
+      cpus: v.optional(about('CPUs per machine. A map or reduce task uses 2.', integer(2, 16)), 4),
+      mem_gb: v.optional(about('Memory per machine, in GB. A map or reduce task uses 4.', integer(4, 64)), 8),
     }),
   ),
   parts: about(
-    'The systems, each with fields of its own lab. Their nodes are the machines.',
+    'The settings of each system, with the same fields as in its own lab. The nodes are derived from the machines.',
     fields({
       mapreduce: about(
-        'The job, and HDFS.',
+        'Settings of the MapReduce job and HDFS.',
         fields({
           ...picked(mapReduceConfigSchema, [
             'input',
@@ -41,30 +41,47 @@ export const stackConfigSchema = fields({
             'costs',
           ]),
           heartbeat_s: seconds(
-            'Between two pings of the jobtracker, and two heartbeats of a datanode.',
+            'Interval between the jobtracker’s pings, and between a datanode’s heartbeats, in seconds.',
             3,
             5,
           ),
-          timeout_s: seconds('How long a worker is waited for.', 10, 30),
-          datanode_timeout_s: seconds('How long the namenode waits before it has blocks copied.', 30, 60),
+          timeout_s: seconds(
+            'Seconds without a reply after which the jobtracker marks a worker dead.',
+            10,
+            30,
+          ),
+          datanode_timeout_s: seconds(
+            'Seconds without a heartbeat after which the namenode marks a datanode dead and re-replicates its blocks.',
+            30,
+            60,
+          ),
         }),
       ),
       mesos: about(
-        'The frameworks besides Hadoop, which runs the job.',
+        'Settings of Mesos. The framework Hadoop, which runs the job, is added automatically.',
         fields({
           ...picked(mesosConfigSchema, ['frameworks', 'allocator']),
           report_interval_s: seconds(
-            'Between two reports of an agent. After five that are missing it is given up.',
+            'Interval between an agent’s reports, in seconds. The master marks an agent dead after five missed reports.',
             1,
             15,
           ),
         }),
       ),
       chord: about(
-        'The ring that places the results.',
-        fields({ stabilize_s: seconds('Between two rounds of a node, and of its replica.', 3, 10) }),
+        'Settings of the Chord ring, which decides where each result is stored.',
+        fields({
+          stabilize_s: seconds(
+            'Interval between stabilization rounds, and between replica synchronizations, in seconds.',
+            3,
+            10,
+          ),
+        }),
       ),
-      quorum: about('The store of the results.', fields(picked(quorumConfigSchema, ['n', 'w', 'r']))),
+      quorum: about(
+        'Settings of the key-value store that holds the results.',
+        fields(picked(quorumConfigSchema, ['n', 'w', 'r'])),
+      ),
     }),
   ),
 })
@@ -78,7 +95,13 @@ const word = v.pipe(
 )
 
 export const stackActionSchema = v.variant('do', [
-  action('submit', 'The client runs its job. This has settled when the results are in the store.', {}),
-  action('get', 'The count of a word is read from the store.', { key: about('The word.', word) }),
-  ...commonActions(v.union([word, v.number()], 'a machine, or one node')),
+  action(
+    'submit',
+    'The client submits its job. The action is complete when the results are in the key-value store.',
+    {},
+  ),
+  action('get', 'Read the count of a word from the key-value store.', {
+    key: about('The word to look up.', word),
+  }),
+  ...commonActions(v.union([word, v.number()], 'the name of a machine or a node')),
 ])

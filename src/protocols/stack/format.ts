@@ -26,7 +26,7 @@ export const stackFormat: ScenarioFormat = {
     return [
       ...(own.length > 0 ? own : partFaults(config)),
       ...(isObject(network) && network.loss
-        ? [fault('network.loss', '0, since the layers do not repeat what they hand each other', network.loss)]
+        ? [fault('network.loss', '0, because requests between layers are not retried', network.loss)]
         : []),
       ...(isObject(network) && sound(['network'])
         ? delayFaults(network.latency_ms as Latency | undefined)
@@ -43,7 +43,7 @@ const delayFaults = (latency: Latency = 0): Fault[] =>
     ? [
         fault(
           'network.latency_ms',
-          `delays of at most ${MOST.delay_ms} ms, since a lookup has one second`,
+          `a latency of at most ${MOST.delay_ms} ms, because a lookup times out after one second`,
           latency,
         ),
       ]
@@ -61,7 +61,13 @@ function partFaults(config: StackConfig): Fault[] {
 
 const keyFaults = (path: string, word: string): Fault[] =>
   word in Object.prototype
-    ? [fault(path, 'no word that JavaScript reserves, since words become keys', word)]
+    ? [
+        fault(
+          path,
+          'a word that is not a built-in JavaScript property name, because words are used as keys',
+          word,
+        ),
+      ]
     : []
 const atMost = (path: string, what: keyof typeof MOST, count: number): Fault[] =>
   count > MOST[what] ? [fault(path, `at most ${MOST[what]} ${what}`, count)] : []
@@ -105,7 +111,7 @@ function frameworkFaults({
     ...frameworks.flatMap(({ name, policy }, i) => [
       ...(isFramework(name) && name !== HADOOP
         ? []
-        : [fault(`${path}[${i}].name`, 'a name that no node of the stack has', name)]),
+        : [fault(`${path}[${i}].name`, 'a name that no other node in the stack uses', name)]),
       ...(policy === 'manual' ? [fault(`${path}[${i}].policy`, 'greedy or delay', policy)] : []),
     ]),
   ]
@@ -116,7 +122,11 @@ function actionFaults(action: Action, path: string, config: StackConfig): Fault[
   if (action.do === 'get') return keyFaults(`${path}.key`, action.key as string)
   if (action.do === 'partition')
     return [
-      fault(`${path}.do`, 'no cut, since the layers do not repeat what they hand each other', action.do),
+      fault(
+        `${path}.do`,
+        'an action other than partition, because requests between layers are not retried',
+        action.do,
+      ),
     ]
   const isOfMachine = action.node !== undefined && action.do !== 'fire'
   return isOfMachine && !machines.includes(action.node as string)

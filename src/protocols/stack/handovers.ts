@@ -40,25 +40,26 @@ export type Handover =
 export function handoverLabel(handover: Handover): string {
   switch (handover.do) {
     case 'submit':
-      return `room for ${shortList(handover.tasks.map(({ name }) => name))}`
+      return `request resources for ${shortList(handover.tasks.map(({ name }) => name))}`
     case 'finish':
-      return `free ${handover.task}`
+      return `release ${handover.task}`
     case 'launched':
     case 'lost':
       return `${handover.slot} ${handover.do}`
     case 'results':
-      return `results of r${handover.reduce}`
+      return `output of reducer ${handover.reduce}`
     case 'lookup':
       return `lookup(${handover.key})`
     case 'introduce':
-      return `who keeps ${handover.key}?`
+      return `replicas of key ${handover.key}?`
     case 'placed':
       return `${handover.key}: ${handover.nodes.join(', ')}`
     case 'neighbours':
+      return 'new neighbors'
     case 'back':
-      return handover.do
+      return 'replica recovered'
     case 'share':
-      return 'copies'
+      return 'sync keys'
   }
 }
 

@@ -45,7 +45,9 @@ function waitingClient(settings: Settings, patience_s: number): AnyRole {
     const wasIdle = c.phase === 'idle'
     const isInVain = Object(input).kind === 'patience'
     if (isInVain)
-      ctx.explain?.({ says: say`${node(ctx.self)} has waited ${patience_s} s for its job, in vain` })
+      ctx.explain?.({
+        says: say`The ${node(ctx.self)} stops waiting, because the job has not finished after ${patience_s} s`,
+      })
     else asAlone(ctx)
     if (wasIdle && c.phase !== 'idle')
       c.patience = ctx.setTimer({ kind: 'patience' }, fromSeconds(patience_s), 'foreground')
@@ -69,7 +71,7 @@ function storingWorker(settings: Settings): AnyRole {
         ([word, count]) => [toText(word), String(count)] as const,
       )
       ctx.hand(QUORUM, STORE, { do: 'results', reduce: attempt.task, pairs })
-      ctx.explain?.({ sends: say`hands its counts to the store` })
+      ctx.explain?.({ sends: say`passes its counts to the key-value store` })
     }
   })
 }

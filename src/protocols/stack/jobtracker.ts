@@ -30,7 +30,10 @@ export function jobtracker(settings: Settings): AnyRole {
     if (handover?.do === 'launched') launched(m, handover.slot, handover.machine, ctx)
     else if (handover?.do === 'lost') lost(m, handover.slot, handover.machine, settings, ctx)
     else if (kind === 'timer' && (m.job?.phase === 'done' || m.job?.phase === 'failed'))
-      ctx.announce?.({ routine: true, says: say`${node(ctx.self)} pings no more: its job is over` })
+      ctx.announce?.({
+        routine: true,
+        says: say`The ${node(ctx.self)} stops pinging the workers, because the job has ended`,
+      })
     else asAlone(ctx)
     if (m.job === null) return
     giveBack(m, m.job, ctx)
@@ -44,7 +47,9 @@ function launched(m: Jobtracker, slot: string, worker: string, ctx: StackContext
   m.slots[slot] = worker
   const isUseful = job.phase === 'running' && state === 'waiting' && m.workers[worker]?.alive === true
   if (!isUseful)
-    return ctx.explain?.({ says: say`${node(ctx.self)} has no use for more room for ${id} on ${worker}` })
+    return ctx.explain?.({
+      says: say`The ${node(ctx.self)} cannot use the resources that Mesos allocated for task ${id} on ${worker}`,
+    })
   const { kind, task } = taskOf(slot)
   const isLocal = kind === 'map' && (job.maps[task] as MapTask).split.hosts.includes(worker)
   if (kind === 'map') {
@@ -57,8 +62,8 @@ function launched(m: Jobtracker, slot: string, worker: string, ctx: StackContext
   ctx.explain?.({
     line: 'slots.launched',
     value: `${id} on ${worker}`,
-    says: say`${node(ctx.self)} has ${change(`room for ${id} on ${worker}`)}${kind === 'map' ? `, which ${isLocal ? 'has' : 'must fetch'} its block` : ''}`,
-    sends: say`gives ${id} to ${node(worker)}`,
+    says: say`The ${node(ctx.self)} gets ${change(`resources on ${worker}`)}${kind === 'map' ? `, which ${isLocal ? 'stores' : 'must fetch'} the input block` : ''}`,
+    sends: say`assigns task ${id} to ${node(worker)}`,
   })
 }
 
@@ -66,13 +71,13 @@ function launched(m: Jobtracker, slot: string, worker: string, ctx: StackContext
 function lost(m: Jobtracker, slot: string, machine: string, settings: Settings, ctx: StackContext): void {
   const hasRun = m.slots[slot] === machine
   if (slot in m.slots) m.slots[slot] = null
-  ctx.explain?.({ line: 'slots.lost', says: say`Mesos reports ${slot} lost` })
+  ctx.explain?.({ line: 'slots.lost', says: say`The ${node(ctx.self)} hears that task ${slot} is lost` })
   // Alone, only silence makes it give a worker up: here it has not waited for that.
   const { announce } = ctx
   const told: Note = {
     line: 'slots.lost',
     value: machine,
-    says: say`${node(ctx.self)} ${change(`gives up ${machine}`)} at once`,
+    says: say`It ${change(`marks ${machine} dead`)}`,
     milestone: milestones.jobLosesMachine(machine),
   }
   const retold = announce
@@ -91,7 +96,7 @@ function giveBack(m: Jobtracker, job: Job, ctx: StackContext): void {
     if (isUsed) continue
     delete m.slots[slot]
     ctx.hand(MESOS, machine, { do: 'finish', framework: HADOOP, task: slot })
-    if (m.workers[machine]?.alive) ctx.explain?.({ sends: say`frees the room of ${id}` })
+    if (m.workers[machine]?.alive) ctx.explain?.({ sends: say`releases the resources of ${id}` })
   }
 }
 
@@ -117,5 +122,5 @@ function askForRoom(m: Jobtracker, job: Job, settings: Settings, ctx: StackConte
     }
   })
   ctx.hand(MESOS, HADOOP, { do: 'submit', tasks })
-  ctx.explain?.({ line: 'slots.ask', sends: say`asks for room for ${shortList(unplaced)}` })
+  ctx.explain?.({ line: 'slots.ask', sends: say`requests resources for ${shortList(unplaced)}` })
 }

@@ -7,23 +7,23 @@ import { PROTOCOLS, partScenario } from './parts.ts'
 const ADDED: Readonly<Record<PartName, readonly Procedure[]>> = {
   mapreduce: [
     procedure('slots', 'jobtracker on Mesos', {
-      ask: 'if a task waits: ask for room',
-      launched: 'on launch: run it there',
-      lost: 'on loss: give up that worker',
-      free: 'if a task has ended: free its room',
+      ask: 'if a task waits: request resources',
+      launched: 'on launch: assign the task',
+      lost: 'on task lost: mark worker dead',
+      free: 'if a task ends: release resources',
     }),
   ],
   mesos: [],
   chord: [procedure('introduce', 'owner.replicas(key)', { name: 'return itself and N − 1 successors' })],
   quorum: [
     procedure('place', 'store.request(word)', {
-      lookup: 'ask the ring for hash(word)',
-      ask: 'put or get at those replicas',
-      again: 'on timeout: begin again',
+      lookup: 'replicas = lookup(hash(word))',
+      ask: 'send put or get to the replicas',
+      again: 'on timeout: retry',
     }),
-    procedure('share', 'replica, now and then', {
-      send: 'show its own words to successors',
-      keep: 'each keeps what it lacks',
+    procedure('share', 'replica.synchronize()', {
+      send: 'send own keys to the successors',
+      keep: 'store any missing keys',
     }),
   ],
 }

@@ -23,6 +23,6 @@ export function mesosRole(lab: AnyRole): AnyRole {
     else if (message?.kind === 'statusUpdate' && ctx.self === HADOOP)
       ctx.hand(MAPREDUCE, MASTER, { do: 'lost', slot: message.update.task, machine: message.agent })
     else return
-    ctx.explain?.({ sends: say`tells the jobtracker` })
+    ctx.explain?.({ sends: say`notifies the jobtracker` })
   })
 }

@@ -14,6 +14,7 @@ function partOf(name: string, onMachine: string, others: Readonly<Record<string,
   return {
     name,
     outer: (local) => (Object.hasOwn(others, local) ? (others[local] as string) : prefix + local),
+    labelOf: (local) => (Object.hasOwn(others, local) ? (others[local] as string) : String(local)),
     inner: (address) =>
       String(address).startsWith(prefix) ? String(address).slice(prefix.length) : inners.get(address),
   }
@@ -24,7 +25,10 @@ export const MAPREDUCE = partOf('mapreduce', 'worker', {
   client: 'client',
   namenode: 'namenode',
 })
-export const QUORUM = partOf('quorum', 'replica', { [STORE]: STORE })
+export const QUORUM: Part = {
+  ...partOf('quorum', 'replica', { [STORE]: STORE }),
+  labelOf: (local) => (local === STORE ? 'store client' : String(local)),
+}
 
 /** Nobody else has numbers for addresses. */
 export const CHORD: Part = {
@@ -44,6 +48,7 @@ export const isFramework = (name: Address): boolean =>
 export const MESOS: Part = {
   name: 'mesos',
   outer: (local) => (local === 'master' || isMachine(local) ? AGENTS.outer(local) : local),
+  labelOf: (local) => (local === 'master' ? 'Mesos master' : String(local)),
   inner: (address) => AGENTS.inner(address) ?? (isFramework(address) ? address : undefined),
 }
 

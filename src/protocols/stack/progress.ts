@@ -43,15 +43,15 @@ export function stuck(world: World<unknown>): Stuck[] {
   if (down.length === 0)
     return [
       {
-        says: say`“${label}” has not come true so far`,
-        remedy: { label: 'Wait a minute', actions: [{ do: 'advance', seconds: 60 }] },
+        says: say`“${label}” does not hold yet`,
+        remedy: { label: 'Wait 60 s', actions: [{ do: 'advance', seconds: 60 }] },
       },
     ]
   const actions = [...down.map((node) => ({ do: 'recover', node })), { do: 'advance', seconds: 15 }]
   return [
     {
-      says: say`“${label}” has not come true without ${down.join(', ')}`,
-      remedy: { label: 'Restart all', actions },
+      says: say`“${label}” does not hold while ${down.join(', ')} ${down.length === 1 ? 'is' : 'are'} down`,
+      remedy: { label: 'Recover all machines', actions },
     },
   ]
 }

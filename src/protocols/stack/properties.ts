@@ -57,9 +57,9 @@ export const stackProperties = propertySuite(
     ofPart('mapreduce', 'BlocksReplicated'),
     {
       name: 'RingClosed',
-      label: 'Ring is closed',
+      label: 'The Chord ring is consistent',
       kind: 'eventually',
-      meaning: 'Each live node of the ring knows the live one before it, and those after it.',
+      meaning: 'Every live Chord node has the correct predecessor and the correct successors.',
       check(world) {
         const ids = liveRing(world).map(ringId)
         return holdsUnless(
@@ -75,10 +75,10 @@ export const stackProperties = propertySuite(
     },
     {
       name: 'ResultsStored',
-      label: 'Every count on N replicas',
+      label: 'Every count is on N replicas',
       kind: 'eventually',
       meaning:
-        'Each word of the text has been put with its right count, and lies on its owner and the live machines after it.',
+        'The correct count of every word is stored on the machine responsible for it and on the next N − 1 live machines of the ring.',
       check(world) {
         const put = wordsPut(world)
         if (put.size === 0 && jobIn(world).client.phase !== 'done') return undecided('no results yet')

@@ -11,6 +11,7 @@ import { CLIENT } from '../mapreduce/state.ts'
 import { judge as judgeOfQuorum } from '../quorum/judgement.ts'
 import type { Asked, GetResult } from '../quorum/messages.ts'
 import type { StackConfig } from './config.ts'
+import { fieldLabels } from './fieldLabels.ts'
 import { stackFormat } from './format.ts'
 import { type Handover, handoverLabel } from './handovers.ts'
 import { countsOn, isUp, LAYERS, liveRing, machinesIn } from './layers.ts'
@@ -34,6 +35,7 @@ export const stack: LabProtocol<unknown, Envelope, unknown, unknown> = {
     'patience',
     'lookupTimer',
   ],
+  fieldLabels,
   listing: (scenario) => PART_NAMES.flatMap((part) => outerListing(PARTS[part], partListing(scenario, part))),
   parameters({ config }) {
     const {
@@ -45,7 +47,7 @@ export const stack: LabProtocol<unknown, Envelope, unknown, unknown> = {
     } = config as StackConfig
     return {
       machines: `${machines.count} machines`,
-      replication: `blocks on ${mapreduce.replication}`,
+      replication: `replication factor ${mapreduce.replication}`,
       N: `N = ${n}`,
       W: `W = ${w}`,
       R: `R = ${r}`,
@@ -62,7 +64,12 @@ export const stack: LabProtocol<unknown, Envelope, unknown, unknown> = {
       ['crash', 'fail', 'recover'].includes(action.do) &&
       isUp(world, action.node as string) === (action.do === 'recover')
     return isSo
-      ? [{ path: '', text: `${action.node} is ${action.do === 'recover' ? 'not down' : 'down'}.` }]
+      ? [
+          {
+            path: '',
+            text: `Machine ${action.node} is already ${action.do === 'recover' ? 'running' : 'down'}.`,
+          },
+        ]
       : []
   },
   skipsAction: (action, world) =>
@@ -74,9 +81,7 @@ export const stack: LabProtocol<unknown, Envelope, unknown, unknown> = {
   exploring: () => ({
     allows: (action) => action.do !== 'crash',
     timing: (timer) => (['mapped', 'worked'].includes(Object(timer).kind) ? 'work' : 'periodic'),
-    rules: [
-      'No timeout runs out, and no machine crashes besides: the labs explore that, one layer at a time.',
-    ],
+    rules: ['Timeouts and additional crashes are not explored here. Check them in each layer’s own lab.'],
   }),
   label: ({ part, body, isHandover }) =>
     isHandover ? handoverLabel(body as Handover) : PROTOCOLS[part as PartName].label(body),
@@ -96,13 +101,19 @@ function instructions(action: Action): Instruction<unknown>[] {
   const nodes = nodesOn(machine)
   if (action.do === 'recover') return nodes.map((one) => ({ do: 'recover', node: one }))
   const told = {
-    says: say`${wrong(`${machine} dies`)}: its worker and datanode, its agent, its node of the ring and its replica. No layer knows yet`,
+    says: say`${wrong(`Machine ${machine} crashes`)}, with its worker, datanode, Mesos agent, Chord node and replica. No layer has detected the crash yet`,
     milestone: milestones.crashMachine(machine),
   }
   return nodes.map((one) => ({
     do: 'crash',
     node: one,
-    note: one === nodes.at(-1) ? told : { routine: true, says: say`${node(one)} stops with its machine` },
+    note:
+      one === nodes.at(-1)
+        ? told
+        : {
+            routine: true,
+            says: say`The crash of machine ${machine} stops ${typeof one === 'number' ? 'Chord node ' : ''}${node(one)}`,
+          },
   }))
 }
 

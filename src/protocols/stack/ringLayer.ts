@@ -37,7 +37,7 @@ function introduce(n: ChordState, id: Id, copies: number, ctx: StackContext): vo
   ctx.explain?.({
     line: 'introduce.name',
     value: nodes.join(', '),
-    says: say`${node(ctx.self)} owns ${key(id)}`,
-    sends: say`names its replicas to the store: ${nodes.join(', ')}`,
+    says: say`Node ${node(ctx.self)} is responsible for ${key(id)}`,
+    sends: say`tells the store client that the replicas are on ${nodes.join(', ')}`,
   })
 }

@@ -36,7 +36,10 @@ export function storeReplica(
     if (handover?.do === 'share') return compare(n, handover, ctx)
     if (handover?.do === 'neighbours') {
       n.neighbours = Object.freeze({ predecessor: handover.predecessor, successors: handover.successors })
-      return ctx.announce?.({ routine: true, says: say`${node(self)} learns its new neighbours on the ring` })
+      return ctx.announce?.({
+        routine: true,
+        says: say`Replica ${node(self)} learns its new neighbors on the Chord ring`,
+      })
     }
     if (kind !== 'recover' && Object(input).do !== 'round') return asAlone(ctx)
     const { predecessor: after, successors } = n.neighbours
@@ -53,7 +56,7 @@ export function storeReplica(
     ctx.announce?.({
       routine: true,
       line: 'share.send',
-      says: say`${node(self)} shows the words that it owns to its successors`,
+      says: say`Replica ${node(self)} sends its keys to its successors, so that they can restore any missing ones`,
     })
   })
 }
@@ -71,9 +74,12 @@ function compare(
   if (extra.length > 0)
     ctx.hand(QUORUM, from, { do: 'share', from: ctx.self as string, after: null, copies: extra })
   if (missing.length === 0)
-    return ctx.announce?.({ routine: true, says: say`${node(ctx.self)} has all that ${node(from)} shows` })
+    return ctx.announce?.({
+      routine: true,
+      says: say`Replica ${node(ctx.self)} already has every key that ${node(from)} sent`,
+    })
   ctx.explain?.({
     line: 'share.keep',
-    says: say`${node(ctx.self)} ${change(`copies ${shortList(missing.map(([word]) => word))}`)} from ${node(from)}`,
+    says: say`Replica ${node(ctx.self)} ${change(`copies the missing keys ${shortList(missing.map(([word]) => word))}`)} from ${node(from)}`,
   })
 }

@@ -5,15 +5,15 @@ import { actionForm } from './mapreduce.ts'
 export const stack = {
   linkFromTiers: (scope: Scope) => scope.getByRole('link', { name: 'Run a whole stack' }),
   figure: byRole('group', /machines as columns/),
-  moreMachines: (scope: Scope) => button('increase machines')(scope.getByRole('banner')),
-  get: actionForm('Get'),
-  restart: actionForm('Restart'),
+  moreMachines: (scope: Scope) => button('increase Machines')(scope.getByRole('banner')),
+  get: actionForm('Read'),
+  restart: actionForm('Recover'),
   crashItem: (scope: Scope, machine: string) => menuItem(new RegExp(`^Crash ${machine}`))(scope),
   crashMachineItem: (scope: Scope, machine: string) =>
     menuItem(new RegExp(`^Crash machine ${machine}`))(scope),
   openLayer: (scope: Scope, layer: string) => scope.locator(`[data-zoom="${layer}"]`),
   backToStack: (scope: Scope) => scope.getByRole('button', { name: 'Back to the whole stack' }),
-  machineCrashed: (machine: string) => `${machine} dies`,
+  machineCrashed: (machine: string) => `${machine} crashes`,
   otherLayerNarration: (scope: Scope) => scope.getByRole('main').getByText('Meanwhile'),
 }
 

@@ -31,7 +31,7 @@ export function Tasks(props: CellProps) {
       box={places[i] as Rect}
       round={12}
       tone={isLit(props, task) && (is === 'running' || is === 'done') ? 'new' : is}
-      wordings={[task + { done: ' ✓', again: ' again', running: '', lost: '' }[is], task]}
+      wordings={[task + { done: ' ✓', again: ' rerun', running: '', lost: '' }[is], task]}
     />
   ))
 }

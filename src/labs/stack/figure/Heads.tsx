@@ -29,7 +29,7 @@ export function Heads({
       height: 24 * zoom,
       fontSize: { beside: 16, above: 14, none: 13 }[seating] * zoom,
     }
-    const words = `Zoom into ${TITLES[layer]}`
+    const words = `Open the ${TITLES[layer]} layer in its own lab`
     return leadsOn ? (
       <button
         key={layer}

@@ -11,11 +11,11 @@ import { answerWords, callWords } from '../picture/words.ts'
 import styles from './figure.module.css'
 
 const DOES: Readonly<Record<Layer, string>> = {
-  mapreduce: 'the work',
-  mesos: 'the room for it',
-  hdfs: 'the text, in blocks',
-  chord: 'places the counts',
-  quorum: 'keeps the counts',
+  mapreduce: 'runs the job',
+  mesos: 'assigns resources',
+  hdfs: 'stores the files',
+  chord: 'locates the keys',
+  quorum: 'stores the counts',
 }
 
 /** What stands beside the machines: masters and clients, what each layer knows of a failure, and the store's request. */
@@ -44,7 +44,7 @@ export function Margins({
                 y={head + Math.min(40, height - 3)}
                 className={isBlind ? styles.failed : noticed && styles.mended}
               >
-                {isBlind ? 'has not noticed' : noticed ? `noticed in ${when}` : DOES[layer]}
+                {isBlind ? 'crash undetected' : noticed ? `detected in ${when}` : DOES[layer]}
               </text>
             )}
             {isBeside && height > 46 && !MASTERS[layer] && (

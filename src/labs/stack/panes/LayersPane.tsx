@@ -18,12 +18,12 @@ export function LayersPane() {
   const span_s = Math.max(config.parts.mapreduce.datanode_timeout_s, ...costs.map(({ blind_s }) => blind_s))
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: where it is higher than the rail, the keyboard must scroll it
-    <section className={styles.layers} aria-label="Layer by layer" tabIndex={0}>
+    <section className={styles.layers} aria-label="Status of each layer" tabIndex={0}>
       <table>
         <caption>
           {failure
-            ? `${failure.machine} ${back ? `is back after ${secondsSince(failure.died, back.time_us)}` : `died ${secondsSince(failure.died, frame.now_us)} ago`}. Who noticed, and when?`
-            : 'What each layer does now'}
+            ? `${failure.machine} ${back ? `recovered after ${secondsSince(failure.died, back.time_us)}` : `crashed ${secondsSince(failure.died, frame.now_us)} ago`}. Time to detect the crash:`
+            : 'Status of each layer'}
         </caption>
         <tbody>
           {failure ? (
@@ -65,7 +65,7 @@ function CostRow({
           <button
             type="button"
             className={styles.when}
-            title={`Go to step ${noticed.index}, where it notices`}
+            title={`Go to step ${noticed.index}, where this layer detects the crash`}
             onClick={() => usePlayer.getState().seek(noticed.index)}
           >
             {when}
@@ -79,14 +79,14 @@ function CostRow({
           <span className={styles.track}>
             <span style={{ width: `${(100 * blind_s) / span_s}%` }} />
           </span>
-          {whole && `whole in ${whole}`}
+          {whole && `recovered in ${whole}`}
         </div>
         <p>{why}</p>
         <p>
-          lost {lost ? <b className={styles.lost}>{lost}</b> : 'nothing'}
+          Lost: {lost ? <b className={styles.lost}>{lost}</b> : 'nothing'}
           {mended && (
             <>
-              , <b className={styles.mended}>{mended}</b>
+              ; <b className={styles.mended}>{mended}</b>
             </>
           )}
         </p>

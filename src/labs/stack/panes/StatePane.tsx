@@ -11,11 +11,11 @@ import { usePicture } from '../usePicture.ts'
 
 /** What a cell is called, and the fields that "Why?" asks about: of a node on a machine, and of a master. */
 const FIELDS: Readonly<Record<Layer, readonly [title: string, own: string, masters?: string]>> = {
-  mapreduce: ['tasks', 'maps', 'workers'],
-  mesos: ['room', 'tasks', 'agents'],
-  hdfs: ['blocks', 'blocks', 'datanodes'],
-  chord: ['on the ring', 'successor'],
-  quorum: ['counts', 'copies'],
+  mapreduce: ['Tasks', 'maps', 'workers'],
+  mesos: ['Resources', 'tasks', 'agents'],
+  hdfs: ['Blocks', 'blocks', 'datanodes'],
+  chord: ['Ring', 'successor'],
+  quorum: ['Counts', 'copies'],
 }
 
 /** What the selected node holds. Its own lab shows all of its state. */
@@ -49,11 +49,11 @@ export function StatePane() {
           )
         })}
       {node === MASTERS[layer] && (
-        <Field title="counts on" name={FIELDS[layer][2] ?? ''} wraps>
+        <Field title="Seen as alive" name={FIELDS[layer][2] ?? ''} wraps>
           {machines
             .filter(({ name }) => countsOn(frame, layer, name))
-            .map(({ name, isUp }) => (isUp ? name : `${name} (dead)`))
-            .join(', ') || 'nobody'}
+            .map(({ name, isUp }) => (isUp ? name : `${name} (crashed)`))
+            .join(', ') || 'none'}
         </Field>
       )}
     </Inspector>

@@ -42,8 +42,8 @@ export function costsOf(picture: Picture): Cost[] {
     const end = step ?? back
     const whole = lost[layer] ? wholeAt(frame, layer, died.index + 1) : undefined
     const unconcerned = step
-      ? `nobody counted on ${machine}`
-      : `${machine} was back ${layer === 'mapreduce' && mended[layer] ? 'soon, but without its tasks' : 'before it noticed'}`
+      ? `Was not using ${machine}`
+      : `${machine} recovered ${layer === 'mapreduce' && mended[layer] ? 'quickly, but lost its tasks' : 'before the crash was detected'}`
     return {
       layer,
       noticed,
@@ -52,7 +52,8 @@ export function costsOf(picture: Picture): Cost[] {
       when: noticed ? secondsSince(died, noticed.time_us) : end ? 'never' : 'not yet',
       why: end && !noticed ? unconcerned : why[layer],
       lost: lost[layer] || undefined,
-      mended: mended[layer] || (back && whole && countsOn(frame, layer, machine) ? 'back again' : undefined),
+      mended:
+        mended[layer] || (back && whole && countsOn(frame, layer, machine) ? 'machine recovered' : undefined),
       whole: whole && secondsSince(died, whole.time_us),
     }
   })
@@ -73,19 +74,21 @@ function wholeAt(
 
 function reasons({ frame, config: { parts } }: Picture, { noticed }: Failure): Record<Layer, string> {
   const step = taken(noticed.get('mapreduce'), frame.cursor)
-  const pings = `${parts.mapreduce.timeout_s} s of silence`
-  const waiting = isRunning(jobIn(frame)) ? `waits for Mesos, or ${pings}` : 'pings only while a job runs'
+  const pings = `${parts.mapreduce.timeout_s} s`
+  const waiting = isRunning(jobIn(frame))
+    ? `Waits for Mesos or a ${pings} timeout`
+    : 'Pings workers only during a job'
   return {
     mapreduce:
       step === undefined
         ? waiting
         : Object(step.input).kind === 'lost'
-          ? 'Mesos told it of a lost task'
-          : `its pings met ${pings}`,
-    mesos: `must miss 5 reports, ${parts.mesos.report_interval_s} s apart`,
-    hdfs: `copying is costly, so it waits ${parts.mapreduce.datanode_timeout_s} s`,
-    chord: `neighbours ask every ${parts.chord.stabilize_s} s`,
-    quorum: 'hears it from the ring',
+          ? 'Mesos reported a lost task'
+          : `Pings timed out after ${pings}`,
+    mesos: `Waits for 5 missed reports, ${parts.mesos.report_interval_s} s apart`,
+    hdfs: `Waits ${parts.mapreduce.datanode_timeout_s} s, as repair is expensive`,
+    chord: `Probes neighbors every ${parts.chord.stabilize_s} s`,
+    quorum: 'Learns of crashes from Chord',
   }
 }
 
@@ -98,10 +101,10 @@ function losses({ config: { machines } }: Picture, { lost, world }: Failure): Re
   return {
     mapreduce:
       isRunning(job) && shortList(lost.tasks.filter(({ is }) => is === 'lost').map(({ task }) => task)),
-    mesos: `${machines.cpus} of ${machines.count * machines.cpus} CPU`,
-    hdfs: lost.blocks.length > 0 && `${lost.blocks.length} of ${copies} copies`,
+    mesos: `${machines.cpus} of ${machines.count * machines.cpus} CPUs`,
+    hdfs: lost.blocks.length > 0 && `${lost.blocks.length} of ${copies} replicas`,
     chord: `node ${ringId(lost.name)}`,
-    quorum: lost.words.size > 0 && `a copy of ${counted(lost.words.size, 'word')}`,
+    quorum: lost.words.size > 0 && `a replica of ${counted(lost.words.size, 'key')}`,
   }
 }
 
@@ -122,13 +125,13 @@ function repairs({ frame, config }: Picture, failure: Failure): Record<Layer, st
     const end = wholeAt(frame, layer, died.index + 1)
     const { machines } = pictureOf(end ? new Frame(frame.recording, end.index) : frame, config, failure)
     const count = total(machines, ({ inherited }) => inherited[what].length)
-    return count > 0 && `copied ${count}`
+    return count > 0 && `${count} re-replicated`
   }
   return {
-    mapreduce: again.length > 0 && `began ${shortList(again.map(({ id }) => id))} again`,
-    mesos: goesWithout('mesos') && 'offers the rest',
+    mapreduce: again.length > 0 && `restarted ${shortList(again.map(({ id }) => id))}`,
+    mesos: goesWithout('mesos') && 'agent removed',
     hdfs: copied('hdfs', 'blocks'),
-    chord: goesWithout('chord') && 'points past it',
+    chord: goesWithout('chord') && 'ring repaired',
     quorum: copied('quorum', 'words'),
   }
 }

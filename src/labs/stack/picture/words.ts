@@ -25,9 +25,13 @@ export function cellWords(
       ...rooms.map(({ task, cpus }) => `${cpus} CPU for ${task}`),
       ...(offered.cpus > 0 ? [`${offered.cpus} CPU offered`] : []),
     ],
-    hdfs: [...blocks, ...coming.map((id) => `${id} to come`)],
-    chord: [`${ringId(name)}`, `after ${ring.predecessor ?? 'nil'}`, `before ${ring.successor ?? 'nil'}`],
-    quorum: [...words].map(([word, count]) => `${word} ${count}`),
+    hdfs: [...blocks, ...coming.map((id) => `${id} (in transfer)`)],
+    chord: [
+      `${ringId(name)}`,
+      `predecessor ${ring.predecessor ?? 'nil'}`,
+      `successor ${ring.successor ?? 'nil'}`,
+    ],
+    quorum: [...words].map(([word, count]) => `${word}: ${count}`),
   }
   return things[layer].join(', ') || '–'
 }
@@ -49,29 +53,31 @@ export function standings(picture: Picture): Readonly<Record<Layer, Lines>> {
     mapreduce: job
       ? [
           `The job ${job.phase === 'failed' ? 'has' : 'is'} ${job.phase}`,
-          `${job.mapsDone} of ${job.maps.length} maps, ${job.reducesDone} of ${job.reduces.length} reduces done`,
+          `${job.mapsDone} of ${job.maps.length} map tasks and ${job.reducesDone} of ${job.reduces.length} reducers done`,
         ]
-      : ['No job yet', client.phase === 'idle' ? 'none has been submitted' : 'its text goes to HDFS first'],
+      : [
+          'No job yet',
+          client.phase === 'idle'
+            ? 'waiting for a job to be submitted'
+            : 'the input is being written to HDFS',
+        ],
     mesos: [
-      `${total(rooms, ({ cpus }) => cpus)} of ${live.length * config.machines.cpus} CPU in use`,
-      `on offer: ${shortList(live.filter(({ offered }) => offered.cpus > 0).map(({ name }) => name)) || 'nothing'}`,
+      `${total(rooms, ({ cpus }) => cpus)} of ${live.length * config.machines.cpus} CPUs in use`,
+      `open offers: ${shortList(live.filter(({ offered }) => offered.cpus > 0).map(({ name }) => name)) || 'none'}`,
     ],
-    hdfs: [
-      counted(new Set(copies).size, 'block'),
-      `${counted(copies.length, 'copy', 'copies')} on live machines`,
-    ],
+    hdfs: [counted(new Set(copies).size, 'block'), `${counted(copies.length, 'replica')} on live machines`],
     chord: request
       ? [
           `“${request.word}” hashes to ${ringId(request.word)}`,
-          `so it belongs on ${request.homes.join(', ') || 'no machine'}`,
+          `so its replicas are on ${request.homes.join(', ') || 'no machine'}`,
         ]
-      : [`A ring of ${live.length}`, 'the columns stand in its order'],
+      : [`A ring of ${counted(live.length, 'node')}`, 'the columns are in ring order'],
     quorum: request
       ? [
           `${callWords(request)} ${answerWords(request)}`,
           request.heard.length > 0
-            ? `from ${request.heard.join(', ')}; it needs ${request.need} of ${n}`
-            : `${counted(wordsPut(frame).size, 'word')} put so far`,
+            ? `replies from ${request.heard.join(', ')}; quorum is ${request.need} of ${n}`
+            : `${counted(wordsPut(frame).size, 'word')} written so far`,
         ]
       : ['No counts yet', `N = ${n}, W = ${w}, R = ${r}`],
     ...chainWords(picture),
@@ -88,16 +94,16 @@ function chainWords({ chain, machines }: Picture): Partial<Record<Layer, Lines>>
   const isLocal = hosts.includes(machine)
   return {
     mapreduce: [
-      `${task} is given to ${machine}`,
+      `Task ${task} is assigned to ${machine}`,
       block
-        ? `and reads ${isLocal ? 'from its own disk' : 'over the network'}`
-        : 'and adds up its part of every map',
+        ? `it reads its block ${isLocal ? 'from the local disk' : 'over the network'}`
+        : 'it sums its partition of every map output',
     ],
-    mesos: [`because ${machine} was offered`, cellWords('mesos', own)],
+    mesos: [`Mesos offered ${machine}`, cellWords('mesos', own)],
     ...(block && {
       hdfs: [
-        isLocal ? `and ${block} is there` : `but ${block} is not there`,
-        `it lies on ${hosts.join(', ') || 'no live machine'}`,
+        isLocal ? `${machine} stores ${block}` : `${machine} does not store ${block}`,
+        `replicas are on ${hosts.join(', ') || 'no live machine'}`,
       ],
     }),
   }

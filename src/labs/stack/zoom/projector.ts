@@ -35,7 +35,7 @@ export function projector(layer: Layer): (whole: Opened) => Opened {
     ...(stack as AnyProtocol),
     label: (message) => lab.label(message),
     eventWords: (event) =>
-      isElsewhere(event) ? 'outside this layer' : (handoverWords(event) ?? lab.eventWords?.(event)),
+      isElsewhere(event) ? 'event in another layer' : (handoverWords(event) ?? lab.eventWords?.(event)),
     stuck: () => [],
   }
   const projectionOf = once((whole: Recording<unknown>) => new Projection(whole, share, stack))
