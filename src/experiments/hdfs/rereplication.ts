@@ -7,8 +7,8 @@ import { shareWithin } from '../statistics.ts'
 const REPLICAS = 3
 const SOURCE = 'Ghemawat et al. 2003, section 6.2.5'
 const PUBLISHED_s = 23.2 * 60
-const COPIED = 'blocks copied'
-const ALL_COPIED = 'all copied, the paper'
+const COPIED = 'Blocks re-replicated'
+const ALL_COPIED = 'Finish time in the GFS paper'
 
 /**
  * A datanode is lost, and each of its blocks is copied from one live node to another. A model of its own: every copy has
@@ -17,14 +17,14 @@ const ALL_COPIED = 'all copied, the paper'
 export const rereplication: Experiment = {
   name: 'hdfs/rereplication',
   title: 'Re-replication',
-  summary: 'How long it takes until every block of a lost datanode has all its copies again.',
+  summary: 'How long it takes to restore every block of a crashed datanode to full replication.',
   parameters: [
-    count('nodes', 'Datanodes that are left.', 226, 10_000, REPLICAS),
-    count('blocks', 'Blocks of the lost datanode.', 15_000, 100_000),
+    count('nodes', 'Number of surviving datanodes.', 226, 10_000, REPLICAS),
+    count('blocks', 'Number of blocks on the crashed datanode.', 15_000, 100_000),
     {
       kind: 'number',
       name: 'block_mb',
-      meaning: 'Megabytes of a block, on average: from half as much to half as much again.',
+      meaning: 'Mean block size in MB. Sizes vary from 50% to 150% of the mean.',
       default: 40,
       min: 0.1,
       max: 10_000,
@@ -32,42 +32,42 @@ export const rereplication: Experiment = {
     {
       kind: 'number',
       name: 'clone_mb_s',
-      meaning: 'Megabytes a second of one copy.',
+      meaning: 'Speed of one block transfer, in MB/s.',
       default: 6.25,
       min: 0.01,
       max: 10_000,
     },
-    count('concurrent', 'Copies at a time in the whole cluster.', 91, 1000),
+    count('concurrent', 'Maximum number of concurrent transfers in the cluster.', 91, 1000),
     SEED,
   ],
-  figures: { seconds: 'Seconds from the first copy’s start to the last one’s end.' },
+  figures: { seconds: 'Time from the start of the first transfer to the end of the last, in seconds.' },
   published: [
     {
       figure: 'seconds',
       value: PUBLISHED_s,
       source: SOURCE,
       when: { nodes: 226, blocks: 15_000, block_mb: 40, clone_mb_s: 6.25, concurrent: 91 },
-      note: 'The paper gives the greatest rate of a copy; they reached 440 MB/s together, not 569.',
+      note: 'The paper gives only the maximum speed of a transfer. Its measured total was 440 MB/s, below the 569 MB/s that this limit allows.',
     },
   ],
   charts: [
     {
-      title: 'Blocks that have all their copies again',
-      x: { label: 's since the first copy began', scale: 'linear', from: 0 },
-      y: { label: 'share of the blocks', scale: 'linear', from: 0, to: 1 },
+      title: 'Progress of re-replication',
+      x: { label: 'Time since the first transfer (s)', scale: 'linear', from: 0 },
+      y: { label: 'Fraction of blocks restored', scale: 'linear', from: 0, to: 1 },
       kind: 'line',
       shows: [COPIED, ALL_COPIED],
     },
   ],
   sweeps: [
     {
-      title: 'Time against copies at a time',
+      title: 'Recovery time vs. concurrent transfers',
       parameter: 'concurrent',
       values: [10, 20, 50, 91, 200],
-      figures: [{ figure: 'seconds', name: 'measured' }],
-      x: { label: 'copies at a time', scale: 'log10' },
-      y: { label: 's until all are copied', scale: 'log10' },
-      reference: [{ name: 'the paper', source: SOURCE, points: [[91, PUBLISHED_s]] }],
+      figures: [{ figure: 'seconds', name: 'Simulated' }],
+      x: { label: 'Concurrent transfers', scale: 'log10' },
+      y: { label: 'Recovery time (s)', scale: 'log10' },
+      reference: [{ name: 'GFS paper', source: SOURCE, points: [[91, PUBLISHED_s]] }],
     },
   ],
   async run(values, control) {

@@ -18,112 +18,112 @@ function procedure(
 
 /** HDFS as the slides on reading and writing files have it, in Hadoop's names. */
 const HDFS: readonly Procedure[] = [
-  procedure('write', 'writer.write(f)', [
-    ['allocate', 'b, ds = namenode.add(f, i, tried)'],
-    ['send', 'ds[0].store(b, data, ds)'],
-    ['retry', 'if ds[0] is silent: add to tried'],
-    ['complete', 'namenode.complete(f)'],
+  procedure('write', 'client.write(file)', [
+    ['allocate', 'pipeline = namenode.addBlock()'],
+    ['send', 'send the block to pipeline[0]'],
+    ['retry', 'if a datanode fails: exclude it'],
+    ['complete', 'namenode.complete(file)'],
   ]),
-  procedure('allocate', 'namenode.add(f, i, tried)', [
-    ['refuse', 'if f is not this writer’s: refuse'],
-    ['lease', 'create f or renew its lease'],
-    ['choose', 'ds = live datanodes but for tried'],
-    ['return', 'return new block id, ds'],
+  procedure('allocate', 'namenode.addBlock(file)', [
+    ['refuse', 'if the file is taken: refuse'],
+    ['lease', 'create file or renew its lease'],
+    ['choose', 'pipeline = choose datanodes'],
+    ['return', 'return block ID, pipeline'],
   ]),
-  procedure('complete', 'namenode.complete(f)', [
+  procedure('complete', 'namenode.complete(file)', [
     ['refuse', 'if the lease has ended: refuse'],
-    ['keep', 'if f is not closed yet: close it'],
+    ['keep', 'if file is open: close it'],
   ]),
-  procedure('store', 'd.store(b, data, ds)', [
-    ['disk', 'disk[b] = data'],
-    ['forward', 'next of ds: store(b, data, ds)'],
-    ['ack', 'acknowledge to the one before'],
+  procedure('store', 'datanode.write(block)', [
+    ['disk', 'store the block on disk'],
+    ['forward', 'forward to the next datanode'],
+    ['ack', 'acknowledge to the sender'],
   ]),
-  procedure('read', 'reader.read(f, range)', [
-    ['locate', 'b, ds = namenode.locate(f, i)'],
-    ['local', 'if b is on this disk: read it'],
-    ['remote', 'else data = ds[0].read(b, range)'],
-    ['next', 'if ds[0] is silent: next of ds'],
+  procedure('read', 'client.read(file, range)', [
+    ['locate', 'replicas = namenode.locate()'],
+    ['local', 'if a replica is local: read it'],
+    ['remote', 'else read the nearest replica'],
+    ['next', 'if it fails: try the next one'],
   ]),
-  procedure('locate', 'namenode.locate(f, i)', [['return', 'return block id, live datanodes']]),
-  procedure('serve', 'd.read(b, range)', [['return', 'return disk[b][range]']]),
-  procedure('watch', 'namenode.watch()', [
-    ['lost', 'if d is silent: give it up'],
-    ['back', 'if it comes back: count on it'],
+  procedure('locate', 'namenode.locate(file, index)', [['return', 'return block ID, locations']]),
+  procedure('serve', 'datanode.read(block, range)', [['return', 'return the data from disk']]),
+  procedure('watch', 'namenode.checkHeartbeats()', [
+    ['lost', 'if a datanode times out: mark dead'],
+    ['back', 'if it reports again: mark alive'],
   ]),
 ]
 
 /** Record append: GFS (SOSP 2003), sections 3.1 to 3.3. */
 const APPEND: readonly Procedure[] = [
-  procedure('append', 'client.append(f, record)', [
-    ['locate', 'b, ds = namenode.last(f)'],
-    ['push', 'ds[0].push(record, ds)'],
-    ['order', 'all have it: ds[0].order(b)'],
-    ['full', 'if b is full: again, next block'],
-    ['retry', 'if it failed: again'],
-    ['done', 'it is in f at least once'],
+  procedure('append', 'client.append(file, record)', [
+    ['locate', 'primary = namenode.findPrimary()'],
+    ['push', 'push the record to all replicas'],
+    ['order', 'primary.append(block)'],
+    ['full', 'if block is full: use a new block'],
+    ['retry', 'if the append failed: retry'],
+    ['done', 'return the record’s offset'],
   ]),
-  procedure('findPrimary', 'namenode.last(f)', [
-    ['add', 'if the last block is full: add one'],
-    ['leave', 'if d failed: go on without d'],
-    ['wait', 'if the primary is silent:'],
-    ['until', '  wait for the end of its lease'],
-    ['return', 'return b, ds, the primary first'],
+  procedure('findPrimary', 'namenode.findPrimary(file)', [
+    ['add', 'if last block is full: add a block'],
+    ['leave', 'if a replica failed: exclude it'],
+    ['wait', 'if the primary is unavailable:'],
+    ['until', '  wait until its lease expires'],
+    ['return', 'return primary, secondaries'],
   ]),
-  procedure('push', 'd.push(record, ds)', [
-    ['forward', 'next of ds: push(record, ds)'],
-    ['tell', 'tell the client'],
+  procedure('push', 'datanode.push(record)', [
+    ['forward', 'forward to the next replica'],
+    ['tell', 'acknowledge to the client'],
   ]),
-  procedure('order', 'primary.order(b)', [
-    ['lease', 'if it has none: namenode.lease(b)'],
-    ['pad', 'if record does not fit: pad b'],
-    ['offset', 'else at = end of b; write it there'],
-    ['others', 'the others: apply(b, at)'],
-    ['return', 'all did: return at'],
+  procedure('order', 'primary.append(block)', [
+    ['lease', 'if no valid lease: request one'],
+    ['pad', 'if record does not fit: pad block'],
+    ['offset', 'else write at the end of block'],
+    ['others', 'each secondary: write(offset)'],
+    ['return', 'return offset once all confirm'],
   ]),
-  procedure('lease', 'namenode.lease(b)', [
-    ['grant', 'for 60 s nobody else orders'],
-    ['back', 'or until the lease is back'],
+  procedure('lease', 'namenode.lease(block)', [
+    ['grant', 'grant the lease for 60 s'],
+    ['back', 'end it early when it is returned'],
   ]),
-  procedure('apply', 'd.apply(b, at)', [['put', 'disk[b][at] = record']]),
+  procedure('apply', 'secondary.write(offset)', [['put', 'write the record at offset']]),
 ]
 
 /** Hadoop's balancer. */
 const BALANCE: readonly Procedure[] = [
-  procedure('balance', 'namenode.balance()', [
-    ['pair', 's is too full, t has room'],
-    ['racks', 'b stays on as many racks'],
-    ['copy', 's.copy(b, t)'],
-    ['delete', 'when t has b: s.discard(b)'],
-    ['end', 'until all are about as full'],
+  procedure('balance', 'namenode.rebalance()', [
+    ['pair', 'pair full and empty datanodes'],
+    ['racks', 'keep each block’s rack count'],
+    ['copy', 'source.copy(block, target)'],
+    ['delete', 'then source.delete(block)'],
+    ['end', 'repeat until disk use is even'],
   ]),
 ]
 
 /** How HDFS looks after its blocks: GFS (SOSP 2003), sections 4.3 and 4.4, in Hadoop's names. */
 const UPKEEP: readonly Procedure[] = [
-  procedure('repair', 'namenode.repair()', [
-    ['block', 'b = block with fewest copies left'],
-    ['lease', 'if b has a primary: lease back'],
-    ['place', 't = place for one copy more'],
-    ['copy', 'a datanode s with b: s.copy(b, t)'],
+  procedure('repair', 'namenode.reReplicate()', [
+    ['block', 'pick block with fewest replicas'],
+    ['lease', 'if it is leased: revoke the lease'],
+    ['place', 'target = choose a datanode'],
+    ['copy', 'source.copy(block, target)'],
   ]),
-  procedure('copy', 's.copy(b, t)', [['send', 't.keep(b, disk[b])']]),
-  procedure('keep', 't.keep(b, data)', [
-    ['disk', 'disk[b] = data'],
-    ['tell', 'namenode.received(b)'],
+  procedure('copy', 'source.copy(block, target)', [['send', 'target.receive(block)']]),
+  procedure('keep', 'target.receive(block)', [
+    ['disk', 'store the block on disk'],
+    ['tell', 'namenode.blockReceived(block)'],
   ]),
-  procedure('received', 'namenode.received(b)', [['note', 'note that b is on t']]),
-  procedure('report', 'namenode.report(d, blocks)', [
-    ['garbage', 'if no file has b: d.discard(b)'],
-    ['stale', 'if b went on without d: same'],
-    ['surplus', 'if b has a copy too many: same'],
+  procedure('received', 'namenode.blockReceived(block)', [['note', 'record the new replica']]),
+  procedure('report', 'namenode.blockReport(blocks)', [
+    ['garbage', 'if block is in no file: delete it'],
+    ['stale', 'if replica is stale: delete it'],
+    ['surplus', 'if replica is surplus: delete it'],
   ]),
-  procedure('discard', 'd.discard(b)', [['disk', 'delete disk[b]']]),
-  procedure('expire', 'namenode.expire()', [
-    ['writer', 'if the lease on f has expired'],
-    ['close', '  close f with its stored blocks'],
+  procedure('discard', 'datanode.delete(block)', [['disk', 'remove the block from disk']]),
+  procedure('expire', 'namenode.checkLeases()', [
+    ['writer', 'if a file’s lease has expired'],
+    ['close', '  close it with its stored blocks'],
   ]),
-  procedure('delete', 'namenode.delete(f)', [['name', 'forget f, not yet its blocks']]),
+  procedure('delete', 'namenode.delete(file)', [['name', 'remove file from the namespace']]),
 ]
 
 /**

@@ -234,32 +234,33 @@ export const mapReduceProperties = propertySuite<MapReduceState, Survey>(survey,
   },
   {
     name: 'BlocksReplicated',
-    label: 'Blocks replicated',
+    label: 'Every block is fully replicated',
     meaning:
-      'So many live datanodes as configured hold each block of a file that is complete (GFS, SOSP 2003).',
+      'Each block of a closed file is stored on as many live datanodes as the replication factor requires (GFS, SOSP 2003).',
     kind: 'eventually',
     check: ({ world, cluster }) => replicated(world, cluster),
   },
   {
     name: 'NoDataThroughNamenode',
-    label: 'No data through the namenode',
-    meaning: 'Blocks go from users to datanodes and back; the namenode only says where (H2).',
+    label: 'No file data passes the namenode',
+    meaning:
+      'File data moves only between clients and datanodes; the namenode handles only metadata (GFS, section 2.3).',
     kind: 'always',
     check: ({ world }) => holdsUnless(isDataAtNamenode(world) ? [NAMENODE] : []),
   },
   {
     name: 'ReadsReturnWhatWasWritten',
-    label: 'Reads return what was written',
+    label: 'Reads return the written data',
     meaning:
-      'A user reads all that was written where it reads; behind it whole records and padding, as appends leave them.',
+      'A read returns the bytes that were written at that position; appended data consists of whole records and padding.',
     kind: 'always',
     check: ({ world, cluster }) => holdsUnless(misread(world, cluster)),
   },
   {
     name: 'AppendedAtLeastOnce',
-    label: 'Appended at least once',
+    label: 'Records are appended at least once',
     meaning:
-      'A record whose append was confirmed is in the file, at the same offset on every replica (GFS, section 3.3).',
+      'Every record whose append was acknowledged is in the file, at the same offset on every replica (GFS, section 3.3).',
     kind: 'always',
     check: ({ world, cluster }) => notAppended(world, cluster),
   },

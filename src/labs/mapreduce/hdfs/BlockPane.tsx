@@ -49,8 +49,8 @@ export function BlockPane() {
       {block === undefined ? (
         <p className={shared.hint}>
           {id === undefined
-            ? 'Choose a block to see where its copies are, and why.'
-            : `${id} belongs to no file. It is still on the disks of ${onDisks(id).join(', ')}, until they report it.`}
+            ? 'Select a block to see where its replicas are and why they were placed there.'
+            : `${id} belongs to no file. It stays on ${onDisks(id).join(', ')} until garbage collection deletes it.`}
         </p>
       ) : (
         <Block
@@ -96,14 +96,14 @@ function Block({
         </span>
       </header>
       <dl className={shared.fields}>
-        <Field title="copies" name="copies">
+        <Field title="Replicas" name="copies">
           {isComing ? <Diff before={live} after={live + 1} /> : <b>{live}</b>}
           <span className={styles.wanted}>
-            {isComing ? 'on arrival, ' : ''}
-            {picture.wanted} wanted
+            of {picture.wanted}
+            {isComing && ', once the transfer ends'}
           </span>
         </Field>
-        <Field title="places" name="places" wraps>
+        <Field title="Locations" name="places" wraps>
           {places.map(({ datanode, standing }) => (
             <span key={datanode} className={styles.place} data-copy={datanode}>
               <NodeId address={datanode} tone={TONES[standing]} />
@@ -114,9 +114,9 @@ function Block({
         </Field>
         {primary !== undefined && (
           <Field
-            title="primary"
+            title="Primary"
             name="primary"
-            hint="It orders the appends to this block while its lease runs"
+            hint="While it holds the lease, the primary decides the order of appends to this block"
           >
             <NodeId address={primary} />
           </Field>

@@ -26,8 +26,8 @@ export function BlockWhy({
     return (
       <p className={styles.why}>
         {lack.live === 0
-          ? 'No copy is left on a live datanode: it can only come back with one of them.'
-          : 'It waits for its turn, or for a datanode that can take it.'}
+          ? 'No live datanode has a replica. The block is unavailable until a datanode that stores it recovers.'
+          : 'This block is in the re-replication queue. It waits for a free source and a target with enough space.'}
       </p>
     )
   }

@@ -33,7 +33,7 @@ export function HdfsActions({
     among.find((name) => name === selected) ?? (among[0] as string)
   const who = {
     name: 'client',
-    label: 'Who',
+    label: 'Client',
     kind: 'choice',
     options: users,
     initial: users[0] ?? CLIENT,
@@ -67,7 +67,7 @@ export function HdfsActions({
             fields={[
               who,
               file,
-              { name: 'offset', label: 'First byte', kind: 'integer', min: 0, max: 80_000_000, initial: '0' },
+              { name: 'offset', label: 'Offset', kind: 'integer', min: 0, max: 80_000_000, initial: '0' },
               { name: 'length', label: 'Bytes', kind: 'integer', min: 1, max: 80_000_000, initial: '32' },
             ]}
             onSubmit={({ client, file, offset, length }) =>

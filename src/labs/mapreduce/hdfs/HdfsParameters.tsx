@@ -18,12 +18,12 @@ export function HdfsParameters({ scenario }: { scenario: Scenario }) {
   return (
     <ParameterBar
       label="Racks"
-      title="In how many racks the datanodes stand"
+      title="Set the number of racks"
       run={null}
       protocol={
         <Stepper
-          label="racks"
-          title="Racks that the datanodes stand in"
+          label="Racks"
+          title="Number of racks"
           value={racks}
           min={1}
           max={datanodes}
@@ -32,16 +32,16 @@ export function HdfsParameters({ scenario }: { scenario: Scenario }) {
       }
     >
       <Stepper
-        label="nodes"
-        title="Datanodes, which store the blocks"
+        label="Nodes"
+        title="Number of datanodes"
         value={datanodes}
         min={Math.max(racks, fewestWorkers(scenario))}
         max={LIMITS.workers}
         onChange={(count) => edit('datanodes', (old) => inRacks(withWorkers(old, count), racks))}
       />
       <Stepper
-        label="copies"
-        title="How many datanodes store each block"
+        label="Replicas"
+        title="Replication factor: the number of datanodes that store each block"
         value={config.replication}
         min={1}
         max={MOST_COPIES}

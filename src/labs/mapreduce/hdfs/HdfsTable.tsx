@@ -1,3 +1,4 @@
+import { nthBlock } from '../../../protocols/mapreduce/hdfs/words.ts'
 import { TwinTable, TwinTables } from '../../../ui/TwinTable.tsx'
 import type { BlockPicture, HdfsPicture } from './picture/picture.ts'
 
@@ -11,8 +12,15 @@ export function HdfsTable({ picture }: { picture: HdfsPicture }) {
   return (
     <TwinTables>
       <TwinTable
-        caption={<>Files, as the namenode knows them</>}
-        titles={['block', 'file', 'copies on', 'given up', 'on its way to', 'to copy']}
+        caption={<>Namenode metadata</>}
+        titles={[
+          'Block',
+          'File',
+          'Live replicas',
+          'On dead datanodes',
+          'In transfer to',
+          'Re-replication queue',
+        ]}
       >
         {blocks.slice(0, MOST_ROWS).map(({ block, file: { isOpen, leaseHolder } }) => {
           const place = lacking.findIndex((lack) => lack.block === block.id)
@@ -20,19 +28,22 @@ export function HdfsTable({ picture }: { picture: HdfsPicture }) {
             <tr key={block.id} data-row={block.id}>
               <th scope="row">{block.id}</th>
               <td>
-                {block.file}, block {block.index}
+                {block.file}, {nthBlock(block.index)}
                 {isOpen && ', being written'}
                 {leaseHolder !== undefined && `, leased to ${leaseHolder}`}
               </td>
               <td>{on(block, 'live')}</td>
               <td>{on(block, 'dead')}</td>
               <td>{on(block, 'coming')}</td>
-              <td>{place < 0 ? '' : `number ${place + 1}`}</td>
+              <td>{place < 0 ? '' : `position ${place + 1}`}</td>
             </tr>
           )
         })}
       </TwinTable>
-      <TwinTable caption={<>Disks</>} titles={['datanode', 'rack', 'stands', 'blocks', 'garbage']}>
+      <TwinTable
+        caption={<>Datanodes</>}
+        titles={['Datanode', 'Rack', 'Status', 'Blocks', 'Blocks to delete']}
+      >
         {racks.flatMap(({ name: rack, datanodes }) =>
           datanodes.map(({ name, isUp, missed, silent_s, blocks: onDisk }) => {
             const some = (garbage: boolean) =>
@@ -41,7 +52,7 @@ export function HdfsTable({ picture }: { picture: HdfsPicture }) {
               <tr key={name} data-row={name}>
                 <th scope="row">{name}</th>
                 <td>{rack}</td>
-                <td>{missed > 0 ? `silent for ${silent_s} s` : isUp ? 'up' : 'down'}</td>
+                <td>{missed > 0 ? `no heartbeat for ${silent_s} s` : isUp ? 'up' : 'down'}</td>
                 <td>{listed(some(false).map(({ id }) => id))}</td>
                 <td>{listed(some(true).map(({ id }) => id))}</td>
               </tr>

@@ -10,6 +10,6 @@ export function datanodeWords(node: string, world: World<MapReduceState>, { rack
   const { blocks, used, disk, missed, silent_s } = datanode
   const stored = counted(blocks.filter(({ standing }) => standing !== 'coming').length, 'block')
   const fill =
-    disk === undefined ? '' : `, ${used.toLocaleString('en')} of ${disk.toLocaleString('en')} bytes`
-  return `${stored}${fill}${missed > 0 ? `; silent for ${silent_s} s` : ''}`
+    disk === undefined ? '' : `, ${used.toLocaleString('en')} of ${disk.toLocaleString('en')} bytes used`
+  return `${stored}${fill}${missed > 0 ? `; no heartbeat for ${silent_s} s` : ''}`
 }

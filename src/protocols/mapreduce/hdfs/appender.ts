@@ -4,6 +4,7 @@ import { NAMENODE } from '../state.ts'
 import type { HdfsFailure } from './failures.ts'
 import type { HdfsMessage } from './messages.ts'
 import type { FileAppend } from './state.ts'
+import { asObject, asSubject } from './words.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
@@ -50,7 +51,7 @@ export function onPrimary(
   if (append.phase !== 'locate') return
   if (wait_us !== null) {
     append.phase = 'wait'
-    ctx.explain?.({ says: say`${node(ctx.self)} waits for the end of a lease` })
+    ctx.explain?.({ says: say`${asSubject(ctx.self)} waits until the old primary’s lease expires` })
     return wait(append, wait_us, ctx)
   }
   if (leaseHolder !== undefined) return fail(append, { kind: 'fileLeased', file, node: leaseHolder }, ctx)
@@ -66,8 +67,8 @@ export function onPrimary(
   ctx.explain?.({
     line: 'append.push',
     value: `${data.length} B`,
-    says: say`${node(ctx.self)} learns that ${node(first)} is the primary of ${block}`,
-    sends: say`pushes ${call(`${data.length} B`)} to ${node(first)}${others.length > 0 ? `, for ${others.join(', ')} too` : ''}`,
+    says: say`${asSubject(ctx.self)} learns that ${node(first)} is the primary replica of ${block}`,
+    sends: say`pushes the record (${call(`${data.length} B`)}) ${others.length > 0 ? `down the pipeline ${replicas.join(' → ')}` : `to ${first}`}`,
   })
 }
 
@@ -77,7 +78,10 @@ export function onPushed(append: FileAppend, from: string, settings: Settings, c
   if (append.phase !== 'push' || pushed.includes(from)) return
   pushed.push(from)
   if (pushed.length < replicas.length) {
-    ctx.announce?.({ routine: true, says: say`${node(ctx.self)} learns that ${node(from)} has the record` })
+    ctx.announce?.({
+      routine: true,
+      says: say`${asSubject(ctx.self)} learns that ${node(from)} has buffered the record, and waits for the other replicas`,
+    })
     return
   }
   append.phase = 'append'
@@ -88,7 +92,7 @@ export function onPushed(append: FileAppend, from: string, settings: Settings, c
   ctx.explain?.({
     line: 'append.order',
     value: `${block}`,
-    says: say`every replica has the record`,
+    says: say`${asSubject(ctx.self)} learns that every replica has buffered the record`,
     sends: say`asks the primary ${node(primary)} to ${call(`append it to ${block as string}`)}`,
   })
 }
@@ -103,8 +107,8 @@ export function onAppended(
   const { block, offset, isFull, failed } = message
   if (append.phase !== 'append' || block !== append.block) return
   if (offset === null) {
-    const why = failed === null ? '' : say`: ${node(failed)} has not followed`
-    ctx.explain?.({ says: say`${node(ctx.self)} learns that the append has failed${why}` })
+    const why = failed === null ? '' : say`, because ${node(failed)} did not confirm it`
+    ctx.explain?.({ says: say`${asSubject(ctx.self)} learns that the append failed${why}` })
     return tryAgain(append, failed, settings, ctx)
   }
   if (!isFull) {
@@ -121,7 +125,7 @@ export function onAppended(
     line: 'append.full',
     value: block,
     outcome: true,
-    says: say`${node(ctx.self)} learns that the record does not fit into ${block}`,
+    says: say`${asSubject(ctx.self)} learns that the record does not fit into ${block}`,
   })
   ask(append, settings, ctx)
 }
@@ -137,7 +141,7 @@ export function onNoAppend(append: FileAppend, settings: Settings, ctx: MapReduc
   }
   const silent = phase === 'push' ? replicas.find((one) => !pushed.includes(one)) : replicas[0]
   ctx.explain?.({
-    says: say`${node(ctx.self)} has no answer from ${node(phase === 'locate' ? NAMENODE : (silent as string))}`,
+    says: say`${asSubject(ctx.self)} times out waiting for ${asObject(phase === 'locate' ? NAMENODE : (silent as string))}`,
   })
   tryAgain(append, phase === 'locate' ? append.failed : (silent ?? null), settings, ctx)
 }
@@ -172,8 +176,8 @@ function ask(append: FileAppend, settings: Settings, ctx: MapReduceContext): voi
     line: 'append.locate',
     value: file,
     sends: isFull
-      ? say`asks ${node(NAMENODE)} for the block after ${block ?? ''}`
-      : say`asks ${node(NAMENODE)} for the primary of the last block of ${file}`,
+      ? say`asks the ${node(NAMENODE)} for a new block after ${block ?? ''}`
+      : say`asks the ${node(NAMENODE)} for the primary of the last block`,
   })
 }
 

@@ -4,7 +4,7 @@ import { milestones } from '../milestones.ts'
 import type { MapReduceContext, Settings } from '../settings.ts'
 import { counted } from '../words.ts'
 import { diskOf, freeOn } from './placement.ts'
-import { formatBalancerOutcome, formatMoveReason } from './reasonTexts.ts'
+import { formatBalancerOutcome, formatMoveReason, percent } from './reasonTexts.ts'
 import { holderOf, liveOf, note, stampsOf } from './replicas.ts'
 import type { BalancerOutcome, Balancing, BlockId, BlockInfo, Move, NamenodeState } from './state.ts'
 
@@ -45,8 +45,8 @@ const PAIRS: readonly (readonly [Group, Group])[] = [
 export function rebalance(n: NamenodeState, ctx: MapReduceContext): void {
   const operation = ctx.begin({ do: 'rebalance' } satisfies Described)
   if (n.balancing?.phase === 'running') {
-    ctx.reply(operation, { moves: [], why: 'the balancer is running already' })
-    ctx.explain?.({ says: say`${node(ctx.self)} is balancing the datanodes already` })
+    ctx.reply(operation, { moves: [], why: 'the balancer is already running' })
+    ctx.explain?.({ says: say`The ${node(ctx.self)} ignores the request, because it is already rebalancing` })
     return
   }
   n.balancing = { operation, phase: 'running', round: 0, idle: 0, moves: [], outcome: null }
@@ -143,7 +143,9 @@ function nextRound(n: NamenodeState, b: Balancing, ctx: MapReduceContext): void 
   ctx.explain?.({
     line: 'balance.pair',
     value: `round ${b.round}`,
-    says: say`${node(ctx.self)} ${change(`begins round ${b.round}`)}: ${counted(moves.length, 'block')} to move`,
+    ...(b.round === 1 && {
+      says: say`The ${node(ctx.self)} ${change('starts rebalancing')}, with ${counted(moves.length, 'block')} to move in the first round`,
+    }),
   })
   orderMoves(n, b, ctx)
 }
@@ -166,11 +168,10 @@ function orderMoves(n: NamenodeState, b: Balancing, ctx: MapReduceContext): void
     ctx.explain?.({
       line: 'balance.copy',
       value: `${block} to ${to}`,
-      says: say`${formatMoveReason(move)}`,
-      sends: say`has ${node(from)} copy ${block} to ${node(to)}`,
+      sends: say`moves ${block} from ${node(from)} (${percent(move.reason.sourceUse)} full) to ${node(to)} (${percent(move.reason.targetUse)} full)`,
     })
   }
-  if (others > 1) ctx.explain?.({ sends: say`orders ${counted(others - 1, 'move')} more` })
+  if (others > 1) ctx.explain?.({ sends: say`starts ${counted(others - 1, 'more move')}` })
 }
 
 const infoOf = (n: NamenodeState, { file, block }: Move) => n.files[file]?.find(({ id }) => id === block)
@@ -193,8 +194,8 @@ export function moved(n: NamenodeState, block: BlockId, from: Address, ctx: MapR
     ctx.explain?.({
       line: 'balance.delete',
       value: move.from,
-      says: say`${block} ${change(`has moved to ${move.to}`)}`,
-      sends: say`has ${node(move.from)} delete ${block}`,
+      says: say`The ${node(ctx.self)} ${change(`has moved ${block} to ${move.to}`)}`,
+      sends: say`tells ${node(move.from)} to delete ${block}`,
     })
   }
   goOn(n, b, ctx)
@@ -233,7 +234,7 @@ function end(b: Balancing, outcome: BalancerOutcome, ctx: MapReduceContext): voi
   ctx.announce?.({
     line: 'balance.end',
     value: counted(moves.length, 'move'),
-    says: say`${node(ctx.self)} ${change('ends the balancer')}: ${why}`,
+    says: say`The ${node(ctx.self)} ${change('stops rebalancing')}: ${why}`,
     milestone: moves.length > 0 ? milestones.balanced() : milestones.nothingToBalance(),
   })
 }

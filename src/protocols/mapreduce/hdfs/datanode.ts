@@ -3,6 +3,7 @@ import type { MapReduceContext, Settings } from '../settings.ts'
 import { NAMENODE, type WorkerState } from '../state.ts'
 import type { HdfsMessage } from './messages.ts'
 import type { BlockId } from './state.ts'
+import { asObject } from './words.ts'
 
 /** A datanode: the part of a worker that keeps blocks on its disk. */
 type Datanode = Pick<WorkerState, 'blocks' | 'relays'>
@@ -19,14 +20,17 @@ export function store(
   const { writer, file, index, block, data, route, at } = message
   const relay = d.relays[block]
   if (relay?.at === at && relay.route.join() === route.join()) {
-    ctx.announce?.({ routine: true, says: say`${node(ctx.self)} is forwarding ${block} already` })
+    ctx.announce?.({
+      routine: true,
+      says: say`Datanode ${node(ctx.self)} ignores the duplicate, because it is already forwarding ${block}`,
+    })
     return
   }
   d.blocks[block] = { file, index, data }
   ctx.explain?.({
     line: 'store.disk',
     value: `${block}: ${data.length} B`,
-    says: say`${node(ctx.self)} ${change(`stores ${block}`)}, block ${index} of ${file}`,
+    says: say`Datanode ${node(ctx.self)} ${change(`stores a replica of ${block}`)}, which belongs to ${file}`,
   })
   if (route[at + 1] === undefined || !settings.lines.forwards) {
     return acknowledge(block, writer, [ctx.self as string], null, route, at, ctx)
@@ -46,7 +50,7 @@ function forward(d: Datanode, message: Received<'write'>, settings: Settings, ct
   ctx.explain?.({
     line: 'store.forward',
     value: `${next}`,
-    sends: say`forwards ${call(`${block}: ${data.length} B`)} to ${node(next)}`,
+    sends: say`forwards ${call(`${block}: ${data.length} B`)} to ${node(next)}, the next datanode in the pipeline`,
   })
 }
 
@@ -58,7 +62,10 @@ export function relayStored(d: Datanode, message: Received<'stored'>, ctx: MapRe
   const { writer, at } = relay
   const route = [...relay.route]
   forget(d, block, ctx)
-  ctx.announce?.({ routine: true, says: say`${node(ctx.self)} learns that ${block} is stored further on` })
+  ctx.announce?.({
+    routine: true,
+    says: say`Datanode ${node(ctx.self)} learns that the rest of the pipeline has ${failed === null ? 'stored' : 'failed to store'} ${block}`,
+  })
   acknowledge(block, writer, [ctx.self as string, ...replicas], failed, route, at, ctx)
 }
 
@@ -70,7 +77,9 @@ export function relayFailed(d: Datanode, block: BlockId, settings: Settings, ctx
   const route = [...relay.route]
   const next = route[at + 1] as string
   delete d.relays[block]
-  ctx.explain?.({ says: say`${node(ctx.self)} has no acknowledgement from ${node(next)}` })
+  ctx.explain?.({
+    says: say`Datanode ${node(ctx.self)} times out waiting for an acknowledgment from ${node(next)}`,
+  })
   // The block is gone if its file was deleted meanwhile. The writer learns that when it asks for a new pipeline.
   const stored = d.blocks[block]
   if (!settings.hdfsAlone || stored === undefined)
@@ -92,7 +101,12 @@ export function beat(d: Datanode, isBack: boolean, settings: Settings, ctx: MapR
   const grown = appended.length > 0 ? { grown: Object.fromEntries(appended) } : {}
   ctx.send(NAMENODE, { kind: 'heartbeat', blocks, ...(isBack ? { isBack } : {}), ...grown })
   ctx.setTimer({ kind: 'beat' }, settings.heartbeat_us, 'background')
-  if (!isBack) ctx.announce?.({ routine: true, sends: say`reports to ${node(NAMENODE)}` })
+  if (!isBack)
+    ctx.announce?.({
+      routine: true,
+      says: say`Datanode ${node(ctx.self)} reports that it is alive`,
+      sends: say`sends the ${node(NAMENODE)} a heartbeat with its list of blocks`,
+    })
 }
 
 /** Sends a copy of a block to another datanode, by order of the namenode. */
@@ -111,6 +125,7 @@ export function copy(
   ctx.explain?.({
     line: 'copy.send',
     value: `${block}: ${stored.data.length} B`,
+    says: say`Datanode ${node(ctx.self)} reads its replica of ${block}, as the ${node(NAMENODE)} instructed`,
     sends: say`sends ${call(`${block}: ${stored.data.length} B`)} to ${node(to)}`,
   })
 }
@@ -119,7 +134,9 @@ export function copy(
 export function keep(d: Datanode, message: Received<'replica'>, ctx: MapReduceContext): void {
   const { block, file, index, data, parts, stamp } = message
   if (stamp !== undefined && (d.blocks[block]?.stamp ?? 0) > stamp) {
-    ctx.explain?.({ says: say`${node(ctx.self)} has a newer ${block} already` })
+    ctx.explain?.({
+      says: say`Datanode ${node(ctx.self)} ignores the transfer, because it already has a newer version of ${block}`,
+    })
     return
   }
   const marks = stamp === undefined ? {} : { stamp }
@@ -129,8 +146,8 @@ export function keep(d: Datanode, message: Received<'replica'>, ctx: MapReduceCo
   ctx.explain?.({
     line: 'keep.tell',
     value: block,
-    says: say`${node(ctx.self)} ${change(`stores ${block}`)}, block ${index} of ${file}`,
-    sends: say`tells ${node(NAMENODE)}`,
+    says: say`Datanode ${node(ctx.self)} ${change(`stores a new replica of ${block}`)}, which belongs to ${file}`,
+    sends: say`reports the replica to the ${node(NAMENODE)}`,
   })
 }
 
@@ -146,7 +163,7 @@ export function discard(
   ctx.explain?.({
     line: 'discard.disk',
     value: blocks.join(', '),
-    says: say`${node(ctx.self)} ${change(`deletes ${blocks.join(', ')}`)}`,
+    says: say`Datanode ${node(ctx.self)} ${change(`deletes ${blocks.join(', ')}`)} from its disk`,
   })
 }
 
@@ -166,9 +183,12 @@ export function serve(
     value: block,
     says:
       data === null
-        ? say`${node(ctx.self)} does not have ${block}`
-        : say`${node(ctx.self)} reads ${block} from its disk`,
-    sends: data === null ? say`says so` : say`sends ${call(`${data.length} B`)} to ${node(from)}`,
+        ? say`Datanode ${node(ctx.self)} has no replica of ${block}`
+        : say`Datanode ${node(ctx.self)} reads ${block} from its disk`,
+    sends:
+      data === null
+        ? say`returns an error to ${asObject(from)}`
+        : say`sends the data (${call(`${data.length} B`)}) directly to ${asObject(from)}`,
   })
 }
 
@@ -186,8 +206,11 @@ function acknowledge(
   const isOwn = before === ctx.self
   ctx.explain?.({
     line: 'store.ack',
-    value: failed === null ? 'stored' : `${failed} is silent`,
-    sends: isOwn ? say`confirms ${block} to its own task` : say`confirms ${block} to ${node(before)}`,
+    value: failed === null ? 'stored' : `${failed} timed out`,
+    sends:
+      failed !== null
+        ? say`reports the failure to ${isOwn ? 'the local writer' : asObject(before)}`
+        : say`sends an acknowledgment to ${isOwn ? 'the local writer' : asObject(before)}`,
   })
 }
 

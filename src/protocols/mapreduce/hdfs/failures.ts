@@ -1,5 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { MAX_TRIES } from '../constants.ts'
+import { nthBlock } from './words.ts'
 
 /** The reason why a file operation failed. */
 export type HdfsFailure =
@@ -16,26 +17,26 @@ export type HdfsFailure =
 export function formatHdfsFailure(failure: HdfsFailure): string {
   switch (failure.kind) {
     case 'noSuchFile':
-      return `there is no file ${failure.file}`
+      return `${failure.file} does not exist`
     case 'fileExists':
-      return `there is a file ${failure.file} already`
+      return `${failure.file} already exists`
     case 'fileLeased':
       return `${failure.node} holds the lease on ${failure.file}`
     case 'lastBlockUnavailable':
       return `no live datanode has the last block of ${failure.file}`
     case 'blockUnavailable':
-      return `no live datanode has block ${failure.index} of ${failure.file}`
+      return `no live datanode has the ${nthBlock(failure.index)} of ${failure.file}`
     case 'blockUnreadable':
-      return `block ${failure.index} of ${failure.file} cannot be read`
+      return `the ${nthBlock(failure.index)} of ${failure.file} cannot be read`
     case 'noDatanode':
-      return `no datanode takes block ${failure.index} of ${failure.file}`
+      return `no datanode can store the ${nthBlock(failure.index)} of ${failure.file}`
     case 'noAnswer':
-      return `${failure.node} does not answer`
+      return `${failure.node} does not respond`
     case 'crashed':
-      return `${failure.node} was down`
+      return `${failure.node} crashed`
     case 'leaseExpired':
       return 'the lease has expired'
     case 'tooManyTries':
-      return `it has been tried ${MAX_TRIES} times`
+      return `all ${MAX_TRIES} attempts failed`
   }
 }

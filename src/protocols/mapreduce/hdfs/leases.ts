@@ -7,6 +7,7 @@ import { placesFor } from './placement.ts'
 import { LEASE_s } from './primary.ts'
 import { holderOf, known, liveOf, note } from './replicas.ts'
 import type { BlockInfo, NamenodeState } from './state.ts'
+import { asObject } from './words.ts'
 import { findLeasedFile } from './writeLeases.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
@@ -43,13 +44,16 @@ export function findPrimary(
       leaseHolder,
     })
     ctx.explain?.({
-      says: say`${node(ctx.self)} refuses the append, because ${node(leaseHolder)} holds the lease on ${file}`,
-      sends: say`tells ${node(from)}`,
+      says: say`The ${node(ctx.self)} refuses the append, because ${asObject(leaseHolder)} holds the lease on ${file}`,
+      sends: say`returns an error to ${asObject(from)}`,
     })
     return
   }
   if (!Object.hasOwn(n.files, file)) {
-    ctx.explain?.({ says: say`${node(ctx.self)} has no ${file}`, sends: say`tells ${node(from)}` })
+    ctx.explain?.({
+      says: say`The ${node(ctx.self)} cannot find ${file} in its namespace`,
+      sends: say`returns an error to ${asObject(from)}`,
+    })
     return answer({}, [], null)
   }
   // A file is empty if its writer died before the first block was stored.
@@ -57,8 +61,8 @@ export function findPrimary(
   const isNew = (isEmpty || lastOf(n, file).id === full) && addBlock(n, file, from, settings, ctx)
   if (isEmpty && !isNew) {
     ctx.explain?.({
-      says: say`${node(ctx.self)} finds no datanode for the first block of ${file}`,
-      sends: say`tells ${node(from)}`,
+      says: say`The ${node(ctx.self)} finds no datanode that can store the first block of ${file}`,
+      sends: say`returns an error to ${asObject(from)}`,
     })
     return answer({}, [], null)
   }
@@ -70,18 +74,18 @@ export function findPrimary(
     const left_us = ((n.leases?.[info.id]?.until ?? 0) - n.tick) * settings.heartbeat_us
     ctx.explain?.({
       line: 'findPrimary.wait',
-      value: `${holder} is silent`,
+      value: `${holder} is unavailable`,
       outcome: true,
-      says: say`${node(holder)} may still believe in its lease of ${info.id}: ${node(ctx.self)} waits for its end`,
-      sends: say`tells ${node(from)} to ask again in ${Math.round(left_us / 1e6)} s`,
+      says: say`The ${node(ctx.self)} must wait until the lease of ${node(holder)} on ${info.id} expires`,
+      sends: say`tells ${asObject(from)} to retry in ${Math.round(left_us / 1e6)} s`,
     })
     return answer(info, [], left_us)
   }
   const primary = holder ?? live[0]
   if (primary === undefined) {
     ctx.explain?.({
-      says: say`no live datanode has ${info.id}, the last block of ${file}`,
-      sends: say`tells ${node(from)}`,
+      says: say`The ${node(ctx.self)} finds no live replica of ${info.id}, the last block of ${file}`,
+      sends: say`returns an error to ${asObject(from)}`,
     })
     return answer(info, [], null)
   }
@@ -90,12 +94,13 @@ export function findPrimary(
   ctx.explain?.({
     line: 'findPrimary.return',
     value: `${info.id}, ${primary}`,
-    says: isNew
-      ? say`${node(primary)} is to be its primary`
-      : holder === undefined
-        ? say`nobody has a lease of ${info.id}, the last block of ${file}: ${node(primary)} is to ask for it`
-        : say`${node(primary)} has the lease of ${info.id}, the last block of ${file}`,
-    sends: say`tells ${node(from)} ${call(`${info.id} on ${replicas.join(', ')}`)}`,
+    ...(!isNew && {
+      says:
+        holder === undefined
+          ? say`The ${node(ctx.self)} chooses ${node(primary)} as the primary of ${info.id}`
+          : say`The ${node(ctx.self)} finds that ${node(primary)} holds the lease on ${info.id}`,
+    }),
+    sends: say`replies ${call(`${info.id}, primary ${primary}`)}`,
   })
 }
 
@@ -126,7 +131,7 @@ function addBlock(
   ctx.explain?.({
     line: 'findPrimary.add',
     value: id,
-    says: say`${node(ctx.self)} ${change(`adds ${id} to ${file}`)}, on ${replicas.join(', ')}`,
+    says: say`The ${node(ctx.self)} ${change(`adds ${id} to ${file}`)} and places its replicas on ${listed(replicas)}`,
   })
   return true
 }
@@ -150,7 +155,7 @@ function leaveOut(
     line: 'findPrimary.leave',
     value: failed,
     outcome: true,
-    says: say`${node(ctx.self)} ${change(`leaves ${failed} out`)}: its copy of ${id} may lack records`,
+    says: say`Datanode ${failed} missed a record, so ${change(`its replica of ${id} is stale`)}`,
   })
 }
 
@@ -169,7 +174,7 @@ export function grantLease(
   const { replicas = [], stamp: before = 0 } = infos[index] ?? {}
   const holder = holderOf(n, block)
   if (!replicas.includes(from) || (holder !== undefined && holder !== from)) {
-    ctx.explain?.({ says: say`${node(ctx.self)} does not give the lease of ${block} to ${node(from)}` })
+    ctx.explain?.({ says: say`The ${node(ctx.self)} refuses to grant ${node(from)} the lease on ${block}` })
     return
   }
   const secondaries = liveOf(n, { replicas }).filter((datanode) => datanode !== from)
@@ -188,8 +193,8 @@ export function grantLease(
   ctx.explain?.({
     line: 'lease.grant',
     value: from,
-    says: say`${node(ctx.self)} ${change(`gives the lease of ${block} to ${from}`)} for ${LEASE_s} s`,
-    sends: say`tells ${node(from)}${secondaries.length > 0 ? ` who follows it: ${listed(secondaries)}` : ''}`,
+    says: say`The ${node(ctx.self)} ${change(`grants ${from} the lease on ${block}`)} for ${LEASE_s} s`,
+    sends: say`${secondaries.length > 0 ? `replies with the list of secondary replicas: ${listed(secondaries)}` : 'replies that there are no secondary replicas'}`,
   })
 }
 
@@ -206,6 +211,6 @@ export function returned(
   ctx.explain?.({
     line: 'lease.back',
     value: block,
-    says: say`${node(ctx.self)} learns that ${change(`nobody has the lease of ${block}`)}: it can be copied`,
+    says: say`The ${node(ctx.self)} ${change(`gets the lease on ${block} back`)}, so it can now re-replicate the block`,
   })
 }

@@ -2,6 +2,7 @@ import { node, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { Stuck } from '../../../engine/run/protocol.ts'
 import { counted, listed } from '../words.ts'
 import type { Cluster } from '../world.ts'
+import { nthBlock } from './words.ts'
 
 /** Blocks whose copies are all on datanodes that are down, and who has to come back so that they can be read again. */
 export function lostBlocks({ namenode, workers }: Cluster): Stuck[] {
@@ -17,10 +18,10 @@ export function lostBlocks({ namenode, workers }: Cluster): Stuck[] {
   for (const { replicas } of lost) {
     if (!replicas.some((name) => needed.includes(name))) needed.push(replicas[0] as string)
   }
-  const others = lost.length > 1 ? `, and so it is with ${counted(lost.length - 1, 'block')} more` : ''
+  const others = lost.length > 1 ? `. The same is true of ${counted(lost.length - 1, 'other block')}` : ''
   return [
     {
-      says: say`All copies of block ${first.index} of ${first.file} are on ${nodes(first.replicas)}, which ${first.replicas.length > 1 ? 'are' : 'is'} down${others}`,
+      says: say`The ${nthBlock(first.index)} of ${first.file} is unavailable: it is stored only on ${nodes(first.replicas)}, which ${first.replicas.length > 1 ? 'are' : 'is'} down${others}`,
       remedy: {
         label: `Recover ${listed(needed)}`,
         actions: needed.map((name) => ({ do: 'recover', node: name })),

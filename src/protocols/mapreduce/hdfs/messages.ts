@@ -2,6 +2,7 @@ import type { Address, OperationId, TimerId } from '../../../engine/kernel/role.
 import { listed } from '../words.ts'
 import type { HdfsFailure } from './failures.ts'
 import type { BlockId, BlockInfo, BlockPart } from './state.ts'
+import { nthBlock } from './words.ts'
 
 /** Messages of the file system. Only `write` and `data` carry data, and neither touches the namenode (H2). */
 export type HdfsMessage =
@@ -255,27 +256,27 @@ export type HdfsTimer =
 export function hdfsLabel(message: HdfsMessage): string {
   switch (message.kind) {
     case 'allocate':
-      return `add block ${message.index} of ${message.file}`
+      return `add ${nthBlock(message.index)} of ${message.file}`
     case 'allocated':
-      return `${message.block} on ${message.pipeline.join(', ')}`
+      return `pipeline ${message.pipeline.join(' → ') || 'empty'}`
     case 'refused':
       return 'refused'
     case 'write':
       return `${message.block}: ${message.data.length} B`
     case 'stored':
-      return `${message.block} stored`
+      return `ack ${message.block}`
     case 'complete':
       return `close ${message.file}`
     case 'completed':
       return 'closed'
     case 'locate':
-      return `block ${message.index} of ${message.file}?`
+      return `locate ${nthBlock(message.index)} of ${message.file}`
     case 'located':
       return message.block === null
-        ? 'no block'
+        ? 'no such block'
         : `${message.block} on ${message.locations.join(', ') || 'no live datanode'}`
     case 'read':
-      return `${message.block}, ${message.from} to ${message.to}`
+      return `read ${message.block}, bytes ${message.from}–${message.to - 1}`
     case 'data':
       return message.data === null ? 'no data' : `${message.data.length} B`
     case 'heartbeat':
@@ -285,37 +286,37 @@ export function hdfsLabel(message: HdfsMessage): string {
     case 'deleted':
       return 'deleted'
     case 'copy':
-      return `copy(${message.block}, ${message.to})`
+      return `copy ${message.block} to ${message.to}`
     case 'replica':
-      return `${message.block}: ${message.data.length} B`
+      return `replica of ${message.block}`
     case 'received':
-      return `${message.block} stored`
+      return `${message.block} received`
     case 'discard':
-      return `discard ${listed(message.blocks)}`
+      return `delete ${listed(message.blocks)}`
     case 'findPrimary':
-      return `append to ${message.file}?`
+      return `find primary of ${message.file}`
     case 'primary':
       return message.replicas.length === 0 ? 'no primary' : `${message.block}, primary ${message.replicas[0]}`
     case 'push':
-      return `${message.data.length} B`
+      return `record: ${message.data.length} B`
     case 'pushed':
-      return 'has it'
+      return 'buffered'
     case 'append':
       return `append to ${message.block}`
     case 'askLease':
-      return `lease of ${message.block}?`
+      return `request lease on ${message.block}`
     case 'lease':
-      return `lease of ${message.block}`
+      return `grant lease on ${message.block}`
     case 'revoke':
-      return `lease of ${message.block} back?`
+      return `revoke lease on ${message.block}`
     case 'returned':
-      return `lease of ${message.block} back`
+      return `return lease on ${message.block}`
     case 'apply':
-      return `${message.isFull ? 'pad' : 'append'} at ${message.offset}`
+      return `${message.isFull ? 'pad from' : 'write at'} offset ${message.offset}`
     case 'applied':
-      return message.ok ? 'appended' : 'not appended'
+      return message.ok ? 'written' : 'write failed'
     case 'appended':
       if (message.isFull) return `${message.block} is full`
-      return message.offset === null ? 'not appended' : `appended at ${message.offset}`
+      return message.offset === null ? 'append failed' : `appended at offset ${message.offset}`
   }
 }

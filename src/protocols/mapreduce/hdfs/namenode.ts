@@ -3,6 +3,7 @@ import { call, change, node, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import type { MapReduceContext, Settings } from '../settings.ts'
+import { listed } from '../words.ts'
 import { forgetBalancing, rebalance, watchMoves } from './balancer.ts'
 import { formatHdfsFailure, type HdfsFailure } from './failures.ts'
 import { findPrimary, grantLease, leaseTicks, returned } from './leases.ts'
@@ -13,6 +14,7 @@ import { known, liveOf } from './replicas.ts'
 import { reported } from './reports.ts'
 import type { NamenodeState } from './state.ts'
 import { findLacking, isMaintaining, received, repair, wantedIn } from './upkeep.ts'
+import { asObject, nthBlock } from './words.ts'
 import {
   acknowledgedBlocks,
   deleteOpenFile,
@@ -82,6 +84,7 @@ function allocate(
   const refusal = isUserWriter(writer) ? refusalOf(n, message) : undefined
   if (refusal !== undefined) return refuse(writer, refusal, 'allocate.refuse', from, ctx)
   let open = n.open[writer]
+  const isCreated = open?.file !== file && isUserWriter(writer)
   if (open?.file !== file) {
     open = { file, blocks: [] }
     n.open[writer] = open
@@ -99,19 +102,22 @@ function allocate(
   const pipeline = places.map(({ datanode }) => datanode)
   if (open.lease !== undefined) notePipeline(open.lease, index, bytes, pipeline)
   // Who runs a job looks at other things.
-  const reasons = hdfsAlone
-    ? places.map(({ datanode, reason }) => `${datanode}, ${formatPlacementReason(reason)}`).join('; ')
-    : ''
+  const targets = hdfsAlone
+    ? places.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)
+    : pipeline
+  const placement =
+    pipeline.length === 0
+      ? say`finds no datanode that can store ${block}`
+      : say`${change(`places ${block}`)} on ${listed(targets)}`
   ctx.send(from, { kind: 'allocated', writer, file, index, block, pipeline })
   ctx.explain?.({ line: 'allocate.choose', value: pipeline.join(', ') || 'none' })
   ctx.explain?.({
     line: 'allocate.return',
     value: block,
-    says:
-      pipeline.length === 0
-        ? say`${node(ctx.self)} finds no datanode for ${block}`
-        : say`${node(ctx.self)} ${change(`gives ${block} to ${pipeline.join(', ')}`)}${reasons && `: ${reasons}`}`,
-    sends: say`tells ${node(from)}`,
+    // `grantWriteLease` has already made the namenode the subject of the sentence.
+    ...(isCreated
+      ? { sends: placement }
+      : { says: say`The ${node(ctx.self)} ${placement}`, sends: say`replies to ${asObject(from)}` }),
   })
 }
 
@@ -120,8 +126,8 @@ function refuse(writer: string, why: HdfsFailure, line: string, to: Address, ctx
   ctx.explain?.({
     line,
     outcome: true,
-    says: say`${node(ctx.self)} finds that ${formatHdfsFailure(why)}`,
-    sends: say`refuses the write of ${node(to)}`,
+    says: say`The ${node(ctx.self)} refuses the write, because ${formatHdfsFailure(why)}`,
+    sends: say`returns an error to ${asObject(to)}`,
   })
 }
 
@@ -140,8 +146,8 @@ function complete(
     ctx.send(from, { kind: 'completed', writer, file, late: true })
     ctx.explain?.({
       line: 'complete.keep',
-      says: say`${node(ctx.self)} has given up the blocks of ${file}: it has not heard of them for too long`,
-      sends: say`tells ${node(from)}`,
+      says: say`The ${node(ctx.self)} cannot close ${file}: the writer took too long, so its blocks were discarded`,
+      sends: say`returns an error to ${asObject(from)}`,
     })
     return
   }
@@ -154,9 +160,9 @@ function complete(
     line: 'complete.keep',
     value: isFirst ? file : `${file} exists`,
     says: isFirst
-      ? say`${node(ctx.self)} ${change(`adds ${file}`)} to its files`
-      : say`${node(ctx.self)} keeps ${file} as it was written first`,
-    sends: say`tells ${node(from)}`,
+      ? say`The ${node(ctx.self)} ${change(`closes ${file}`)} and records its blocks in the metadata`
+      : say`The ${node(ctx.self)} has already closed ${file} and keeps that first version`,
+    sends: say`replies to ${asObject(from)}`,
   })
 }
 
@@ -189,12 +195,12 @@ function locate(
     value: block === null ? 'no such block' : `${block} on ${locations.join(', ') || 'none'}`,
     says:
       block === null
-        ? say`${node(ctx.self)} has no ${isGone ? '' : `block ${index} of `}${file}`
-        : say`${node(ctx.self)} finds block ${index} of ${file}`,
+        ? say`The ${node(ctx.self)} finds no ${isGone ? 'file named' : `${nthBlock(index)} in`} ${file}`
+        : say`The ${node(ctx.self)} looks up the ${nthBlock(index)} of ${file} in its metadata`,
     sends:
       block === null
-        ? say`says so to ${node(from)}`
-        : say`tells ${node(from)} ${call(`${block} on ${locations.join(', ') || 'no live datanode'}`)}`,
+        ? say`tells ${asObject(from)} that it does not exist`
+        : say`replies with the block ID and locations: ${call(`${block} on ${locations.join(', ') || 'no live datanode'}`)}`,
   })
 }
 
@@ -217,8 +223,8 @@ function listBlocks(n: NamenodeState, files: readonly string[], from: Address, c
   ctx.explain?.({
     line: 'locate.return',
     value: known ? `${count} blocks` : 'no such file',
-    says: say`${node(ctx.self)} finds the ${count === 1 ? 'block' : `${count} blocks`} of the input`,
-    sends: say`tells ${node(from)} where they are`,
+    says: say`The ${node(ctx.self)} looks up the job’s input and finds ${count === 1 ? '1 block' : `${count} blocks`}`,
+    sends: say`sends the block locations to ${asObject(from)}`,
   })
 }
 
@@ -232,9 +238,9 @@ function remove(n: NamenodeState, message: Received<'delete'>, from: Address, ct
     line: 'delete.name',
     value: isKnown ? file : 'no such file',
     says: isKnown
-      ? say`${node(ctx.self)} ${change(`forgets ${file}`)}; its blocks are still on their disks`
-      : say`${node(ctx.self)} has no ${file}`,
-    sends: say`tells ${node(from)}`,
+      ? say`The ${node(ctx.self)} ${change(`removes ${file} from the namespace`)}, but leaves its blocks for garbage collection`
+      : say`The ${node(ctx.self)} cannot find ${file} in its namespace`,
+    sends: say`replies to ${asObject(from)}`,
   })
 }
 
@@ -258,7 +264,7 @@ function startMaintenance(n: NamenodeState, settings: Settings, ctx: MapReduceCo
   }
   startClock(n, settings, ctx)
   ctx.explain?.({
-    says: say`${node(ctx.self)} ${change('checks the block reports')} of the datanodes for lost replicas and unfinished files`,
+    says: say`The ${node(ctx.self)} ${change('checks the block reports')} of the datanodes for lost replicas and unfinished files`,
   })
 }
 
@@ -281,13 +287,16 @@ function heard(
       ...(isMaintaining(n) ? { milestone: milestones.markAlive(from) } : {}),
       line: 'watch.back',
       value: from,
-      says: say`${node(ctx.self)} ${change(`counts on ${from}`)} again, with the blocks on its disk`,
+      says: say`The ${node(ctx.self)} receives a heartbeat again and ${change(`marks datanode ${from} alive`)}`,
     })
   }
   const isUntidy = blocks !== undefined && reported(n, from, { blocks, grown }, wantedIn(n), ctx)
   if (isBack) return findLacking(n, settings)
   if (isUntidy) return
-  ctx.announce?.({ routine: true, says: say`${node(ctx.self)} hears from the datanode of ${node(from)}` })
+  ctx.announce?.({
+    routine: true,
+    says: say`The ${node(ctx.self)} receives a heartbeat from datanode ${node(from)}`,
+  })
 }
 
 /** Gives up the datanodes that have been silent for too long. */
@@ -299,7 +308,10 @@ function watch(n: NamenodeState, settings: Settings, ctx: MapReduceContext): voi
   if (!isHeard) {
     // Nobody asks the datanodes any more: that says nothing about them.
     n.ticking = false
-    ctx.announce?.({ routine: true, says: say`${node(ctx.self)} hears from no datanode and waits` })
+    ctx.announce?.({
+      routine: true,
+      says: say`The ${node(ctx.self)} receives no heartbeats at all, so it stops checking the datanodes for now`,
+    })
     return
   }
   ctx.setTimer({ kind: 'datanodeTick' }, settings.heartbeat_us, 'background')
@@ -309,8 +321,12 @@ function watch(n: NamenodeState, settings: Settings, ctx: MapReduceContext): voi
   watchMoves(n, settings, ctx)
   const abandoned = isMaintaining(n) ? expireWriters(n, ctx) : 0
   if (silent.length === 0) {
+    if (orders > 0) ctx.explain?.({ says: say`The ${node(ctx.self)} finds that replicas are missing` })
     if (orders + abandoned > 0) return
-    ctx.announce?.({ routine: true, says: say`${node(ctx.self)} has heard from every live datanode` })
+    ctx.announce?.({
+      routine: true,
+      says: say`The ${node(ctx.self)} checks the heartbeats: no further datanode has timed out`,
+    })
     return
   }
   ctx.announce?.({
@@ -318,6 +334,6 @@ function watch(n: NamenodeState, settings: Settings, ctx: MapReduceContext): voi
     line: 'watch.lost',
     value: silent.join(', '),
     outcome: true,
-    says: say`${node(ctx.self)} ${change(`gives up the datanode of ${silent.join(', ')}`)}: no heartbeat comes`,
+    says: say`The ${node(ctx.self)} ${change(`marks ${listed(silent)} dead`)} after missed heartbeats`,
   })
 }

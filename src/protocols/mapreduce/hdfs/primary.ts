@@ -6,6 +6,7 @@ import { listed } from '../words.ts'
 import type { HdfsMessage } from './messages.ts'
 import { arranged } from './parts.ts'
 import type { Appending, BlockId, Ordered, Primary, StoredBlock } from './state.ts'
+import { asObject } from './words.ts'
 
 /** A datanode as far as appends are concerned. */
 type Datanode = Pick<WorkerState, 'blocks'> & Appending
@@ -23,12 +24,15 @@ export function buffer(d: Datanode, message: Received<'push'>, ctx: MapReduceCon
   d.buffers[writer] = data
   if (next !== undefined) ctx.send(next, { ...message, route: [...route], at: at + 1 })
   ctx.send(route[0] as Address, { kind: 'pushed', writer, datanode: ctx.self as string })
-  const user = node(route[0] as Address)
+  const user = asObject(route[0] as Address)
   ctx.explain?.({
     line: next === undefined ? 'push.tell' : 'push.forward',
     value: `${data.length} B`,
-    says: say`${node(ctx.self)} ${change(`keeps ${data.length} B in memory`)}`,
-    sends: next === undefined ? say`tells ${user}` : say`forwards them to ${node(next)}, and tells ${user}`,
+    says: say`Datanode ${node(ctx.self)} ${change('buffers the record')} (${data.length} B) in memory`,
+    sends:
+      next === undefined
+        ? say`sends an acknowledgment to ${user}`
+        : say`forwards the record to ${node(next)} and sends an acknowledgment to ${user}`,
   })
 }
 
@@ -43,7 +47,10 @@ export function append(
   const { writer, record, block, stamp } = message
   const known = d.ordered?.[writer]
   if (known !== undefined && known.offset !== null) {
-    ctx.announce?.({ routine: true, says: say`${node(ctx.self)} is appending that already` })
+    ctx.announce?.({
+      routine: true,
+      says: say`Datanode ${node(ctx.self)} ignores the duplicate request, because it is already appending this record`,
+    })
     return
   }
   d.ordered ??= {}
@@ -58,7 +65,7 @@ export function append(
     timer: null,
   }
   if (d.buffers?.[writer] === undefined) {
-    ctx.explain?.({ says: say`${node(ctx.self)} does not have the record any more` })
+    ctx.explain?.({ says: say`Datanode ${node(ctx.self)} no longer has the record in its buffer` })
     return answer(d, d.ordered[writer], null, ctx)
   }
   const lease = d.primaryOf?.[block]
@@ -81,9 +88,9 @@ function askLease(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
     line: 'order.lease',
     value: block,
     says: isOld
-      ? say`the replicas of ${block} are others since ${node(ctx.self)} has its lease`
-      : say`${node(ctx.self)} has no lease of ${block}`,
-    sends: say`asks ${node(NAMENODE)} for ${isOld ? 'a new one' : 'it'}`,
+      ? say`Datanode ${node(ctx.self)} holds an outdated lease on ${block}, because the set of replicas has changed`
+      : say`Datanode ${node(ctx.self)} needs a lease on ${block} to act as its primary`,
+    sends: say`asks the ${node(NAMENODE)} for ${isOld ? 'a new lease' : 'the lease'}`,
   })
 }
 
@@ -97,12 +104,16 @@ export function leased(
   const { block, asked, file, index, stamp, isFirst, secondaries } = message
   const lease = d.primaryOf?.[block]
   if (lease?.timer !== asked || lease.stamp !== null) {
-    ctx.explain?.({ says: say`${node(ctx.self)} has given up waiting for that lease` })
+    ctx.explain?.({
+      says: say`Datanode ${node(ctx.self)} ignores the lease, because its request has already timed out`,
+    })
     return
   }
   const stored = d.blocks[block] ?? (isFirst ? { file, index, data: '', parts: [] } : undefined)
   if (stored === undefined) {
-    ctx.explain?.({ says: say`${node(ctx.self)} does not have ${block}` })
+    ctx.explain?.({
+      says: say`Datanode ${node(ctx.self)} cannot use the lease, because it has no replica of ${block}`,
+    })
     return dropLease(d, block, false, ctx)
   }
   d.blocks[block] = { ...stored, stamp }
@@ -110,7 +121,7 @@ export function leased(
   lease.secondaries = [...secondaries]
   lease.base = stored.data.length
   ctx.explain?.({
-    says: say`${node(ctx.self)} ${change(`is the primary of ${block}`)} for ${LEASE_s} s`,
+    says: say`Datanode ${node(ctx.self)} ${change('gets the lease')} for ${LEASE_s} s`,
   })
   for (const { writer, block: other, offset } of Object.values(d.ordered ?? {})) {
     if (other === block && offset === null) order(d, writer, lease, settings, ctx)
@@ -144,9 +155,9 @@ function order(
     line: isFull ? 'order.pad' : 'order.offset',
     value: `${offset}`,
     says: isFull
-      ? say`${bytes} B do not fit into ${block}: ${node(ctx.self)} ${change(`pads it from ${offset} on`)}`
-      : say`${node(ctx.self)} ${change(`appends the record at ${offset}`)} of ${block}`,
-    ...(secondaries.length > 0 ? { sends: say`has ${listed(secondaries)} do the same` } : {}),
+      ? say`The record does not fit, so the primary ${node(ctx.self)} ${change(`pads ${block}`)} from offset ${offset} to its end`
+      : say`The primary ${node(ctx.self)} ${change(`writes the record at offset ${offset}`)} of ${block}`,
+    ...(secondaries.length > 0 ? { sends: say`tells ${listed(secondaries)} to do the same` } : {}),
   })
   if (secondaries.length === 0) return answer(d, ordered, null, ctx)
   ordered.timer = ctx.setTimer({ kind: 'noApply', writer }, settings.wait(0), 'foreground')
@@ -194,12 +205,16 @@ export function apply(
     ok = put(d, block, message, settings)
   }
   ctx.send(from, { kind: 'applied', writer, block, ok })
-  const done = isFull ? `pads ${block} from ${offset} on` : `appends the record at ${offset}`
+  const done = isFull
+    ? `pads ${block} from offset ${offset} to its end`
+    : `writes the record at offset ${offset} of ${block}`
   ctx.explain?.({
     line: 'apply.put',
     value: `${offset}`,
-    says: ok ? say`${node(ctx.self)} ${change(done)}` : say`${node(ctx.self)} cannot follow its primary`,
-    sends: say`tells ${node(from)}`,
+    says: ok
+      ? say`The secondary ${node(ctx.self)} ${change(done)}`
+      : say`The secondary ${node(ctx.self)} cannot apply the write to its replica of ${block}`,
+    sends: say`replies to the primary ${node(from)}`,
   })
 }
 
@@ -212,11 +227,20 @@ export function applied(
 ): void {
   const ordered = d.ordered?.[message.writer]
   if (ordered?.waitsFor.includes(from) !== true) return
-  if (!message.ok) return answer(d, ordered, from, ctx)
+  if (!message.ok) {
+    ctx.explain?.({ says: say`The primary ${node(ctx.self)} learns that the write failed on ${node(from)}` })
+    return answer(d, ordered, from, ctx)
+  }
   ordered.waitsFor = ordered.waitsFor.filter((datanode) => datanode !== from)
   const left = ordered.waitsFor.join(', ')
-  if (left === '') return answer(d, ordered, null, ctx)
-  ctx.announce?.({ routine: true, says: say`${node(ctx.self)} still waits for ${left}` })
+  if (left === '') {
+    ctx.explain?.({ says: say`The primary ${node(ctx.self)} has an acknowledgment from every secondary` })
+    return answer(d, ordered, null, ctx)
+  }
+  ctx.announce?.({
+    routine: true,
+    says: say`The primary ${node(ctx.self)} receives an acknowledgment from ${node(from)} and still waits for ${left}`,
+  })
 }
 
 /** A replica is silent: the user has to know, and to try again. */
@@ -224,7 +248,7 @@ export function notApplied(d: Datanode, writer: string, ctx: MapReduceContext): 
   const ordered = d.ordered?.[writer]
   if (ordered === undefined) return
   const silent = ordered.waitsFor[0] as string
-  ctx.explain?.({ says: say`${node(ctx.self)} has no answer from ${node(silent)}` })
+  ctx.explain?.({ says: say`The primary ${node(ctx.self)} times out waiting for ${node(silent)}` })
   answer(d, ordered, silent, ctx)
 }
 
@@ -232,19 +256,24 @@ export function notApplied(d: Datanode, writer: string, ctx: MapReduceContext): 
 export function giveBack(d: Datanode, { block }: Received<'revoke'>, ctx: MapReduceContext): void {
   const stamp = d.primaryOf?.[block]?.stamp ?? null
   if (stamp === null || Object.values(d.ordered ?? {}).some((ordered) => ordered.block === block)) {
-    ctx.announce?.({ routine: true, says: say`${node(ctx.self)} cannot give back the lease of ${block} now` })
+    ctx.announce?.({
+      routine: true,
+      says: say`Datanode ${node(ctx.self)} cannot return the lease on ${block} now`,
+    })
     return
   }
   dropLease(d, block, false, ctx)
   ctx.send(NAMENODE, { kind: 'returned', block, stamp })
   ctx.explain?.({
-    says: say`${node(ctx.self)} ${change(`is no longer the primary of ${block}`)}`,
-    sends: say`tells ${node(NAMENODE)}`,
+    says: say`Datanode ${node(ctx.self)} ${change(`stops being the primary of ${block}`)}`,
+    sends: say`returns the lease to the ${node(NAMENODE)}`,
   })
 }
 
 export function leaseEnds(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
-  ctx.explain?.({ says: say`${node(ctx.self)} ${change(`is no longer the primary of ${block}`)}` })
+  ctx.explain?.({
+    says: say`Datanode ${node(ctx.self)} ${change(`is no longer the primary of ${block}`)}, because its lease has expired`,
+  })
   dropLease(d, block, false, ctx)
 }
 
@@ -280,8 +309,8 @@ function answer(
     line: 'order.return',
     value: isDone ? (isFull ? 'full' : `${offset}`) : 'failed',
     sends: isDone
-      ? say`tells ${node(user)} ${call(isFull ? `${block} is full` : `appended at ${offset ?? 0}`)}`
-      : say`tells ${node(user)} that it failed`,
+      ? say`replies ${call(isFull ? `${block} is full` : `appended at offset ${offset ?? 0}`)} to ${asObject(user)}`
+      : say`tells ${asObject(user)} that the append failed`,
   })
   delete d.ordered?.[writer]
 }

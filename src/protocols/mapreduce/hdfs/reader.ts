@@ -4,6 +4,7 @@ import { NAMENODE } from '../state.ts'
 import type { HdfsFailure } from './failures.ts'
 import type { HdfsMessage } from './messages.ts'
 import type { BlockId, FileRead, StoredBlock } from './state.ts'
+import { asObject, asSubject, nthBlock } from './words.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
@@ -74,9 +75,9 @@ export function onLocated(
     const data = own.data.slice(from, to)
     ctx.explain?.({
       line: 'read.local',
-      value: `${block} is here`,
+      value: `${block} is local`,
       outcome: true,
-      says: say`${node(ctx.self)} reads ${data.length} B of ${block} from its own disk`,
+      says: say`${asSubject(ctx.self)} reads ${data.length} bytes of ${block} from its local disk`,
     })
     return take(read, data, settings, ctx)
   }
@@ -85,9 +86,9 @@ export function onLocated(
   read.locations = [...locations]
   ctx.explain?.({
     line: 'read.local',
-    value: `${block} is here`,
+    value: `${block} is local`,
     outcome: false,
-    says: say`${node(ctx.self)} learns that ${block} is on ${locations.join(', ')}`,
+    says: say`${asSubject(ctx.self)} learns that ${block} has replicas on ${locations.join(', ')}`,
   })
   ask(read, settings, ctx)
 }
@@ -101,8 +102,11 @@ export function onData(
 ): void {
   const { block, from, data } = message
   if (read.phase !== 'fetch' || block !== read.block || from !== rangeInBlock(read, settings)[0]) return
-  if (data === null) return tryNext(read, settings, ctx)
-  ctx.explain?.({ says: say`${node(ctx.self)} gets ${data.length} B of ${block}` })
+  if (data === null) {
+    ctx.explain?.({ says: say`${asSubject(ctx.self)} learns that the datanode has no replica of ${block}` })
+    return tryNext(read, settings, ctx)
+  }
+  ctx.explain?.({ says: say`${asSubject(ctx.self)} receives ${data.length} bytes of ${block}` })
   take(read, data, settings, ctx)
 }
 
@@ -110,14 +114,14 @@ export function onData(
 export function onNoRead(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
   read.timer = null
   const asked = read.phase === 'fetch' ? (read.locations[0] as string) : NAMENODE
-  ctx.explain?.({ says: say`${node(ctx.self)} has no answer from ${node(asked)}` })
+  ctx.explain?.({ says: say`${asSubject(ctx.self)} times out waiting for ${asObject(asked)}` })
   if (read.phase === 'fetch') return tryNext(read, settings, ctx)
   askAgain(read, settings, ctx)
 }
 
 function tryNext(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
   const silent = read.locations.shift()
-  ctx.explain?.({ line: 'read.next', value: `without ${silent}` })
+  ctx.explain?.({ line: 'read.next', value: `skip ${silent}` })
   if (read.locations.length > 0) return ask(read, settings, ctx)
   // Where it is may have changed meanwhile.
   read.phase = 'locate'
@@ -158,8 +162,8 @@ function ask(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
     read.timer = ctx.setTimer(timer, settings.wait(0), 'foreground')
     ctx.explain?.({
       line: 'read.locate',
-      value: `block ${index} of ${file}`,
-      sends: say`asks ${node(NAMENODE)} where block ${index} of ${file} is`,
+      value: `${nthBlock(index)}`,
+      sends: say`asks the ${node(NAMENODE)} to locate the ${nthBlock(index)} of ${file}`,
     })
     return
   }
@@ -169,8 +173,8 @@ function ask(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
   read.timer = ctx.setTimer(timer, settings.wait(to - from), 'foreground')
   ctx.explain?.({
     line: 'read.remote',
-    value: `${block}, bytes ${from} to ${to - 1}`,
-    sends: say`asks ${node(datanode)} for bytes ${from} to ${to - 1} of ${block as string}`,
+    value: `bytes ${from}–${to - 1}`,
+    sends: say`asks datanode ${node(datanode)} for bytes ${from} to ${to - 1} of ${block as string}`,
   })
 }
 

@@ -1,48 +1,48 @@
 import { formatHdfsFailure } from './failures.ts'
 import type { BalancerOutcome, Move, PlacementReason, SurplusReason } from './state.ts'
 
-const percent = (part: number) => `${Math.round(part * 100)} %`
+export const percent = (part: number) => `${Math.round(part * 100)}%`
 
-/** A phrase that follows the name of the chosen datanode. */
+/** A short note beside the name of the chosen datanode. */
 export function formatPlacementReason(reason: PlacementReason): string {
   switch (reason.kind) {
     case 'writer':
-      return 'which writes it'
+      return 'local to the writer'
     case 'roundRobin':
-      return 'whose turn it is'
+      return 'round robin'
     case 'sameRack':
-      return `in the rack of ${reason.node}`
+      return `same rack as ${reason.node}`
     case 'otherRack':
-      return 'in another rack'
+      return 'different rack'
     case 'fewestReplicas':
-      return 'in a rack with few copies'
+      return 'rack with the fewest replicas'
     case 'fallback':
-      return 'which has room'
+      return 'has free space'
   }
 }
 
 /** Phrases that follow the name of the datanode that deletes its replica. */
 export const SURPLUS_TEXTS: Readonly<Record<SurplusReason, string>> = {
   overdue: 'whose heartbeat is overdue',
-  leastFreeSpace: 'which has the least room',
-  tie: 'the first of equals',
+  leastFreeSpace: 'which has the least free space',
+  tie: 'which was chosen by a tie-break',
 }
 
 export function formatMoveReason({ from, to, reason }: Move): string {
   const { sourceUse, targetUse, meanUse, isSameRack } = reason
-  return `${from} is ${percent(sourceUse)} full, ${to} ${percent(targetUse)}, the cluster ${percent(meanUse)}${isSameRack ? '; both in one rack' : ''}`
+  return `${from} is ${percent(sourceUse)} full and ${to} is ${percent(targetUse)} full; the average is ${percent(meanUse)}${isSameRack ? '. Both are in the same rack' : ''}`
 }
 
 export function formatBalancerOutcome(outcome: BalancerOutcome): string {
   switch (outcome.kind) {
     case 'balanced':
-      return `every datanode is within 10 points of the cluster's ${percent(outcome.meanUse)}`
+      return `every disk is between ${percent(Math.max(0, outcome.meanUse - 0.1))} and ${percent(Math.min(1, outcome.meanUse + 0.1))} full`
     case 'alreadyBalanced':
-      return `nothing to do: ${formatBalancerOutcome({ ...outcome, kind: 'balanced' })}`
+      return `${formatBalancerOutcome({ ...outcome, kind: 'balanced' })}, so no block needs to move`
     case 'noMovableBlock':
       return 'no block can be moved'
     case 'noProgress':
-      return `${outcome.rounds} rounds moved nothing`
+      return `no block was moved in ${outcome.rounds} rounds`
     case 'crashed':
       return formatHdfsFailure(outcome)
   }

@@ -1,6 +1,7 @@
 import { change, node, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceContext } from '../settings.ts'
 import type { WorkerState } from '../state.ts'
+import { listed } from '../words.ts'
 import type { Cluster } from '../world.ts'
 import type { HdfsMessage } from './messages.ts'
 import { freeOn, surplusOf } from './placement.ts'
@@ -54,24 +55,29 @@ export function reported(
     ctx.explain?.({
       line: 'report.garbage',
       value: garbage.join(', '),
-      says: say`${garbage.join(', ')} on ${node(from)} ${garbage.length === 1 ? 'belongs' : 'belong'} to no file`,
+      says: say`The ${node(ctx.self)} finds that ${listed(garbage)} on ${node(from)} ${garbage.length === 1 ? 'belongs' : 'belong'} to no file`,
     })
   }
   if (stale.length > 0) {
     ctx.explain?.({
       line: 'report.stale',
       value: stale.join(', '),
-      says: say`the block has gone on without ${node(from)}: its copy of ${stale.join(', ')} is stale`,
+      says: say`The ${node(ctx.self)} finds that ${node(from)} has an outdated replica of ${listed(stale)}`,
     })
   }
   for (const [block, reason] of surplus) {
+    const alike = [...surplus.keys()].filter((other) => surplus.get(other) === reason)
     ctx.explain?.({
       line: 'report.surplus',
       value: block,
-      says: say`${block} has a copy too many: that of ${node(from)} goes, ${SURPLUS_TEXTS[reason]}`,
+      ...(block === alike[0] && {
+        says: say`The ${node(ctx.self)} finds a surplus replica of ${listed(alike)} on ${node(from)}, ${SURPLUS_TEXTS[reason]}`,
+      }),
     })
   }
-  ctx.explain?.({ sends: say`has ${node(from)} ${change('delete')} what is not needed` })
+  ctx.explain?.({
+    sends: say`tells ${node(from)} to ${change(`delete ${discarded.length === 1 ? 'that replica' : 'those replicas'}`)}`,
+  })
   return true
 }
 

@@ -6,7 +6,6 @@ import type { Cluster } from '../world.ts'
 import { moved } from './balancer.ts'
 import type { HdfsMessage } from './messages.ts'
 import { freeOn, placesFor } from './placement.ts'
-import { formatPlacementReason } from './reasonTexts.ts'
 import { addReplicas, holderOf, liveOf } from './replicas.ts'
 import { isUntold } from './reports.ts'
 import type { BlockId, BlockInfo, Lacking, NamenodeState } from './state.ts'
@@ -113,8 +112,7 @@ export function repair(n: NamenodeState, settings: Settings, ctx: MapReduceConte
     ctx.explain?.({
       line: 'repair.copy',
       value: `${lack.block} to ${to}`,
-      says: say`${lack.block} has ${lack.live} of ${lack.wanted} copies`,
-      sends: say`has ${node(from)} copy ${lack.block} to ${node(to)}, ${formatPlacementReason(reason)}`,
+      sends: say`re-replicates ${lack.block} (${lack.live} of ${lack.wanted} replicas) from ${node(from)} to ${node(to)}`,
     })
   }
   for (const { block, primary } of revoked) ctx.send(primary, { kind: 'revoke', block })
@@ -123,11 +121,10 @@ export function repair(n: NamenodeState, settings: Settings, ctx: MapReduceConte
     ctx.explain?.({
       line: 'repair.lease',
       value: blocks,
-      says: say`${blocks} ${revoked.length === 1 ? 'lacks' : 'lack'} copies, which would miss what is appended meanwhile`,
-      sends: say`asks ${listed([...new Set(revoked.map(({ primary }) => primary))])} to give back the lease`,
+      sends: say`revokes the lease on ${blocks}, so that no append is missed during re-replication`,
     })
   }
-  if (orders > 1) ctx.explain?.({ sends: say`orders ${counted(orders - 1, 'copy', 'copies')} more` })
+  if (orders > 1) ctx.explain?.({ sends: say`starts ${counted(orders - 1, 'more transfer')}` })
   return orders + revoked.length
 }
 
@@ -143,18 +140,28 @@ export function received(
     .flat()
     .find(({ id }) => id === block)
   if (stamp < (info?.stamp ?? 0)) {
-    ctx.explain?.({ says: say`${block} has been appended to meanwhile: the copy on ${node(from)} is stale` })
+    ctx.explain?.({
+      says: say`The ${node(ctx.self)} ignores the new replica on ${node(from)}, because a record was appended to ${block} during the transfer`,
+    })
     return
   }
   addReplicas(n, from, new Set([block]))
   if (moved(n, block, from, ctx)) return
   findLacking(n, settings)
   const lack = n.lacking?.find((one) => one.block === block)
-  const says = say`${node(ctx.self)} learns that ${change(`${block} is on ${from}`)}, too`
+  const says = say`The ${node(ctx.self)} records ${change(`the new replica of ${block} on ${from}`)}`
   if (n.lacking?.length === 0)
-    ctx.announce?.({ line: 'received.note', says, milestone: milestones.fullyReplicated() })
+    ctx.announce?.({
+      line: 'received.note',
+      says: say`${says}. Every block is fully replicated again`,
+      milestone: milestones.fullyReplicated(),
+    })
   else
-    ctx.explain?.({ line: 'received.note', value: lack ? `${lack.live} of ${lack.wanted}` : 'enough', says })
+    ctx.explain?.({
+      line: 'received.note',
+      value: lack ? `${lack.live} of ${lack.wanted}` : 'complete',
+      says,
+    })
 }
 
 /** Whether the namenode still has something to do for its blocks that only heartbeats bring about. */

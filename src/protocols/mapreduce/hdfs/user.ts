@@ -9,6 +9,7 @@ import { onAppended, onNoAppend, onPrimary, onPushed, startAppend } from './appe
 import { formatHdfsFailure, type HdfsFailure } from './failures.ts'
 import { onData, onLocated, onNoRead, startRead } from './reader.ts'
 import type { BlockId, FileAppend, FileRead, FileWrite, StoredBlock, User } from './state.ts'
+import { asSubject } from './words.ts'
 import { userWriter } from './writeLeases.ts'
 import { onAllocated, onCompleted, onNoWrite, onRefused, onStored, startWrite } from './writer.ts'
 
@@ -39,7 +40,7 @@ export function userAsks(u: User, command: UserCommand, settings: Settings, ctx:
       const { offset, length } = command
       const reader = `read ${operation}`
       ctx.explain?.({
-        says: say`${node(ctx.self)} reads ${counted(length, 'byte')} of ${file} from byte ${offset} on`,
+        says: say`${asSubject(ctx.self)} starts to read ${counted(length, 'byte')} at offset ${offset}`,
       })
       u.reads ??= {}
       u.reads[reader] = startRead(reader, file, offset, offset + length, settings, ctx)
@@ -48,14 +49,16 @@ export function userAsks(u: User, command: UserCommand, settings: Settings, ctx:
     case 'write': {
       const { bytes } = command
       const writer = userWriter(operation)
-      ctx.explain?.({ says: say`${node(ctx.self)} writes ${counted(bytes, 'byte')} to ${file}` })
+      ctx.explain?.({
+        says: say`${asSubject(ctx.self)} starts to write a new file of ${counted(bytes, 'byte')}`,
+      })
       u.writes ??= {}
       u.writes[writer] = startWrite(writer, file, textOf(file, bytes), settings, ctx)
       return
     }
     case 'append': {
       const { bytes } = command
-      ctx.explain?.({ says: say`${node(ctx.self)} appends a record of ${counted(bytes, 'byte')} to ${file}` })
+      ctx.explain?.({ says: say`${asSubject(ctx.self)} starts to append a ${bytes}-byte record to ${file}` })
       u.appends ??= {}
       u.appends[`append ${operation}`] = startAppend(
         operation,
@@ -67,6 +70,7 @@ export function userAsks(u: User, command: UserCommand, settings: Settings, ctx:
       return
     }
     case 'delete':
+      ctx.explain?.({ says: say`${asSubject(ctx.self)} no longer needs ${file}` })
       return askToDelete(u, `delete ${operation}`, file, 0, settings, ctx)
   }
 }
@@ -168,8 +172,8 @@ function readGoesOn(read: FileRead, ctx: MapReduceContext): void {
   ctx.explain?.({
     says:
       phase === 'done'
-        ? say`${node(ctx.self)} has ${change(`read ${counted(data.length, 'byte')}`)} of ${file}${read.isPartial ? ', which is still being written' : ''}`
-        : say`${node(ctx.self)} cannot read ${file}: ${why ? formatHdfsFailure(why) : ''}`,
+        ? say`${change('The read is complete')}: it returned ${counted(data.length, 'byte')} of ${file}${read.isPartial ? ', which is still being written' : ''}`
+        : say`${asSubject(ctx.self)} cannot read ${file}: ${why ? formatHdfsFailure(why) : ''}`,
   })
 }
 
@@ -191,10 +195,12 @@ function writeGoesOn(write: FileWrite, ctx: MapReduceContext): void {
     phase === 'done' ? { bytes: data.length } : { ...failedReply(why), ...refusal },
   )
   if (phase === 'done') {
-    const says = say`${node(ctx.self)} has ${change(`written ${file}`)}`
+    const says = say`${asSubject(ctx.self)} has ${change(`finished writing ${file}`)}`
     ctx.announce?.({ says, milestone: milestones.fileWritten(file) })
   } else
-    ctx.explain?.({ says: say`${node(ctx.self)} cannot write ${file}: ${why ? formatHdfsFailure(why) : ''}` })
+    ctx.explain?.({
+      says: say`${asSubject(ctx.self)} cannot write ${file}: ${why ? formatHdfsFailure(why) : ''}`,
+    })
 }
 
 function appending(
@@ -216,8 +222,8 @@ function appendGoesOn(append: FileAppend, ctx: MapReduceContext): void {
   const { phase, record, file, block, offset, tries, why } = append
   ctx.reply(record, phase === 'done' ? { block, from: append.from, offset } : failedReply(why))
   if (phase === 'done') {
-    const again = tries > 0 ? ', and may be there twice' : ''
-    const says = say`${node(ctx.self)} learns that ${change(`the record is in ${file}`)}, at ${offset ?? 0}${again}`
+    const again = tries > 0 ? '. Because of the retry, the file may contain it twice' : ''
+    const says = say`${asSubject(ctx.self)} learns that ${change('the record was appended')} at offset ${offset ?? 0} of ${file}${again}`
     ctx.announce?.({
       line: 'append.done',
       value: `${offset}`,
@@ -226,7 +232,7 @@ function appendGoesOn(append: FileAppend, ctx: MapReduceContext): void {
     })
   } else
     ctx.explain?.({
-      says: say`${node(ctx.self)} cannot append to ${file}: ${why ? formatHdfsFailure(why) : ''}`,
+      says: say`${asSubject(ctx.self)} cannot append to ${file}: ${why ? formatHdfsFailure(why) : ''}`,
     })
 }
 
@@ -242,7 +248,7 @@ function askToDelete(
   const timer = ctx.setTimer({ kind: 'noDelete', user }, settings.wait(0), 'foreground')
   u.deletes ??= {}
   u.deletes[user] = { file, tries, timer }
-  ctx.explain?.({ sends: say`asks ${node(NAMENODE)} to ${call(`delete ${file}`)}` })
+  ctx.explain?.({ sends: say`asks the ${node(NAMENODE)} to ${call(`delete ${file}`)}` })
 }
 
 function deleted(u: User, user: string, ctx: MapReduceContext): boolean {
@@ -251,7 +257,9 @@ function deleted(u: User, user: string, ctx: MapReduceContext): boolean {
   ctx.cancelTimer(deletion.timer)
   delete u.deletes[user]
   ctx.reply(operationOf(user), {})
-  ctx.explain?.({ says: say`${node(ctx.self)} learns that ${change(`${deletion.file} is deleted`)}` })
+  ctx.explain?.({
+    says: say`${asSubject(ctx.self)} learns that ${change(`${deletion.file} has been deleted`)}`,
+  })
   return true
 }
 
@@ -259,7 +267,7 @@ function notDeleted(u: User, user: string, settings: Settings, ctx: MapReduceCon
   const deletion = u.deletes?.[user]
   if (u.deletes === undefined || deletion === undefined) return false
   const { file, tries } = deletion
-  ctx.explain?.({ says: say`${node(ctx.self)} has no answer from ${node(NAMENODE)}` })
+  ctx.explain?.({ says: say`${asSubject(ctx.self)} times out waiting for the ${node(NAMENODE)}` })
   if (tries + 1 < MAX_TRIES) askToDelete(u, user, file, tries + 1, settings, ctx)
   else {
     delete u.deletes[user]

@@ -8,6 +8,7 @@ import type { HdfsFailure } from './failures.ts'
 import type { HdfsMessage } from './messages.ts'
 import { known } from './replicas.ts'
 import type { BlockId, BlockInfo, NamenodeState, OpenFile, WriteLease } from './state.ts'
+import { asObject } from './words.ts'
 
 type Allocate = Extract<HdfsMessage, { kind: 'allocate' }>
 type LeasedFile = OpenFile & { lease: WriteLease }
@@ -54,7 +55,7 @@ export function grantWriteLease(open: OpenFile, holder: Address, ctx: MapReduceC
   ctx.explain?.({
     line: 'allocate.lease',
     value: `${holder}`,
-    says: say`The file ${open.file} now exists, and ${change(`${holder} holds its lease`)}`,
+    says: say`The ${node(ctx.self)} creates ${open.file} and ${change('grants a lease')}`,
   })
 }
 
@@ -122,7 +123,7 @@ export function expireWriters(n: NamenodeState, ctx: MapReduceContext): number {
         line: 'expire.writer',
         value: writer,
         outcome: true,
-        says: say`the writer has abandoned ${file}, so ${node(ctx.self)} ${change(`discards blocks ${blocks.join(', ')}`)}`,
+        says: say`The ${node(ctx.self)} ${change(`discards ${blocks.join(', ')}`)}, because the writer never closed ${file}`,
       })
     }
     delete n.open[writer]
@@ -141,7 +142,7 @@ function recoverLease(n: NamenodeState, writer: string, open: LeasedFile, ctx: M
   ctx.announce?.({
     line: 'expire.close',
     value: counted(blocks.length, 'block'),
-    says: say`The lease of ${node(open.lease.holder)} on ${open.file} has expired, so ${node(ctx.self)} ${change(`closes the file with its ${stored}`)} (${counted(bytes, 'byte')})`,
+    says: say`The lease of ${asObject(open.lease.holder)} on ${open.file} has expired, so the ${node(ctx.self)} ${change(`closes the file with its ${stored}`)} (${counted(bytes, 'byte')})`,
     milestone: milestones.leaseRecovered(open.file),
   })
 }

@@ -4,6 +4,7 @@ import { NAMENODE } from '../state.ts'
 import type { HdfsFailure } from './failures.ts'
 import type { HdfsMessage } from './messages.ts'
 import type { FileWrite } from './state.ts'
+import { asObject, asSubject, nthBlock } from './words.ts'
 import { isUserWriter } from './writeLeases.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
@@ -56,7 +57,7 @@ export function onAllocated(
   write.pipeline = [...pipeline]
   write.tries = 0
   ctx.explain?.({
-    says: say`${node(ctx.self)} learns that ${block} goes to ${pipeline.join(', ')}`,
+    says: say`${asSubject(ctx.self)} learns which datanodes will store ${block}`,
   })
   ask(write, settings, ctx)
 }
@@ -71,7 +72,7 @@ export function onStored(
   const { block, replicas, failed } = message
   if (write.phase !== 'send' || block !== write.block) return
   if (failed !== null) {
-    ctx.explain?.({ says: say`${node(ctx.self)} learns that ${node(failed)} does not answer` })
+    ctx.explain?.({ says: say`${asSubject(ctx.self)} learns that datanode ${node(failed)} does not respond` })
     return exclude(write, failed, settings, ctx)
   }
   write.stored.push({ id: block, bytes: blockData(write, settings).length, replicas: [...replicas] })
@@ -79,7 +80,7 @@ export function onStored(
   write.tries = 0
   write.phase = write.index * settings.blockBytes < write.data.length ? 'allocate' : 'complete'
   ctx.explain?.({
-    says: say`${node(ctx.self)} learns that ${block} is stored on ${replicas.join(', ')}`,
+    says: say`${asSubject(ctx.self)} learns that ${block} is stored on ${replicas.join(', ')}`,
   })
   ask(write, settings, ctx)
 }
@@ -105,7 +106,7 @@ export function onNoWrite(write: FileWrite, settings: Settings, ctx: MapReduceCo
   write.timer = null
   write.tries++
   const asked = write.phase === 'send' ? (write.pipeline[0] as string) : NAMENODE
-  ctx.explain?.({ says: say`${node(ctx.self)} has no answer from ${node(asked)}` })
+  ctx.explain?.({ says: say`${asSubject(ctx.self)} times out waiting for ${asObject(asked)}` })
   if (settings.hdfsAlone && write.phase === 'send' && write.pipeline.length > 1) {
     // The others go on; what is missing is made up for later.
     write.pipeline.shift()
@@ -120,7 +121,7 @@ function exclude(write: FileWrite, datanode: string, settings: Settings, ctx: Ma
   write.excluded.push(datanode)
   write.phase = 'allocate'
   write.tries = 0
-  ctx.explain?.({ line: 'write.retry', value: `tried ${datanode}` })
+  ctx.explain?.({ line: 'write.retry', value: `exclude ${datanode}` })
   ask(write, settings, ctx)
 }
 
@@ -141,13 +142,13 @@ function ask(write: FileWrite, settings: Settings, ctx: MapReduceContext): void 
     ctx.send(first, { kind: 'write', writer, file, index, block: block as string, data, route, at: 1 })
     write.timer = ctx.setTimer(timer, settings.wait(data.length, pipeline.length), 'foreground')
     const words = call(`${block}: ${data.length} B`)
-    const target = first === ctx.self ? say`its own datanode` : node(first)
+    const target = first === ctx.self ? say`its local datanode` : node(first)
     ctx.explain?.({
       line: 'write.send',
-      value: `${block}: ${data.length} B`,
+      value: `${data.length} B`,
       sends:
         pipeline.length > 1
-          ? say`sends ${words} to ${target}, for ${pipeline.slice(1).join(', ')} too`
+          ? say`sends ${words} down the pipeline ${pipeline.join(' → ')}`
           : say`sends ${words} to ${target}`,
     })
     return
@@ -158,8 +159,8 @@ function ask(write: FileWrite, settings: Settings, ctx: MapReduceContext): void 
     ctx.send(NAMENODE, { kind: 'allocate', writer, file, index, excluded: [...write.excluded], ...bytes })
     ctx.explain?.({
       line: 'write.allocate',
-      value: `block ${index} of ${file}`,
-      sends: say`asks ${node(NAMENODE)} where block ${index} of ${file} goes`,
+      value: `${nthBlock(index)}`,
+      sends: say`asks the ${node(NAMENODE)} where to store the ${nthBlock(index)} of ${file}`,
     })
   } else {
     const blocks = write.stored.map((info) => ({ ...info, replicas: [...info.replicas] }))
@@ -167,7 +168,7 @@ function ask(write: FileWrite, settings: Settings, ctx: MapReduceContext): void 
     ctx.explain?.({
       line: 'write.complete',
       value: file,
-      sends: say`tells ${node(NAMENODE)} that ${file} is complete`,
+      sends: say`asks the ${node(NAMENODE)} to close ${file}`,
     })
   }
 }

@@ -20,7 +20,7 @@ export function clientLines({ client, letters, zoom }: HdfsLayout, use: Use | un
   const x = client.x + inset
   const width = client.width - 2 * inset
   const who = use === undefined || use.user === CLIENT ? '' : `${use.user} `
-  const words = use === undefined ? 'uses files' : `${who}${use.words}`
+  const words = use === undefined ? 'no request yet' : `${who}${use.words}`
   const title = { text: CLIENT, look: 'title', x, size: isLine ? letters.text : letters.title } as const
   if (isLine) {
     const y = client.y + client.height / 2 + letters.text * 0.36

@@ -282,7 +282,7 @@ function inLines(
 function wordsOf({ isOpen, leaseHolder, blocks }: FilePicture, wanted: number): string {
   if (leaseHolder !== undefined) return `leased to ${leaseHolder}`
   if (!isOpen && blocks.length === 0) return 'empty'
-  return isOpen ? 'being written' : `${wanted} ${wanted === 1 ? 'copy' : 'copies'}`
+  return isOpen ? 'being written' : `${wanted} ${wanted === 1 ? 'replica' : 'replicas'}`
 }
 
 function fileWords(file: FilePicture, at: Point, width: number, size: number, words: string) {

@@ -26,7 +26,7 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boo
         </tspan>
         {layout.map.width > 300 * zoom && (
           <tspan className={styles.plain} dx={10 * zoom} fontSize={letters.text}>
-            {drawing.layers.daemons ? 'and jobtracker, on one node' : 'where every copy is'}
+            {drawing.layers.daemons ? 'and jobtracker, on one machine' : 'files and block locations'}
           </tspan>
         )}
       </text>
@@ -40,12 +40,14 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boo
           y={map.moreAt.y + letters.text}
           fontSize={letters.text}
         >
-          no files
+          No files yet
         </text>
       )}
       {map.more > 0 && (
         <text className={styles.plain} {...map.moreAt} fontSize={letters.text}>
-          {map.files.length === 0 ? `${map.more} files` : `and ${map.more} files more`}
+          {map.files.length === 0
+            ? `${map.more} files`
+            : `and ${map.more} more ${map.more === 1 ? 'file' : 'files'}`}
         </text>
       )}
       <Queue drawing={drawing} />
@@ -83,7 +85,7 @@ function Block({ mark, drawing, isOpen }: { mark: MapBlock; drawing: HdfsDrawing
     block.id === chosen ? 'chosen' : isOpen && live === 0 ? 'coming' : isMissing ? 'missing' : 'plain'
   return (
     <g data-node={block.id} data-live={live}>
-      <title>{`${block.id}, ${live} live ${live === 1 ? 'copy' : 'copies'}`}</title>
+      <title>{`${block.id}, ${live} live ${live === 1 ? 'replica' : 'replicas'}`}</title>
       <Sheet box={mark} look={look} label={label} size={letters.text} />
       {copies.map(({ datanode, standing, label: name, x, y, width, height }) => (
         <g key={datanode} className={`${styles.copy} ${styles[standing]}`}>

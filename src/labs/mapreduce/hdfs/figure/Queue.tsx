@@ -19,12 +19,12 @@ export function Queue({ drawing }: { drawing: HdfsDrawing }) {
     <g data-queue={picture.lacking.length}>
       <text x={x} y={box.y + letters.text + (layout.isLow ? 4 : 10) * zoom} fontSize={letters.text}>
         <tspan className={styles.strong}>
-          {picture.lacking.length > queue.rows.length ? `${picture.lacking.length} to copy` : 'to copy'}
-          {!isEmpty && box.width > 230 * zoom && ', fewest left first'}
+          {box.width > 220 * zoom ? 'Re-replication queue' : 'Re-replication'}
+          {picture.lacking.length > queue.rows.length && ` (${picture.lacking.length})`}
         </tspan>
         {isEmpty && (
-          <tspan className={styles.plain} dx={8}>
-            nothing
+          <tspan className={styles.plain} x={x} dy="1.3em">
+            empty
           </tspan>
         )}
       </text>
@@ -61,7 +61,7 @@ export function Queue({ drawing }: { drawing: HdfsDrawing }) {
               dy="0.35em"
               fontSize={letters.text}
             >
-              {lack.live === 0 ? 'none left' : `${lack.live} left`}
+              {`${lack.live} of ${lack.wanted}`}
             </text>
             <text
               className={`${styles.end} ${lack.copy === null ? styles.plain : styles.order}`}
@@ -70,7 +70,7 @@ export function Queue({ drawing }: { drawing: HdfsDrawing }) {
               dy="0.35em"
               fontSize={letters.text}
             >
-              {lack.copy === null ? 'waits' : `${lack.copy.from} to ${lack.copy.to}`}
+              {lack.copy === null ? 'waiting' : `${lack.copy.from} → ${lack.copy.to}`}
             </text>
           </g>
         )

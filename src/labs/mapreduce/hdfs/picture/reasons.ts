@@ -25,10 +25,10 @@ export type CandidateStatus = 'chosen' | 'eligible' | 'hasReplica' | 'dead' | 'f
 
 const STATUS_TEXTS: Readonly<Record<Exclude<CandidateStatus, 'wrongRack'>, string>> = {
   chosen: 'chosen',
-  eligible: 'could',
-  hasReplica: 'has it',
-  dead: 'silent',
-  full: 'full',
+  eligible: 'eligible',
+  hasReplica: 'has replica',
+  dead: 'dead',
+  full: 'disk full',
 }
 
 export const formatStatus = ({ status, rack }: Reason): string =>
@@ -64,17 +64,21 @@ export function reasonsFor(namenode: NamenodeState, { file, index, copy }: Lacki
 /** "rack r1", or a name that says that it is a rack. */
 export const rackWords = (name: string) => (name.startsWith('rack') ? name : `rack ${name}`)
 
-/** The rule by which a place was chosen, as a sentence: "It is in another rack." */
+/** The placement rule that chose a datanode, as a sentence. */
 export function sentenceOf(reason: PlacementReason): string {
   switch (reason.kind) {
     case 'writer':
-      return 'It writes it.'
+      return 'The writer runs on this datanode.'
     case 'fallback':
-      return 'It has room.'
+      return 'No datanode satisfies the rack rule, and this one has free space.'
     case 'roundRobin':
-      return 'It is its turn.'
-    default:
-      return `It is ${formatPlacementReason(reason)}.`
+      return 'Datanodes are chosen in round-robin order, and this one is next.'
+    case 'sameRack':
+      return `It is in the same rack as ${reason.node}, so the transfer stays inside that rack.`
+    case 'otherRack':
+      return 'It is in a different rack, so the block survives a rack failure.'
+    case 'fewestReplicas':
+      return 'Its rack has the fewest replicas of this block.'
   }
 }
 

@@ -54,7 +54,7 @@ function usesOf(
           words: `${verb(phase, 'reads', 'has read', 'cannot read')} ${file}`,
           detail: why
             ? formatHdfsFailure(why)
-            : `${phase === 'done' ? data.length : to - from} bytes from ${from}`,
+            : `${phase === 'done' ? data.length : to - from} bytes at offset ${from}`,
           text: toText(data),
         }),
       ),
@@ -88,7 +88,7 @@ function usesOf(
         words: `${verb(phase, 'appends to', 'has appended to', 'cannot append to')} ${file}`,
         detail: why
           ? formatHdfsFailure(why)
-          : `${data.length} bytes${offset === null ? '' : ` at ${offset}`}`,
+          : `${data.length} bytes${offset === null ? '' : ` at offset ${offset}`}`,
         text: undefined,
       }),
     ),
