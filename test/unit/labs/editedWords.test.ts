@@ -145,7 +145,7 @@ test('the summary names changed values first, then the lines that are left out',
   expect([title, summary]).toMatchInlineSnapshot(`
     [
       "seed 77 and without “succ.notify(n)” in “join(50)”",
-      "“join(50)”, but with seed 77 instead of 1, and without “succ.notify(n)”.",
+      "This is “join(50)”, but with seed 77 instead of 1, and without “succ.notify(n)”.",
     ]
   `)
 })

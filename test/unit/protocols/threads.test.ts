@@ -107,7 +107,7 @@ describe('K8: dining philosophers', () => {
     const last = recorded(threads, way).steps.at(-1)
     expect(last.input.closesRing).toBe(true)
     expect(narratePlainly(last, threads)).toMatchInlineSnapshot(
-      `"P5 asks for fork 1, which P1 holds. Now each waits for the fork of the next."`,
+      `"Thread P5 requests fork 1 and blocks, because P1 holds it. Deadlock: each thread waits for another’s fork."`,
     )
   })
 
@@ -208,7 +208,7 @@ test('a thread that is killed keeps its lock', () => {
     ],
   })
   expect(plain(threads.stuck(run.kernel, scenario)[0].says)).toMatchInlineSnapshot(
-    `"Deadlock: B waits for m of A"`,
+    `"Deadlock: B waits for m (held by A)"`,
   )
 })
 
@@ -244,7 +244,7 @@ test('the line that loses an update is a milestone, and the narration names the 
   const step = steps.find(({ milestone }) => milestone?.id === 'violation(lostUpdate)')
   expect(step).toMatchObject({ node: 'B', after: { wrong: 'an update is lost' } })
   expect(narratePlainly(step, threads)).toMatchInlineSnapshot(
-    `"B writes 1 over the 1 in counter: an update is lost."`,
+    `"Thread B writes 1 to the shared variable “counter”, which was 1. Error: an update is lost."`,
   )
 })
 

@@ -1,3 +1,4 @@
+import { nthBlock } from '../../../protocols/mapreduce/hdfs/words.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
@@ -149,7 +150,7 @@ export function capsuleText(message: MapReduceMessage, fallback: string): string
   switch (message.kind) {
     case 'allocate':
     case 'locate':
-      return `block ${message.index}?`
+      return `${nthBlock(message.index)}?`
     case 'allocated':
       return message.pipeline.join(', ')
     case 'located':

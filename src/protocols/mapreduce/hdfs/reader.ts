@@ -77,7 +77,7 @@ export function onLocated(
       line: 'read.local',
       value: `${block} is local`,
       outcome: true,
-      says: say`${asSubject(ctx.self)} reads ${data.length} bytes of ${block} from its local disk`,
+      says: say`${asSubject(ctx.self)} reads ${data.length} bytes of ${block} locally`,
     })
     return take(read, data, settings, ctx)
   }

@@ -98,7 +98,7 @@ describe('the picture of HDFS', () => {
     expect(lacking.map((lack) => lack.block)).toEqual(['blk_1', 'blk_2', 'blk_3'])
     expect(block).toBe('blk_1')
     expect(lacking[0].copy).toMatchObject({ from: 'w4', to: 'w5', reason: { kind: 'otherRack' } })
-    expect(sentenceOf(lacking[0].copy.reason)).toMatchInlineSnapshot(`"It is in another rack."`)
+    expect(sentenceOf(lacking[0].copy.reason)).toMatchInlineSnapshot(`"It is in a different rack, so the block survives a rack failure."`)
   })
 
   test('a disk keeps what the namenode counts on no more until it is told to delete it', () => {
@@ -119,7 +119,7 @@ describe('the picture of HDFS', () => {
     expect(silence(ordered)).toEqual([9, 0, 9, 0, 0, 0])
     expect(
       datanodeWords('w1', silent.recording.frame(ordered), pictureAt(silent, ordered)),
-    ).toMatchInlineSnapshot(`"2 blocks; silent for 9 s"`)
+    ).toMatchInlineSnapshot(`"2 blocks; no heartbeat for 9 s"`)
   })
 
   test('what a user has read stands in the picture', () => {
@@ -164,8 +164,8 @@ describe('the picture of HDFS', () => {
     expect(third[3].rack).toBe('r2')
     expect([first, third].map((reasons) => reasons.map(formatStatus).join(', '))).toMatchInlineSnapshot(`
       [
-        "silent, could, silent, has it, chosen, could",
-        "silent, has it, silent, rack r2, has it, chosen",
+        "dead, eligible, dead, has replica, chosen, eligible",
+        "dead, has replica, dead, rack r2, has replica, chosen",
       ]
     `)
     expect(namenode.nextDatanode).toBe(before)
@@ -257,7 +257,7 @@ describe('the drawing of HDFS', () => {
     expect(sent.messages.filter(({ isData }) => isData).map(({ label }) => label)).toEqual([
       expect.stringContaining('blk_1'),
     ])
-    expect(sent.messages.find(({ isData }) => isData).label).toMatchInlineSnapshot(`"blk_1: 64 B"`)
+    expect(sent.messages.find(({ isData }) => isData).label).toMatchInlineSnapshot(`"replica of blk_1"`)
     const frame = silent.recording.frame(1) as Frame<unknown>
     const { layout, datanodes } = drawingAt(silent, 1)
     expect(capsulesOf(frame, layout, datanodes, { heartbeats: false })).toEqual([])

@@ -50,10 +50,10 @@ test('each layer notices in the step after which it no longer counts on the mach
   expect([job.lost, job.mended, job.why, hdfs.lost, hdfs.mended]).toMatchInlineSnapshot(`
     [
       "m0, m1",
-      "began m0, m1 again",
-      "Mesos told it of a lost task",
-      "3 of 12 copies",
-      "copied 3",
+      "restarted m0, m1",
+      "Mesos reported a lost task",
+      "3 of 12 replicas",
+      "3 re-replicated",
     ]
   `)
 })
@@ -87,7 +87,7 @@ test('HDFS never notices a machine that is back soon', () => {
   expect([hdfs.when, hdfs.why]).toMatchInlineSnapshot(`
     [
       "never",
-      "w3 was back before it noticed",
+      "w3 recovered before the crash was detected",
     ]
   `)
 })

@@ -106,7 +106,7 @@ describe('record append (GFS, SOSP 2003, section 3.3)', () => {
       ({ index, node }) => recording.stateAt(node, index).appends['append 4']?.tries > 0,
     )
     expect(narrationOf(retried)).toMatchInlineSnapshot(
-      `"client learns that the record is in log.txt, at 96, and may be there twice."`,
+      `"The client learns that the record was appended at offset 96 of log.txt. Because of the retry, the file may contain it twice."`,
     )
     expect(resultOf(publicJob('hdfs-append')).reads[0]?.text).toBe(
       `rec 2   0000000\n${'\0'.repeat(8)}rec 3   0000000\n${'rec 4   0000000\n'.repeat(2)}`,
@@ -141,7 +141,7 @@ describe('the lease of a primary (GFS, SOSP 2003, section 3.1; FACTS: 60 s)', ()
     const time = (lease: typeof first) => recording.steps[(lease?.sentStep ?? 1) - 1]?.time_us ?? 0
     expect(time(second) - time(first)).toBeGreaterThan(60e6)
     expect(narrationOf(stepOnLine(recording, 'findPrimary.wait'))).toMatchInlineSnapshot(
-      `"d0 may still believe in its lease of blk_1: namenode waits for its end. It tells client to ask again in 33 s."`,
+      `"The namenode must wait until the lease of d0 on blk_1 expires. It tells the client to retry in 33 s."`,
     )
     const { properties, appends: done } = resultOf(scenario)
     expect(done).toMatchObject([{ offset: 40 }, { offset: 48 }])
@@ -154,7 +154,7 @@ describe('the lease of a primary (GFS, SOSP 2003, section 3.1; FACTS: 60 s)', ()
     const reported = stepOnLine(recording, 'report.stale')
     expect(reported.from).toBe('d3')
     expect(narrationOf(reported)).toMatchInlineSnapshot(
-      `"namenode counts on d3 again, with the blocks on its disk. the block has gone on without d3: its copy of blk_1 is stale. It has d3 delete what is not needed."`,
+      `"The namenode receives a heartbeat again and marks datanode d3 alive. The namenode finds that d3 has an outdated replica of blk_1. It tells d3 to delete that replica."`,
     )
     const { files } = recording.frame(recording.length).state('namenode') as NamenodeState
     expect(files.log[0].replicas).toHaveLength(3)
@@ -221,7 +221,7 @@ describe('a block without a live copy', () => {
     expect(stuck.map(({ remedy }) => remedy)).toEqual([[{ do: 'recover', node: 'd0' }]])
     expect(stuck[0].says.match(/\bd\d/g)).toEqual(['d0', 'd2', 'd3'])
     expect(stuck[0].says).toMatchInlineSnapshot(
-      `"All copies of block 0 of log are on d0, d2 and d3, which are down"`,
+      `"The 1st block of log is unavailable: it is stored only on d0, d2 and d3, which are down"`,
     )
     const { stuck: left, properties: after } = resultOf(
       hdfs([write('log', 10), ...crashes, rest(30), { do: 'recover', node: 'd0' }]),
@@ -281,6 +281,6 @@ describe('properties of HDFS', () => {
     const { reads, properties } = resultOf(scenario)
     expect(finalState(scenario, 'client').reads['read 1'].why).toEqual({ kind: 'noSuchFile', file: 'input' })
     expect(properties.ReadsReturnWhatWasWritten).toBe('holds')
-    expect(reads[0].why).toMatchInlineSnapshot(`"there is no file input"`)
+    expect(reads[0].why).toMatchInlineSnapshot(`"input does not exist"`)
   })
 })

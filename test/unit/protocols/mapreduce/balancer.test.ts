@@ -82,7 +82,7 @@ describe('the balancer (FACTS, Balancer.java)', () => {
       reason: { sourceUse: expect.closeTo(0.6), targetUse: 0, meanUse: expect.closeTo(0.48) },
     })
     expect(narrationOf(ordered)).toMatchInlineSnapshot(
-      `"namenode begins round 1: 1 block to move. w1 is 60 % full, w5 0 %, the cluster 48 %. It has w1 copy blk_1 to w5."`,
+      `"The namenode starts rebalancing, with 1 block to move in the first round. It moves blk_1 from w1 (60% full) to w5 (0% full)."`,
     )
   })
 
@@ -121,7 +121,7 @@ describe('the balancer (FACTS, Balancer.java)', () => {
     const scenario = hdfs([write('log'), { do: 'rebalance' }])
     expect(finalState(scenario, 'namenode').balancing.outcome.kind).toBe('alreadyBalanced')
     expect(narrationOf(milestoneStep(record(scenario), 'nothingToBalance()'))).toMatchInlineSnapshot(
-      `"namenode ends the balancer: nothing to do: every datanode is within 10 points of the cluster's 0 %."`,
+      `"The namenode stops rebalancing: every disk is between 0% and 10% full, so no block needs to move."`,
     )
     expect(resultOf(scenario).rebalances).toMatchObject([{ rounds: 0, moves: [] }])
   })

@@ -134,7 +134,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     const { status, why } = resultOf(scenario)
     expect(status).toBe('failed')
     expect(failureOf(scenario)).toMatchObject({ kind: 'taskFailed', task: 'm0', times: 4 })
-    expect(why).toMatchInlineSnapshot(`"map task 0 failed 4 times: no live datanode has block 0 of input"`)
+    expect(why).toMatchInlineSnapshot(`"map task 0 failed 4 times: no live datanode has the 1st block of input"`)
   })
 
   test('a dead datanode: the reader takes the next replica, and the namenode gives the datanode up', () => {
@@ -154,12 +154,12 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     expect(timedOut.node).toBe('w1')
     expect(workerAt(recording, timedOut.index - 1, 'w1').maps['m0.0'].read.locations[0]).toBe('w2')
     expect(narrationOf(timedOut)).toMatchInlineSnapshot(
-      `"w1 has no answer from w2. It asks w3 for bytes 0 to 3 of blk_2."`,
+      `"Node w1 times out waiting for w2. It asks datanode w3 for bytes 0 to 3 of blk_2."`,
     )
     const markedDead = stepOnLine(recording, 'watch.lost')
     expect(recording.stateAt('namenode', markedDead.index).datanodes.w2.alive).toBe(false)
     expect(narrationOf(markedDead)).toMatchInlineSnapshot(
-      `"namenode gives up the datanode of w2: no heartbeat comes."`,
+      `"The namenode marks w2 dead after missed heartbeats."`,
     )
   })
 
@@ -189,7 +189,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     ]
     const { status, why } = resultOf(job({}, actions))
     expect([status, failureOf(job({}, actions))]).toEqual(['failed', { kind: 'crashed', node: 'master' }])
-    expect(why).toMatchInlineSnapshot(`"master was down"`)
+    expect(why).toMatchInlineSnapshot(`"master crashed"`)
   })
 
   test.each([

@@ -67,7 +67,7 @@ describe('placement (FACTS, BlockPlacementPolicyDefault and TestReplicationPolic
       { datanode: 'd3', reason: { kind: 'sameRack', node: 'd2' } },
     ])
     expect(narrationOf(step)).toMatchInlineSnapshot(
-      `"The file log.txt now exists, and d0 holds its lease. namenode gives blk_1 to d0, d2, d3: d0, which writes it; d2, in another rack; d3, in the rack of d2. It tells d0."`,
+      `"The namenode creates log.txt and grants a lease. It places blk_1 on d0 (local to the writer), d2 (different rack) and d3 (same rack as d2)."`,
     )
   })
 })
@@ -181,7 +181,7 @@ describe('lost copies are made up for (H3; FACTS, LowRedundancyBlocks)', () => {
     const scenario = hdfs([...files, { do: 'crash', node: 'd2' }, rest(30), { do: 'recover', node: 'd2' }])
     const recording = record(scenario)
     expect(narrationOf(stepOnLine(recording, 'report.surplus'))).toMatchInlineSnapshot(
-      `"namenode counts on d2 again, with the blocks on its disk. blk_1 has a copy too many: that of d2 goes, the first of equals. It has d2 delete what is not needed."`,
+      `"The namenode receives a heartbeat again and marks datanode d2 alive. The namenode finds a surplus replica of blk_1 on d2, which was chosen by a tie-break. It tells d2 to delete that replica."`,
     )
     const { blocks, properties } = resultOf(scenario)
     for (const { replicas } of blocks) expect(replicas).toHaveLength(3)
@@ -214,7 +214,7 @@ describe('users of HDFS (H1, H2; SCENARIOS)', () => {
       file: 'log.txt',
     })
     expect(narrationOf(rejected)).toMatchInlineSnapshot(
-      `"client cannot write log.txt: there is a file log.txt already."`,
+      `"The client cannot write log.txt: log.txt already exists."`,
     )
   })
 

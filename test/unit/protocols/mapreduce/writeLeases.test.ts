@@ -140,9 +140,9 @@ describe('lease recovery', () => {
     ])
     expect(steps.map(narrationOf)).toMatchInlineSnapshot(`
       [
-        "The file diary now exists, and client holds its lease. namenode gives blk_1 to d1, d3, d4: d1, whose turn it is; d3, in another rack; d4, in the rack of d3. It tells client.",
-        "namenode finds that client holds the lease on diary. It refuses the write of d3.",
-        "The lease of client on diary has expired, so namenode closes the file with its 4 stored blocks (200 bytes).",
+        "The namenode creates diary and grants a lease. It places blk_1 on d1 (round robin), d3 (different rack) and d4 (same rack as d3).",
+        "The namenode refuses the write, because client holds the lease on diary. It returns an error to d3.",
+        "The lease of the client on diary has expired, so the namenode closes the file with its 4 stored blocks (200 bytes).",
       ]
     `)
   })
