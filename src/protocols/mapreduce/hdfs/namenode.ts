@@ -287,7 +287,7 @@ function heard(
       ...(isMaintaining(n) ? { milestone: milestones.markAlive(from) } : {}),
       line: 'watch.back',
       value: from,
-      says: say`The ${node(ctx.self)} receives a heartbeat again and ${change(`marks datanode ${from} alive`)}`,
+      says: say`The ${node(ctx.self)} ${change(`marks datanode ${from} alive`)} again`,
     })
   }
   const isUntidy = blocks !== undefined && reported(n, from, { blocks, grown }, wantedIn(n), ctx)

@@ -98,7 +98,9 @@ describe('the picture of HDFS', () => {
     expect(lacking.map((lack) => lack.block)).toEqual(['blk_1', 'blk_2', 'blk_3'])
     expect(block).toBe('blk_1')
     expect(lacking[0].copy).toMatchObject({ from: 'w4', to: 'w5', reason: { kind: 'otherRack' } })
-    expect(sentenceOf(lacking[0].copy.reason)).toMatchInlineSnapshot(`"It is in a different rack, so the block survives a rack failure."`)
+    expect(sentenceOf(lacking[0].copy.reason)).toMatchInlineSnapshot(
+      `"It is in a different rack, so the block survives a rack failure."`,
+    )
   })
 
   test('a disk keeps what the namenode counts on no more until it is told to delete it', () => {

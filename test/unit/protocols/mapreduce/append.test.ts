@@ -154,7 +154,7 @@ describe('the lease of a primary (GFS, SOSP 2003, section 3.1; FACTS: 60 s)', ()
     const reported = stepOnLine(recording, 'report.stale')
     expect(reported.from).toBe('d3')
     expect(narrationOf(reported)).toMatchInlineSnapshot(
-      `"The namenode receives a heartbeat again and marks datanode d3 alive. The namenode finds that d3 has an outdated replica of blk_1. It tells d3 to delete that replica."`,
+      `"The namenode marks datanode d3 alive again. The namenode finds that d3 has an outdated replica of blk_1. It tells d3 to delete that replica."`,
     )
     const { files } = recording.frame(recording.length).state('namenode') as NamenodeState
     expect(files.log[0].replicas).toHaveLength(3)
