@@ -86,8 +86,8 @@ export function correctedMaintenance(
     ctx.send(x, { kind: 'askSuccessors', request })
     ctx.explain?.({
       line: 'sfp.query',
-      says: say`It learns of a closer node, ${node(x)}`,
-      sends: say`first asks node ${node(x)} for that node’s successor list`,
+      says: say`It learns that node ${node(x)} is closer`,
+      sends: say`asks node ${node(x)} for that node’s list before switching`,
     })
   }
 

@@ -45,7 +45,7 @@ const LECTURE: readonly Procedure[] = [
     lines: [
       { id: 'notify.if', indent: 1, text: 'if pred = nil or n′ ∈ (pred, n)' },
       { id: 'notify.adopt', indent: 2, text: 'pred = n′' },
-      { id: 'notify.transfer', indent: 2, text: 'transfer n′’s keys to n′' },
+      { id: 'notify.transfer', indent: 2, text: 'transfer to n′ the keys it owns' },
     ],
   },
   {

@@ -301,7 +301,10 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     else {
       ctx.send(query.origin, answer)
       ctx.explain?.({
-        sends: say`replies with ${call(label(answer))} to node ${node(query.origin)}, where the request started`,
+        sends:
+          query.do === 'put'
+            ? say`confirms the write to node ${node(query.origin)}`
+            : say`replies with ${call(label(answer))} to node ${node(query.origin)}, where the request started`,
       })
     }
     if (query.do !== 'put') return

@@ -61,7 +61,7 @@ export function QueriesPart({
               title="Point every finger to a random node. Successors stay correct."
               onPlace={onPlace}
             >
-              Corrupt the fingers
+              Corrupt fingers
             </TroubleButton>
           </span>
         </>

@@ -61,7 +61,7 @@ function Share({
         )}
       </span>
       <span title={`${wayText(reach)} (${howWords(settings)})`}>
-        <b>{shareText(found)}</b> of lookups would reach the key’s owner
+        <b>{shareText(found)}</b> of lookups would reach the owner
       </span>
     </p>
   )
