@@ -38,7 +38,7 @@ export function ActionBar() {
   const ask = (action: Action): boolean => {
     const faults = askingFaults(action, config)
     if (faults.length === 0) return perform(action)
-    const title = `This ${action.do} cannot be done`
+    const title = `Cannot run ${action.do}()`
     useNotices.getState().show({ kind: 'error', ofStep: true, title, lines: faultSentences(faults) })
     return false
   }
@@ -68,7 +68,7 @@ export function ActionBar() {
           { name: 'key', label: 'Key', kind: 'text', initial: key },
           {
             name: 'from',
-            label: 'Ask these first; none: ask all',
+            label: 'Replicas to ask first (default: all)',
             kind: 'set',
             // Another key may be on other nodes: all are offered, those of the key that is shown first.
             options: [...replicas, ...config.nodes.filter((name) => !replicas.includes(name))],

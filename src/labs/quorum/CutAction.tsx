@@ -22,8 +22,11 @@ export function CutAction({
   const { armed, arm } = useCutting()
   if (frame.networkPartition !== undefined)
     return (
-      <Button title="Messages reach every node again" onClick={() => perform({ do: 'heal' })}>
-        Heal
+      <Button
+        title="End the partition, so that all nodes can communicate again"
+        onClick={() => perform({ do: 'heal' })}
+      >
+        Heal the network
       </Button>
     )
   const all = frame.addresses as readonly Name[]
@@ -36,11 +39,11 @@ export function CutAction({
         onOpenChange(on)
         arm(on)
       }}
-      label="Cut"
+      label="Partition"
       fields={[
         {
           name: 'side',
-          label: 'Draw a line over the figure, or choose one side',
+          label: 'Select the nodes on one side, or draw a line across the figure',
           kind: 'set',
           options: all,
           initial: half.join(','),

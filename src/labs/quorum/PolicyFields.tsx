@@ -4,20 +4,20 @@ import { Choice } from '../../ui/Choice.tsx'
 import { withConfig } from './sizes.ts'
 
 const READS = {
-  none: 'stay as they are',
-  asyncRepair: 'repaired after the get',
-  blockingRepair: 'repaired before it returns',
-  writeBack: 'written back, always',
+  none: 'Off',
+  asyncRepair: 'After the read returns',
+  blockingRepair: 'Before the read returns',
+  writeBack: 'Always write back',
 } as const
-const VERSIONS = { timestamp: 'the clock of the client', vectorClock: 'vector clocks' } as const
+const VERSIONS = { timestamp: 'Timestamps', vectorClock: 'Vector clocks' } as const
 const QUORUMS = {
-  strict: 'nobody stands in',
-  hints: 'hints, which are no acks',
-  sloppy: 'others stand in',
-  handoff: 'others, with handoff',
+  strict: 'Strict quorum',
+  hints: 'Strict, hinted handoff',
+  sloppy: 'Sloppy quorum',
+  handoff: 'Sloppy, hinted handoff',
 } as const
-const UNREACHABLE = { refuse: 'refuse', answerLocal: 'answer all the same' } as const
-const SCHEMES = { quorum: 'quorums of W and R', leader: 'a leader', everyone: 'nobody' } as const
+const UNREACHABLE = { refuse: 'Fail (consistent)', answerLocal: 'Respond (available)' } as const
+const SCHEMES = { quorum: 'Quorum consensus', leader: 'Single leader', everyone: 'Unordered writes' } as const
 
 const edit = (what: string, change: Partial<QuorumConfig>) =>
   editScenario(what, (old) => withConfig(old, change))
@@ -37,11 +37,11 @@ export function PolicyFields({ config }: { config: QuorumConfig }) {
   return (
     <>
       <Choice
-        label="puts are ordered by"
+        label="Replication"
         options={SCHEMES}
         value={scheme}
         onChange={(chosen) =>
-          edit('the order of puts', {
+          edit('the replication scheme', {
             scheme: chosen,
             ...(chosen === 'quorum' ? {} : PLAIN),
             ...(chosen === 'leader' ? {} : { ackAfter: 0 }),
@@ -51,42 +51,42 @@ export function PolicyFields({ config }: { config: QuorumConfig }) {
       {scheme === 'quorum' && (
         <>
           <Choice
-            label="versions by"
+            label="Versions"
             options={VERSIONS}
             value={versions}
-            onChange={(chosen) => edit('the versions', { versions: chosen })}
+            onChange={(chosen) => edit('the kind of versions', { versions: chosen })}
           />
           <Choice
-            label="old copies that a get finds"
+            label="Read repair"
             options={READS}
             value={read}
-            onChange={(chosen) => edit('the read policy', { read: chosen })}
+            onChange={(chosen) => edit('the read repair policy', { read: chosen })}
           />
           <Choice
-            label="for silent replicas"
+            label="Quorum type"
             options={QUORUMS}
             value={sloppy ? (hintedHandoff ? 'handoff' : 'sloppy') : hintedHandoff ? 'hints' : 'strict'}
             onChange={(chosen) =>
-              edit('the quorum', {
+              edit('the quorum type', {
                 sloppy: chosen === 'sloppy' || chosen === 'handoff',
                 hintedHandoff: chosen === 'hints' || chosen === 'handoff',
               })
             }
           />
           <Choice
-            label="with too few replies"
+            label="Without a quorum"
             options={UNREACHABLE}
             value={unreachable}
-            onChange={(chosen) => edit('the policy', { unreachable: chosen })}
+            onChange={(chosen) => edit('the behavior without a quorum', { unreachable: chosen })}
           />
         </>
       )}
       {scheme === 'leader' && (
         <Choice
-          label="the leader answers"
-          options={{ 0: 'at once', ...afterFollowers(config.n) }}
+          label="Leader replies"
+          options={{ 0: 'Immediately', ...afterFollowers(config.n) }}
           value={String(config.ackAfter)}
-          onChange={(chosen) => edit('the followers', { ackAfter: Number(chosen) })}
+          onChange={(chosen) => edit('the number of follower acks', { ackAfter: Number(chosen) })}
         />
       )}
     </>
@@ -96,6 +96,6 @@ export function PolicyFields({ config }: { config: QuorumConfig }) {
 /** "after 1 follower", as far as there are so many. */
 function afterFollowers(n: number): Record<string, string> {
   return Object.fromEntries(
-    Array.from({ length: n - 1 }, (_, i) => [`${i + 1}`, `after ${i + 1} follower${i === 0 ? '' : 's'}`]),
+    Array.from({ length: n - 1 }, (_, i) => [`${i + 1}`, `After ${i + 1} follower ack${i === 0 ? '' : 's'}`]),
   )
 }

@@ -23,8 +23,8 @@ function delayOf({ config, network }: Scenario): Delay | undefined {
     return value === undefined
       ? undefined
       : {
-          label: 'write delay, ms',
-          title: 'Mean one-way delay of a write to a replica',
+          label: 'Write delay (ms)',
+          title: 'Mean one-way delay of a write request from the client to a replica',
           value,
           with: (scenario, mean) => {
             const old = scenario.config as QuorumConfig
@@ -36,7 +36,7 @@ function delayOf({ config, network }: Scenario): Delay | undefined {
   return value === undefined
     ? undefined
     : {
-        label: 'mean delay, ms',
+        label: 'Mean delay (ms)',
         title: 'Mean one-way delay of every message',
         value,
         with: (scenario, mean) => ({
@@ -65,7 +65,7 @@ export function QuorumParameters() {
   return (
     <ParameterBar
       label="Policies"
-      title="Policies: versions, repair, stand-ins, and what happens when too few replicas reply"
+      title="Policies: replication scheme, versions, read repair, sloppy quorums and message delay"
       protocol={<PolicyFields config={config} />}
       run={
         <>

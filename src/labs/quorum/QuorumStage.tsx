@@ -151,7 +151,7 @@ export function QuorumStage() {
   const placed = shown.key === undefined ? undefined : cast?.replicas
   const subject = shown.key !== undefined && (hasCorner || projection) && !layers.table && (
     <p className={styles.subject}>
-      replicas of <b title={shown.key}>{cut(shown.key, LONGEST_KEY)}</b>
+      Replicas of <b title={shown.key}>{cut(shown.key, LONGEST_KEY)}</b>
     </p>
   )
   const reason = trouble && !layers.table && (
@@ -176,7 +176,7 @@ export function QuorumStage() {
     <Figure
       box={box}
       size={size}
-      label={`${config.nodes.length} replicas and ${ids.length - config.nodes.length} clients`}
+      label={`Quorum system. Storage nodes: ${config.nodes.length}. Clients: ${ids.length - config.nodes.length}.`}
       ids={ids}
       selected={selected}
       menuTitle={(id) => String(id)}

@@ -38,16 +38,16 @@ export function QuorumTable({
   const notes = schemeNotes(frame, scheme, placed ?? [], key)
   const hasHints = replicas.some((name) => hintsOf(frame.state(name)).length > 0)
   const extra = [
-    ...(hasHints ? ['keeps for others'] : []),
-    ...(sides.length > 0 ? ['side'] : []),
-    ...(notes.size > 0 ? ['order'] : []),
+    ...(hasHints ? ['Hints'] : []),
+    ...(sides.length > 0 ? ['Partition side'] : []),
+    ...(notes.size > 0 ? ['Order of writes'] : []),
   ]
   const [inWrite, inRead] = [writeSet(put), readSet(get)]
   return (
     <TwinTables className={styles.above}>
       <TwinTable
-        caption={key === undefined ? 'Replicas' : `What the replicas hold of ${key}`}
-        titles={['replica', 'stands', 'value', 'against the last put', 'write set', 'read set', ...extra]}
+        caption={key === undefined ? 'Replicas' : `Replicas of key ${key}`}
+        titles={['Replica', 'Status', 'Value', 'Freshness', 'In write quorum', 'In read quorum', ...extra]}
       >
         {replicas.map((name) => {
           const state = frame.state(name) as QuorumState | undefined
@@ -58,7 +58,7 @@ export function QuorumTable({
               <th scope="row">{name}</th>
               <td>{frame.status(name) === 'up' ? 'up' : 'down'}</td>
               <td data-field="value">{isOther ? '' : valueText(copy)}</td>
-              <td>{isOther ? 'stores other keys' : formatAge(ageOf(copy, latest))}</td>
+              <td>{isOther ? 'not in the replica set' : formatAge(ageOf(copy, latest))}</td>
               <td>{inWrite.includes(name) ? '✓' : ''}</td>
               <td>{inRead.includes(name) ? '✓' : ''}</td>
               {hasHints && (
@@ -75,8 +75,8 @@ export function QuorumTable({
         })}
       </TwinTable>
       <TwinTable
-        caption={'What the clients asked'}
-        titles={['client', 'operation', 'waits for', 'has', 'comes out as']}
+        caption={'Client operations'}
+        titles={['Client', 'Operation', 'Waits for', 'Received', 'Result']}
       >
         {put && (
           <tr>
@@ -93,11 +93,11 @@ export function QuorumTable({
           <tr>
             <th scope="row">{get.client}</th>
             <td>get({get.key})</td>
-            <td>{counted(get.need, 'answer')} (R)</td>
+            <td>{counted(get.need, 'response')} (R)</td>
             <td>{get.answers.map(({ from, copy }) => `${valueText(copy)} from ${from}`).join(', ')}</td>
             <td>
               {answerText(get.status, get.copy)}
-              {missed && `, stale: ${whereText(missed)}`}
+              {missed && ` (stale: ${whereText(missed)})`}
             </td>
           </tr>
         )}

@@ -1,11 +1,11 @@
 import type { LabContents, PageEntry } from '../lab.ts'
 
 /** Headings of the quorum lab. */
-const SETS = 'Write sets and read sets'
-const ORDER_OF_GETS = 'Repair and order of gets'
-const DYNAMO = 'Versions and repair, after Dynamo'
-const CAP = 'CAP'
-const LEADERS = 'Leaders and order'
+const SETS = 'Read and write quorums'
+const ORDER_OF_GETS = 'Read repair and linearizability'
+const DYNAMO = 'Techniques from Dynamo'
+const CAP = 'CAP theorem'
+const LEADERS = 'Leaders and update order'
 
 /** Runs with a goal, from easy to hard. */
 const CHALLENGES = 'Challenges'
@@ -15,117 +15,117 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
   scenarios: [
     {
       name: 'quorum-put-at-3-get-at-3',
-      title: 'Put at 3, get at 3, one down',
+      title: 'Quorums tolerate a crashed replica',
       group: SETS,
-      keywords: 'lecture overlap crash availability',
+      keywords: 'lecture overlap crash availability put at 3 get at 3 one down',
     },
     {
       name: 'quorum-put-k14',
-      title: 'put(K14, V14) fails on N3',
+      title: 'A write succeeds although N3 fails',
       group: SETS,
-      keywords: 'lecture refuse ack replica',
+      keywords: 'lecture refuse ack replica set put(K14, V14) fails on N3',
     },
     {
       name: 'quorum-n3-alone-nil',
-      title: 'N3 alone answers NIL',
+      title: 'With R = 1, a read misses the write',
       group: SETS,
-      keywords: 'lecture stale R = 1',
+      keywords: 'lecture stale N3 alone answers NIL',
     },
     {
       name: 'quorum-overlap',
-      title: 'Every write set meets every read set',
+      title: 'Read and write quorums always overlap',
       group: SETS,
-      keywords: 'lecture W + R > N intersection fresh',
+      keywords: 'lecture W + R > N intersection fresh write set read set',
     },
     {
       name: 'quorum-stale-read',
-      title: 'A stale read',
+      title: 'A stale read with W + R ≤ N',
       group: SETS,
       keywords: 'PBS staleness eventual consistency late write',
     },
     {
       name: 'quorum-lost-copy',
-      title: 'W + R = N + 1, and a copy is lost',
+      title: 'W + R = N + 1 fails after a lost disk',
       group: SETS,
-      keywords: 'disk wipe durability NIL',
+      keywords: 'wipe durability NIL copy replica',
     },
     {
       name: 'quorum-lost-copy-overlap',
-      title: 'W + R = N + 2, and a copy is lost',
+      title: 'W + R = N + 2 survives a lost disk',
       group: SETS,
-      keywords: 'disk wipe durability',
+      keywords: 'wipe durability copy replica',
     },
     {
       name: 'quorum-read-repair',
-      title: 'Read repair: a get repairs what it finds',
+      title: 'Read repair updates a stale replica',
       group: ORDER_OF_GETS,
-      keywords: 'stale replica asynchronous',
+      keywords: 'get asynchronous',
     },
     {
       name: 'quorum-new-then-old',
-      title: 'Not linearizable: new, then old again',
+      title: 'Quorum reads are not linearizable',
       group: ORDER_OF_GETS,
-      keywords: 'linearizability history consistency regular register',
+      keywords: 'linearizability history consistency regular register new then old',
     },
     {
       name: 'quorum-write-back',
-      title: 'Write-back: new from then on',
+      title: 'Write-back makes reads linearizable',
       group: ORDER_OF_GETS,
       keywords: 'linearizable linearizability history ABD atomic register',
     },
     {
       name: 'quorum-lost-update',
-      title: 'Timestamps: a clock that is behind',
+      title: 'Clock skew causes a lost update',
       group: DYNAMO,
-      keywords: 'lost update last write wins clock skew',
+      keywords: 'timestamps last write wins',
     },
     {
       name: 'quorum-siblings',
-      title: 'Vector clocks: two carts, and one again',
+      title: 'Vector clocks detect concurrent writes',
       group: DYNAMO,
-      keywords: 'siblings conflict merge causal context version history',
+      keywords: 'siblings conflict merge causal context version history shopping cart',
     },
     {
       name: 'quorum-sloppy',
-      title: 'Sloppy quorum: a hint on d',
+      title: 'Sloppy quorum and hinted handoff',
       group: DYNAMO,
-      keywords: 'hinted handoff stand-in preference list',
+      keywords: 'hint fallback preference list',
     },
     {
       name: 'quorum-merkle',
-      title: 'Merkle trees: two replicas compared',
+      title: 'Anti-entropy with Merkle trees',
       group: DYNAMO,
       keywords: 'anti-entropy hash synchronization repair',
     },
     {
       name: 'quorum-cap-stock',
-      title: 'CAP: units in stock, right or refused',
+      title: 'CAP: consistency for units in stock',
       group: CAP,
-      keywords: 'partition consistency CP unavailable cut',
+      keywords: 'network partition CP unavailable',
     },
     {
       name: 'quorum-cap-views',
-      title: 'CAP: video views, always an answer',
+      title: 'CAP: availability for video views',
       group: CAP,
-      keywords: 'partition availability AP stale cut vector clock',
+      keywords: 'network partition AP stale vector clock',
     },
     {
       name: 'quorum-order-lost',
-      title: 'Updates in different orders',
+      title: 'Unordered updates make replicas diverge',
       group: LEADERS,
-      keywords: 'everyone replication diverge versions',
+      keywords: 'everyone replication different orders versions',
     },
     {
       name: 'quorum-order-kept',
-      title: 'The same updates with versions',
+      title: 'Versions make replicas converge',
       group: LEADERS,
       keywords: 'everyone replication converge order',
     },
     {
       name: 'quorum-leader-lost',
-      title: 'The leader answers, then crashes',
+      title: 'The leader replies, then crashes',
       group: LEADERS,
-      keywords: 'follower failover primary backup lost put',
+      keywords: 'follower failover primary backup lost write asynchronous',
     },
     {
       name: 'quorum-leader-kept',
@@ -135,19 +135,19 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     },
     {
       name: 'quorum-challenge-stale',
-      title: 'W + R = N: a stale get',
+      title: 'Cause a stale read with W + R = N',
       group: CHALLENGES,
       keywords: 'goal lose message write',
     },
     {
       name: 'quorum-challenge-old-value',
-      title: 'An old value although W + R > N',
+      title: 'Cause a stale read although W + R > N',
       group: CHALLENGES,
       keywords: 'goal clock skew timestamp W + R > N',
     },
     {
       name: 'quorum-challenge-new-then-old',
-      title: 'First the new value, then the old one',
+      title: 'Read the new value, then the old one',
       group: CHALLENGES,
       keywords: 'goal lose messages linearizable',
     },
@@ -156,23 +156,23 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     {
       id: 'explore',
       title: 'Explore N, W and R',
-      hint: 'overlap, staleness, availability: computed',
+      hint: 'Calculate overlap, staleness and availability',
       load: async () => (await import('./explore/ExplorePage.tsx')).ExplorePage,
     },
     {
       id: 'history',
-      title: 'Your own history',
-      hint: 'a log of puts and gets, judged and drawn',
+      title: 'Check your own history',
+      hint: 'Test a log of reads and writes for linearizability',
       load: async () => (await import('./history/HistoryPage.tsx')).HistoryPage,
       ofText: async (name, text) => (await import('./history/ownHistory.ts')).addressOfText(name, text),
     },
     {
       id: 'leaders',
-      title: 'Two leaders, one crash',
-      hint: 'one answers at once, one waits: side by side',
+      title: 'Asynchronous vs. synchronous leader',
+      hint: 'The same crash in both, side by side',
       runs: ['/quorum/quorum-leader-lost', '/quorum/quorum-leader-kept'],
     },
-    experiments('staleness and latency: measured'),
+    experiments('Measure staleness and latency'),
   ],
   blank: 'quorum-new',
 })

@@ -18,8 +18,8 @@ export function nodeActions(node: Name, frame: Frame<unknown>, config: QuorumCon
       {
         label: 'Recover',
         hint: isReplica
-          ? 'It comes back with what it has stored'
-          : 'It comes back and has forgotten what it asked',
+          ? 'Restart the replica with the data on its disk'
+          : 'Restart the client without its pending operations',
         run: () => perform({ do: 'recover', node }),
       },
     ]
@@ -39,18 +39,18 @@ function replicaActions(node: Name, frame: Frame<unknown>, config: QuorumConfig)
   return [
     {
       label: isRefusing ? 'Accept writes' : 'Refuse next write',
-      hint: isRefusing ? 'It stores again what it is sent' : 'The next write to it fails',
+      hint: isRefusing ? 'Let this replica store writes again' : 'Make the next write fail on this replica',
       run: () => perform({ do: 'refuse', node, count: isRefusing ? 0 : 1 }),
     },
-    crash(node, 'Stop answering; what it stored stays on its disk'),
+    crash(node, 'Stop the replica; the data stays on its disk'),
     {
-      label: 'Lose its disk',
-      hint: 'It holds nothing from now on',
+      label: 'Erase disk',
+      hint: 'Delete all data on this replica',
       run: () => perform({ do: 'wipe', node }),
     },
     ...(config.scheme === 'quorum' ? peersOf(node, frame, config) : []).map((peer) => ({
       label: `Compare with ${peer}`,
-      hint: 'By Merkle trees; what differs is copied',
+      hint: 'Run anti-entropy: compare Merkle trees and exchange the values that differ',
       run: () => perform({ do: 'antiEntropy', node, with: peer }),
     })),
   ]
@@ -75,12 +75,12 @@ function clientActions(node: Name, frame: Frame<unknown>): MenuItem[] {
     run: () => perform({ do: 'clockSkew', node, ms }),
   })
   return [
-    crash(node, 'Stop; its operations stay pending'),
+    crash(node, 'Stop the client; its pending operations never complete'),
     ...(skew_us === 0
       ? [
-          clock(`Set its clock ${SKEW_ms} ms ahead`, 'Its versions are newer than they should be', SKEW_ms),
-          clock(`Set its clock ${SKEW_ms} ms behind`, 'Its versions are older than they should be', -SKEW_ms),
+          clock(`Set clock ${SKEW_ms} ms ahead`, 'Its writes get timestamps that are too new', SKEW_ms),
+          clock(`Set clock ${SKEW_ms} ms behind`, 'Its writes get timestamps that are too old', -SKEW_ms),
         ]
-      : [clock('Set its clock right', 'Its versions are those of the true time again', 0)]),
+      : [clock('Reset clock', 'Its writes get correct timestamps again', 0)]),
   ]
 }

@@ -1,6 +1,7 @@
-import { call, node, say } from '../../engine/kernel/role.ts'
+import { call, say } from '../../engine/kernel/role.ts'
 import { type Judgement, newestPut, putOf, returnedOk } from '../../protocols/quorum/judgement.ts'
 import { type Asked, type GetResult, type PutResult, valueText } from '../../protocols/quorum/messages.ts'
+import { theClient } from '../../protocols/quorum/words.ts'
 import { type Asker, nodeChoice, occasionOf, sentBy } from '../../scene/predict/question.ts'
 
 const askOverlap: Asker = (step, trace) => {
@@ -21,16 +22,12 @@ const askOverlap: Asker = (step, trace) => {
   const both = read.filter((name) => acks.includes(name))
   return {
     kind: 'overlap',
-    asks: say`${node(step.node)} will ask ${read.join(', ')}. Which of them is in the write set of ${call(`put(${get.key}, ${value})`)}?`,
+    asks: say`${theClient(step.node)} will read from ${read.join(', ')}. Which of these replicas is in the write quorum of ${call(`put(${get.key}, ${value})`)}?`,
     choices: [
       ...read.map((name) => nodeChoice(name, both.includes(name))),
       { label: 'None of them', isRight: both.length === 0 },
     ],
-    reason: `The put returned with the acks of ${acks.join(', ')}. ${
-      both.length === 0
-        ? `The sets do not meet: the get can miss ${value}.`
-        : `The get is sure to see it if it hears from ${both.join(', ')}.`
-    }`,
+    reason: `The write quorum is ${acks.join(', ')}. ${both.length === 0 ? `The quorums do not overlap, so the read can miss the value ${value}.` : `A response from ${both.join(' or ')} makes the quorums overlap.`}`,
   }
 }
 
@@ -41,16 +38,16 @@ const askStale: Asker = (step, trace) => {
   if (get === undefined || judged === undefined) return undefined
   const { answers, copy } = get.result as GetResult
   const last = putOf(judged.newest, recording.operationsAt(step.index))
-  const before = last ? `The put of ${last.value} had` : 'No put had'
+  const before = last ? `The write of ${last.value} had` : 'No write had'
   return {
     kind: 'stale',
-    asks: say`${occasionOf(step, trace)} Its get returns now: fresh or stale?`,
-    given: 'A get is stale if it misses a put that had returned before it began.',
+    asks: say`${occasionOf(step, trace)} The read now returns. Is its result fresh or stale?`,
+    given: 'A read is stale if it misses a write that completed before the read began.',
     choices: [
       { label: 'Fresh', isRight: judged.fresh },
       { label: 'Stale', isRight: !judged.fresh },
     ],
-    reason: `${before} returned before. The newest copy at ${answers.map(({ from }) => from).join(', ')} was ${valueText(copy)}.`,
+    reason: `${before} completed before the read began. The newest value from ${answers.map(({ from }) => from).join(', ')} was ${valueText(copy)}.`,
   }
 }
 

@@ -25,7 +25,7 @@ export function sideFields(frame: Frame<unknown>, { nodes }: QuorumConfig): Acti
   return [
     {
       name: 'beside',
-      label: 'Side, if new',
+      label: 'Side for a new client',
       kind: 'choice',
       options,
       initial: initial.value,

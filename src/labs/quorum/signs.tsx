@@ -20,9 +20,8 @@ export const quorumSigns: readonly Sign[] = [
         />
       </>
     ),
-    name: 'Outlines',
-    means:
-      'solid, the replicas that acked the put; dashed, those that answered the get; tinted, where the get met the put',
+    name: 'Quorum outlines',
+    means: 'solid: the write quorum; dashed: the read quorum; shaded: their overlap',
   },
   {
     drawing: (
@@ -37,7 +36,7 @@ export const quorumSigns: readonly Sign[] = [
       />
     ),
     name: 'Dotted circle',
-    means: 'a replica without a value: NIL',
+    means: 'a replica that has no value for the key (NIL)',
   },
   {
     drawing: (
@@ -48,7 +47,7 @@ export const quorumSigns: readonly Sign[] = [
       </>
     ),
     name: 'Two values',
-    means: 'siblings: neither put has seen the other',
+    means: 'siblings: concurrent versions of the same key',
   },
   {
     drawing: (
@@ -61,7 +60,7 @@ export const quorumSigns: readonly Sign[] = [
       />
     ),
     name: 'Dashed ticket',
-    means: 'a hint: a copy that a stand-in keeps for its home',
+    means: 'a hint: a write that a node stores for an unreachable replica',
   },
   {
     drawing: (
@@ -73,8 +72,8 @@ export const quorumSigns: readonly Sign[] = [
         strokeLinejoin="round"
       />
     ),
-    name: 'Torn line',
-    means: 'a cut of the network: no message gets across',
+    name: 'Zigzag line',
+    means: 'a network partition, which no message can cross',
   },
   {
     drawing: (
@@ -88,6 +87,6 @@ export const quorumSigns: readonly Sign[] = [
       </>
     ),
     name: 'Merkle tree',
-    means: 'hashes that differ ≠, that are the same ✓, and that nobody compared, pale',
+    means: '≠: the hashes differ; ✓: they are equal; pale: they were not compared',
   },
 ]

@@ -26,16 +26,16 @@ export function shortLabel(message: QuorumMessage, read: ReadPolicy = 'none'): s
 
 /** How a put came out. */
 export function outcomeText(status: Status): string {
-  return status === 'pending' ? 'waits' : status
+  return status === 'pending' ? 'waiting' : status
 }
 
 /** How a get came out. */
 export function answerText(status: Status, copy: Copy | null | undefined): string {
   if (status === 'ok') return valueText(copy)
-  return status === 'pending' ? 'waits' : status
+  return status === 'pending' ? 'waiting' : status
 }
 
 /** A version as the inspector names it: its vector clock, or its timestamp in milliseconds of virtual time. */
 export function versionText({ clock, timestamp_us, writer }: Version): string {
-  return clock === undefined ? `put at ${timestamp_us / 1000} ms by ${writer}` : clockText(clock)
+  return clock === undefined ? `written at ${timestamp_us / 1000} ms by ${writer}` : clockText(clock)
 }

@@ -56,7 +56,9 @@ function nameFaults(
     const field = action.do === 'clockSkew' ? 'node' : 'client'
     const { beside } = action
     return [
-      ...(replicas.has(client) ? [fault(at(field), 'a client: a name that no replica has', client)] : []),
+      ...(replicas.has(client)
+        ? [fault(at(field), 'a client name that is not the name of a replica', client)]
+        : []),
       ...(beside === undefined || replicas.has(beside)
         ? []
         : [fault(at('beside'), 'the name of a replica', beside, replicas)]),
@@ -68,19 +70,24 @@ function nameFaults(
       replicas.has(action[field]) ? [] : [fault(at(field), 'the name of a replica', action[field], replicas)],
     )
     if (faults.length > 0 || action.with !== action.node) return faults
-    return [fault(at('with'), 'another replica', action.with)]
+    return [fault(at('with'), 'a replica other than "node"', action.with)]
   }
   if (action.do === 'partition') {
     return groupFaults(
       action.groups as readonly (readonly Name[])[],
       ['actions', index, 'groups'],
-      (name) => (isKnown(name) ? undefined : 'a replica, or a client of some action'),
+      (name) => (isKnown(name) ? undefined : 'the name of a replica, or of a client that an action uses'),
       [...replicas, ...clients],
     )
   }
   // A client that is named by hand may come and crash between the planned actions.
   if (action.node === undefined || isKnown(action.node) || action.at_step !== undefined) return []
-  return [fault(at('node'), 'a replica, or a client of some action', action.node, [...replicas, ...clients])]
+  return [
+    fault(at('node'), 'the name of a replica, or of a client that an action uses', action.node, [
+      ...replicas,
+      ...clients,
+    ]),
+  ]
 }
 
 function fromFaults(action: Action, index: number, replicasOf: (key: string) => readonly Name[]): Fault[] {
@@ -90,21 +97,28 @@ function fromFaults(action: Action, index: number, replicasOf: (key: string) => 
   return from.flatMap((name, i) => {
     const path = pathText(['actions', index, 'from', i])
     if (!replicas.includes(name))
-      return [fault(path, `a replica of ${action.key as string}: ${replicas.join(', ')}`, name, replicas)]
-    return from.indexOf(name) < i ? [fault(path, 'each replica once', name)] : []
+      return [
+        fault(
+          path,
+          `a member of the replica set of ${action.key as string} (${replicas.join(', ')})`,
+          name,
+          replicas,
+        ),
+      ]
+    return from.indexOf(name) < i ? [fault(path, 'a replica that is not already in the list', name)] : []
   })
 }
 
 /** What only quorums know. */
 function schemeFaults(action: Action, index: number, { scheme }: QuorumConfig): Fault[] {
-  const words = `only with scheme "quorum", not "${scheme}"`
+  const words = `only with the scheme "quorum", not with "${scheme}"`
   if (scheme !== 'quorum' && action.do === 'antiEntropy')
-    return [{ path: pathText(['actions', index, 'do']), text: `antiEntropy is known ${words}` }]
+    return [{ path: pathText(['actions', index, 'do']), text: `antiEntropy is allowed ${words}` }]
   if (scheme === 'leader' && action.do === 'get' && action.from !== undefined)
     return [
       {
         path: pathText(['actions', index, 'from']),
-        text: `is known where clients ask replicas, not a leader`,
+        text: `is not allowed with the scheme "leader", because every read goes to the leader`,
       },
     ]
   return []
@@ -117,7 +131,8 @@ function powerFaults(action: Action, index: number, down: DownNodes): Fault[] {
   if (name === undefined) return []
   const path = ['actions', index, field]
   if (action.do === 'recover') return down.recover(name, path)
-  if (down.isDown(name)) return [fault(pathText(path), 'a node that is up by then', name)]
+  if (down.isDown(name))
+    return [fault(pathText(path), 'a node that has not crashed before this action', name)]
   if (action.do === 'crash' || action.do === 'fail') down.crash(name)
   return []
 }

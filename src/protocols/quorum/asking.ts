@@ -12,7 +12,7 @@ export function askingFaults(action: Action, config: QuorumConfig): Fault[] {
   const faults: Fault[] = []
   const client = action.client as Name
   if (config.nodes.includes(client))
-    faults.push({ path: 'client', text: `${client} is a replica; a client needs another name` })
+    faults.push({ path: 'client', text: `cannot be named ${client}, because a replica has that name` })
   const key = action.key as string
   const replicas = placementOf(config)(key)
   const strangers = ((action.from ?? []) as readonly Name[]).filter((name) => !replicas.includes(name))
@@ -20,7 +20,7 @@ export function askingFaults(action: Action, config: QuorumConfig): Fault[] {
     const verb = strangers.length === 1 ? 'does' : 'do'
     faults.push({
       path: '',
-      text: `${strangers.join(', ')} ${verb} not store ${key}; its replicas are ${replicas.join(', ')}`,
+      text: `${strangers.join(', ')} ${verb} not store key ${key}. Its replica set is ${replicas.join(', ')}.`,
     })
   }
   return faults

@@ -1,4 +1,4 @@
-import { type Context, change, node, type Role, say } from '../../engine/kernel/role.ts'
+import { type Context, call, change, node, type Role, say } from '../../engine/kernel/role.ts'
 import { answered, get, getAcked, getNeedsStandIns, getRefused, getTimedOut } from './getCoordinator.ts'
 import { hintKept, leaveHints } from './leftHints.ts'
 import {
@@ -14,7 +14,7 @@ import { findOperation } from './operations.ts'
 import { acked, put, putNeedsStandIns, putTimedOut, refused } from './putCoordinator.ts'
 import type { Quorum } from './quorum.ts'
 import { invoke, leaderClientOf } from './scheme/leaderClient.ts'
-import { counted } from './words.ts'
+import { clientName, counted, theClient } from './words.ts'
 
 type ClientContext = Context<QuorumMessage, QuorumTimer>
 
@@ -39,7 +39,7 @@ export function clientOf(quorum: Quorum): Role<ClientState, QuorumMessage, Quoru
       const op = findOperation(client, message.operation)
       if (op === undefined) {
         ctx.explain?.({
-          says: say`${node(ctx.self)} gets ${label(message)} from ${node(from)} for an operation that it has forgotten`,
+          says: say`${theClient(ctx.self)} ignores the message ${call(label(message))} from ${node(from)}, because it no longer tracks that operation`,
         })
       } else if (op.do === 'put') {
         if (message.kind === 'ack' && message.hintFor !== undefined)
@@ -72,7 +72,7 @@ export function clientOf(quorum: Quorum): Role<ClientState, QuorumMessage, Quoru
       client.returned = []
       if (pending === 0) return
       ctx.explain?.({
-        says: say`${node(ctx.self)} is back and ${change(`has forgotten ${counted(pending, 'pending operation')}`)}`,
+        says: say`${theClient(ctx.self)} recovers, but it ${change(`has lost track of ${counted(pending, 'pending operation')}`)}`,
       })
     },
   }
@@ -81,9 +81,9 @@ export function clientOf(quorum: Quorum): Role<ClientState, QuorumMessage, Quoru
 function setClock(client: ClientState, skew_us: number, ctx: ClientContext): void {
   client.skew_us = skew_us
   const skew_ms = Math.abs(skew_us) / 1000
-  const wrong = skew_us === 0 ? 'right again' : `${skew_ms} ms ${skew_us > 0 ? 'ahead' : 'behind'}`
+  const wrong = skew_us === 0 ? 'correct again' : `${skew_ms} ms ${skew_us > 0 ? 'ahead' : 'behind'}`
   ctx.announce?.({
-    says: say`The clock of ${node(ctx.self)} is ${change(wrong)}`,
+    says: say`The clock of ${clientName(ctx.self)} is now ${change(wrong)}. The timestamps of its writes come from this clock`,
     milestone: milestones.clockSkew(ctx.self, skew_us === 0 ? 'none' : skew_us > 0 ? 'ahead' : 'behind'),
   })
 }

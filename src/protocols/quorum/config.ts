@@ -26,10 +26,13 @@ export const QUORUM_LIMITS = {
 const name = (what: string) =>
   v.pipe(
     v.string(what),
-    v.regex(/^[^\s"'(),:;[\]{}]{1,24}$/, `${what} of 1..24 characters without spaces and brackets`),
+    v.regex(
+      /^[^\s"'(),:;[\]{}]{1,24}$/,
+      `${what} of 1 to 24 characters, without spaces, quotes, brackets, commas, colons or semicolons`,
+    ),
     v.check(
       (text) => !(text in Object.prototype) && text !== 'prototype',
-      `${what} that is no word of the language`,
+      `${what} that is not reserved in JavaScript`,
     ),
   )
 
@@ -47,134 +50,143 @@ const leg = (meaning: string) => v.optional(about(meaning, latencySchema))
 
 export const quorumConfigSchema = fields({
   nodes: about(
-    'The names of the replicas.',
+    'The names of the storage nodes.',
     v.pipe(
       v.array(replica),
       v.minLength(1, 'at least one replica'),
       v.maxLength(QUORUM_LIMITS.replicas, `at most ${QUORUM_LIMITS.replicas} replicas`),
     ),
   ),
-  n: about('On how many replicas each key is stored.', count),
-  w: about('How many acks a put waits for.', count),
-  r: about('How many answers a get waits for.', count),
+  n: about('N: the number of replicas of each key.', count),
+  w: about('W: the size of the write quorum. A write waits for this many acknowledgments.', count),
+  r: about('R: the size of the read quorum. A read waits for this many responses.', count),
   placement: v.optional(
     about(
-      'The replicas of a key, n of them. Keys that are not named here are placed by consistent hashing.',
+      'The replica set of each key, with n nodes. Keys that are not listed are placed by consistent hashing.',
       v.record(key, v.array(replica)),
     ),
     {},
   ),
   scheme: v.optional(
     about(
-      'Who orders puts: versions, by quorums of W and R; one leader, which forwards them; or nobody: updates go to everyone, and what arrives last stays.',
+      'How writes are ordered. "quorum": by version, with write and read quorums. "leader": by one leader, which forwards them. "everyone": not at all; each replica keeps the write that arrives last.',
       v.picklist(['quorum', 'leader', 'everyone']),
     ),
     'quorum',
   ),
   ackAfter: v.optional(
     about(
-      'With a leader: how many followers store a put before the leader answers it; all, where there are fewer.',
+      'With a leader: the number of followers that must store a write before the leader acknowledges it. A number above n − 1 means all followers.',
       integer(0, QUORUM_LIMITS.replicas - 1),
     ),
     0,
   ),
   forward_ms: v.optional(
-    about('With a leader and ackAfter 0: how long after its answer it forwards a put.', atLeast(0, 1e6)),
+    about(
+      'With a leader and ackAfter 0: the time in milliseconds between acknowledging a write and forwarding it.',
+      atLeast(0, 1e6),
+    ),
     20,
   ),
   read: v.optional(
     about(
-      'What a get does for replicas with older copies: nothing; send them what it returned, afterwards; the same, and wait for W of them where answers differ; write to W of them always, before it returns (ABD), which makes every history linearizable if W + R > N, with one writer, or as long as clocks are right and no two puts begin at one instant.',
+      'How a read repairs outdated replicas. "none": it does not. "asyncRepair": after it returns. "blockingRepair": if the responses differ, it returns only when W replicas have the newest value. "writeBack": it always writes the value to W replicas before it returns (ABD). Write-back makes every history linearizable if W + R > N and either there is one writer, or clocks are correct and no two writes begin at the same time.',
       v.picklist(['none', 'asyncRepair', 'blockingRepair', 'writeBack']),
     ),
     'none',
   ),
   sloppy: v.optional(
-    about('Whether other nodes stand in for replicas that do not answer.', v.boolean()),
+    about(
+      'Whether to use a sloppy quorum, in which fallback nodes replace replicas that do not respond.',
+      v.boolean(),
+    ),
     false,
   ),
   standIn_ms: v.optional(
     about(
-      'With sloppy or hintedHandoff: how long a replica may be silent before another node keeps a copy for it.',
+      'With sloppy or hintedHandoff: how many milliseconds a client waits for a replica before it turns to another node.',
       atLeast(1, 1e8),
     ),
     200,
   ),
   hintedHandoff: v.optional(
     about(
-      'Whether copies that are kept for others, as hints, are handed over to them. Without sloppy a replica that has acked keeps them, and they are no acks.',
+      'Whether a node that stores a write for another replica (a hint) delivers it later. Without sloppy, a replica that has acknowledged the write stores the hints, and they do not count toward W.',
       v.boolean(),
     ),
     false,
   ),
   handoff_ms: v.optional(
     about(
-      'With hintedHandoff: how long a stand-in waits before it first offers a copy to its home; twice as long each further time, at most 12 times.',
+      'With hintedHandoff: the time in milliseconds before the first attempt to deliver a hint. The time doubles after each attempt, for at most 12 attempts.',
       atLeast(1, 1e6),
     ),
     500,
   ),
   versions: v.optional(
     about(
-      'What orders two puts of a key: the clock of the client; or what the client had seen, with siblings where neither put knew of the other.',
+      'How two writes of a key are compared. "timestamp": by the clocks of the clients (last write wins). "vectorClock": by causality; concurrent writes are kept as siblings.',
       v.picklist(['timestamp', 'vectorClock']),
     ),
     'timestamp',
   ),
   unreachable: v.optional(
     about(
-      'What a client does when too few replicas answer in time: refuse, which keeps every answer right; or answer with what it has reached, which keeps every side of a cut available (CAP).',
+      'What a client does when it cannot reach a quorum in time (the CAP trade-off). "refuse": the operation fails, which favors consistency. "answerLocal": it uses the replicas that it reached, which favors availability.',
       v.picklist(['refuse', 'answerLocal']),
     ),
     'refuse',
   ),
   antiEntropy_s: v.optional(
     about(
-      'Seconds between two comparisons that each replica begins by itself, with one after the other; all of them together begin at most 2000.',
+      'The time in seconds between two anti-entropy rounds of a replica, which takes the other replicas in turn. A run has at most 2000 rounds in total.',
       atLeast(0.01, 1e6),
     ),
   ),
   merkleDepth: v.optional(
-    about('Levels of the trees that replicas compare, below the root.', integer(1, 8)),
+    about('The number of levels below the root of each Merkle tree.', integer(1, 8)),
     3,
   ),
   legs: v.optional(
     about(
-      'One-way delay of each leg, in milliseconds or as a distribution. Without it: that of the network.',
+      'The one-way delay of each kind of message, in milliseconds or as a distribution. The default is the latency of the network.',
       fields({
-        W: leg('Coordinator to replica, with a write.'),
-        A: leg('Replica to coordinator, with an ack.'),
-        R: leg('Coordinator to replica, with a read.'),
-        S: leg('Replica to coordinator, with an answer.'),
+        W: leg('The delay of a write request, from client to replica.'),
+        A: leg('The delay of an acknowledgment, from replica to client.'),
+        R: leg('The delay of a read request, from client to replica.'),
+        S: leg('The delay of a read response, from replica to client.'),
       }),
     ),
     {},
   ),
-  timeout_ms: v.optional(about('How long a client waits for acks or answers.', atLeast(1, 1e8)), 1000),
+  timeout_ms: v.optional(
+    about('How many milliseconds a client waits for a quorum before it times out.', atLeast(1, 1e8)),
+    1000,
+  ),
 })
 
 const beside = v.optional(
   about(
-    'A replica: where the network is cut and no group names the client, it joins the side of this one. Else it is alone.',
+    'During a network partition, a client that is in no group joins the side of this replica. Without this field, such a client is isolated.',
     replica,
   ),
 )
-const client = about('The client that asks, by a name that no replica has.', name('a name'))
+const client = about('The name of the client. It must differ from the names of the replicas.', name('a name'))
 const keyField = about('The key.', key)
 
 const ownActions = [
-  action('put', 'The client stores a value under a key on its replicas, and waits for W acks.', {
+  action('put', 'A client sends a write to all replicas of a key and waits for W acknowledgments.', {
     client,
     key: keyField,
-    value: about('What to store.', value),
+    value: about('The value to write.', value),
     beside,
   }),
-  action('get', 'The client asks the replicas of a key, and waits for R answers.', {
+  action('get', 'A client reads a key from its replicas and waits for R responses.', {
     client,
     key: keyField,
     from: v.optional(
       about(
-        'Replicas of the key that are asked first; the others only when these do not answer in time.',
+        'The replicas to ask first. The other replicas are asked only after a timeout.',
         v.pipe(
           v.array(replica),
           v.minLength(1, 'at least one replica'),
@@ -184,21 +196,28 @@ const ownActions = [
     ),
     beside,
   }),
-  action('refuse', 'The next writes to a replica fail.', {
+  action('refuse', 'A replica refuses its next writes.', {
     node: about('The replica.', replica),
-    count: v.optional(about('How many writes fail.', integer(0, 1000)), 1),
+    count: v.optional(about('The number of writes to refuse.', integer(0, 1000)), 1),
   }),
-  action('clockSkew', 'The clock of a client is wrong from now on, and so are the versions that it gives.', {
+  action('clockSkew', 'Sets the clock skew of a client, which shifts the timestamps of its later writes.', {
     node: about('The client.', address),
-    ms: about('How far it is ahead, in milliseconds; negative when it is behind.', atLeast(-1e6, 1e6)),
+    ms: about(
+      'The skew in milliseconds: positive if the clock is ahead, negative if it is behind.',
+      atLeast(-1e6, 1e6),
+    ),
   }),
-  action('wipe', 'The disk of a replica is lost: it holds nothing from now on.', {
+  action('wipe', 'A replica loses its disk and all the data on it.', {
     node: about('The replica.', replica),
   }),
-  action('antiEntropy', 'Two replicas compare the keys that both store, and copy what differs.', {
-    node: about('The replica that begins.', replica),
-    with: about('The other replica.', replica),
-  }),
+  action(
+    'antiEntropy',
+    'Two replicas compare their shared keys with Merkle trees and exchange the values that differ.',
+    {
+      node: about('The replica that starts the comparison.', replica),
+      with: about('The other replica.', replica),
+    },
+  ),
 ] as const
 
 export const quorumActionSchema = v.variant('do', [...ownActions, ...commonActions(address)])

@@ -44,13 +44,13 @@ export const quorumFormat: ScenarioFormat = {
 
 function configFaults(config: QuorumConfig, sound: Sound): Fault[] {
   const { nodes, n } = config
-  const faults = repeated(nodes, ['config', 'nodes'], 'each replica once')
+  const faults = repeated(nodes, ['config', 'nodes'], 'a replica that is not already in the list')
   if (!isCount(n, 'n', sound)) return faults
   if (n > nodes.length) faults.push(fault('config.n', `at most ${nodes.length}, the number of nodes`, n))
   for (const field of ['w', 'r'] as const) {
     const found = config[field]
     if (isCount(found, field, sound) && found > n)
-      faults.push(fault(`config.${field}`, `1..${n}, at most n`, found))
+      faults.push(fault(`config.${field}`, `a number from 1 to n = ${n}`, found))
   }
   return [...faults, ...placementFaults(config, sound), ...policyFaults(config, sound)]
 }
@@ -61,12 +61,12 @@ function policyFaults(config: QuorumConfig, sound: Sound): Fault[] {
   const faults: Fault[] = []
   if (!sound(['config', 'scheme'])) return faults
   if (scheme !== 'leader' && ackAfter > 0)
-    faults.push(fault('config.ackAfter', '0 where there is no leader', ackAfter))
+    faults.push(fault('config.ackAfter', '0 unless the scheme is "leader"', ackAfter))
   if (scheme === 'quorum') return faults
   for (const [field, only] of Object.entries(ONLY_IN_QUORUMS)) {
     const found = config[field as keyof typeof ONLY_IN_QUORUMS]
     if (found !== undefined && found !== only && sound(['config', field]))
-      faults.push(fault(`config.${field}`, `${shown(only)} with scheme ${shown(scheme)}`, found))
+      faults.push(fault(`config.${field}`, `${shown(only)} when the scheme is ${shown(scheme)}`, found))
   }
   return faults
 }
@@ -96,8 +96,8 @@ function placementFaults({ nodes, n, placement }: QuorumConfig, sound: Sound): F
       known.has(name) ? [] : [fault(pathText([...path, i]), `one of ${listed(nodes)}`, name, nodes)],
     )
     if (strangers.length > 0) return strangers
-    if (replicas.length !== n) return [fault(pathText(path), `${n} replicas, as n says`, replicas)]
-    return repeated(replicas, path, 'each replica once')
+    if (replicas.length !== n) return [fault(pathText(path), `exactly n = ${n} replicas`, replicas)]
+    return repeated(replicas, path, 'a replica that is not already in the list')
   })
 }
 
@@ -118,26 +118,26 @@ function tooMuchWork(actions: readonly Action[], config: QuorumConfig, sound: So
   const { operations, work, copies, compared, concurrent } = QUORUM_LIMITS
   const tooMany = (most: number, of: string, got: number): Fault[] =>
     got > most ? [fault('actions', `at most ${most} ${of}`, got)] : []
-  const first = tooMany(operations, 'puts and gets', count)
+  const first = tooMany(operations, 'reads and writes', count)
   if (first.length > 0) return first
   const leaves = sound(['config', 'merkleDepth']) ? 2 ** config.merkleDepth : 0
   const hashed = leaves + keys
   const found = [
-    ...tooMany(compared, 'for comparisons times leaves and keys', comparisons * hashed),
+    ...tooMany(compared, 'for antiEntropy actions × (Merkle leaves + keys)', comparisons * hashed),
     ...(config.antiEntropy_s === undefined
       ? []
-      : tooMany(QUORUM_LIMITS.hashed, 'leaves and keys with antiEntropy_s', hashed)),
+      : tooMany(QUORUM_LIMITS.hashed, 'Merkle leaves and keys in total when antiEntropy_s is set', hashed)),
   ]
   if (found.length > 0 || !isCount(n, 'n', sound)) return found
   const reached = sloppy === true ? nodes.length : n
   const words = sloppy === true ? 'nodes' : 'n'
-  const tooLong = tooMany(work, `for puts and gets times ${words}`, count * reached)
+  const tooLong = tooMany(work, `for (reads + writes) × ${words}`, count * reached)
   if (tooLong.length > 0) return tooLong
   const tooConcurrent =
     config.versions === 'vectorClock'
-      ? tooMany(concurrent, 'for puts of one key times n with vector clocks', mostPuts(asking) * n)
+      ? tooMany(concurrent, 'for writes of one key × n when vector clocks are used', mostPuts(asking) * n)
       : []
-  return [...tooConcurrent, ...tooMany(copies, 'for keys times n', keys * n)]
+  return [...tooConcurrent, ...tooMany(copies, 'for keys × n', keys * n)]
 }
 
 /** How many puts the key has that has most of them. */

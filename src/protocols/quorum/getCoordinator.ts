@@ -1,4 +1,4 @@
-import { type Context, call, change, node, say, wrong } from '../../engine/kernel/role.ts'
+import { type Context, call, change, node, type Sentence, say, wrong } from '../../engine/kernel/role.ts'
 import {
   type Asked,
   type ClientState,
@@ -23,8 +23,17 @@ import {
   repairStale,
 } from './readRepair.ts'
 import { silenceText, silentHomes, standInsFor, waitForHomes } from './standIns.ts'
-import { type Copy, duplicate, isSameCopy, joined, newest, valuesIn, versionsIn } from './versions.ts'
-import { counted, progress, replicaNames } from './words.ts'
+import {
+  type Copy,
+  duplicate,
+  isNewer,
+  isSameCopy,
+  joined,
+  newest,
+  valuesIn,
+  versionsIn,
+} from './versions.ts'
+import { counted, progress, replicaNames, theClient } from './words.ts'
 
 type ClientContext = Context<QuorumMessage, QuorumTimer>
 
@@ -67,8 +76,8 @@ export function get(
   ctx.announce?.({
     line: 'get.send',
     value: asked.length <= 4 ? asked.join(', ') : `${asked.length} replicas`,
-    says: say`${node(ctx.self)} invokes ${call(`get(${key})`)}`,
-    sends: say`asks ${replicaNames(asked)} and waits for ${counted(answers, 'answer')}`,
+    says: say`${theClient(ctx.self)} calls ${call(`get(${key})`)}`,
+    sends: say`sends a read request to ${replicaNames(asked)} and waits for ${counted(answers, 'response')}`,
     milestone: from.length === 0 ? milestones.getSent(ctx.self) : milestones.getSentTo(...asked),
   })
 }
@@ -90,17 +99,20 @@ export function answered(
   ctx: ClientContext,
 ): void {
   if (op.answers.some((reply) => reply.from === from)) {
-    ctx.explain?.({ line: 'get.wait', says: say`${node(ctx.self)} has an answer of ${node(from)} already` })
+    ctx.explain?.({
+      line: 'get.wait',
+      says: say`${theClient(ctx.self)} ignores a duplicate response from replica ${node(from)}`,
+    })
     return
   }
   op.answers.push({ from, copy: copy && duplicate(copy) })
   if (op.status !== 'pending' || op.repair !== null) return late(op, from, copy, quorum, ctx)
-  const have = progress(op.answers.length, op.need, 'answer')
+  const have = progress(op.answers.length, op.need, 'response')
   const done = op.answers.length >= op.need
   ctx.explain?.({ line: 'get.wait', value: have, outcome: done })
   if (!done) {
     ctx.explain?.({
-      says: say`${node(ctx.self)} has ${change(have)} for ${words(op)}: ${valueText(copy)} from ${node(from)}`,
+      says: say`${theClient(ctx.self)} receives the value ${valueText(copy)} from replica ${node(from)}. It has ${change(have)} for ${words(op)} and keeps waiting`,
     })
     return
   }
@@ -110,20 +122,31 @@ export function answered(
 }
 
 /** What is newest among the answers; without versions nobody can say, and the first one has to do. */
-function found({ answers }: GetState, { scheme, code }: Quorum): Copy | null {
+function found({ answers }: Pick<GetState, 'answers'>, { scheme, code }: Quorum): Copy | null {
   const copies = answers.map((reply) => reply.copy)
   const takesFirst = scheme === 'everyone' || code.formOf('get.return') === 'first'
   return newest(takesFirst ? copies.slice(0, 1) : copies)
 }
 
-function late(op: GetState, from: Name, copy: Copy | null, { read, code }: Quorum, ctx: ClientContext): void {
-  const isPending = op.status === 'pending'
+function late(op: GetState, from: Name, copy: Copy | null, quorum: Quorum, ctx: ClientContext): void {
+  const { read, code } = quorum
   ctx.explain?.({
     line: 'get.wait',
-    value: 'a late answer',
-    says: say`${node(ctx.self)} gets ${valueText(copy)} from ${node(from)} late: ${words(op)} has ${isPending ? 'its answers' : 'returned'} already`,
+    value: 'late response',
+    says: say`${theClient(ctx.self)} ${lateResponseText(op, from, copy, quorum)}`,
   })
   if (read === 'asyncRepair' && op.status === 'ok' && code.has('get.repair')) repairStale(op, ctx)
+}
+
+/** States the outcome of the read, because a late response is often the last step of a run. */
+function lateResponseText(op: GetState, from: Name, copy: Copy | null, quorum: Quorum): Sentence {
+  // With `answerLocal`, the read may have returned with fewer than R responses.
+  if (op.status !== 'ok' || quorum.unreachable === 'answerLocal')
+    return say`receives the value ${valueText(copy)} from replica ${node(from)} too late to change the result of ${words(op)}`
+  const result = found({ answers: op.answers.slice(0, op.need) }, quorum)
+  return copy !== null && quorum.scheme === 'quorum' && isNewer(copy, result)
+    ? say`has already returned ${wrong(`the outdated value ${valueText(result)}`)}, because the newer value ${valueText(copy)} from ${node(from)} came too late for its read quorum`
+    : say`has already returned the value ${valueText(result)} for ${words(op)}, so the late response from replica ${node(from)} does not change the result`
 }
 
 /** Whether the get has to write before it returns, and wait; then it has begun to. */
@@ -131,14 +154,14 @@ function repairsFirst(op: GetState, best: Copy | null, quorum: Quorum, ctx: Clie
   const { read, w, timeout_us, code } = quorum
   if (best === null || !code.has('get.repair') || (read !== 'blockingRepair' && read !== 'writeBack'))
     return false
-  const have = progress(op.answers.length, op.need, 'answer')
+  const have = progress(op.answers.length, op.need, 'response')
   if (read === 'blockingRepair') {
     const differs = op.answers.some((reply) => !isSameCopy(reply.copy, best))
     ctx.explain?.({ line: 'get.differ', value: different(op.answers).join(' ≠ '), outcome: differs })
     if (!differs) return false
   }
   ctx.explain?.({
-    says: say`${node(ctx.self)} has ${have}${heard(op.answers)}; ${change(`${valueText(best)} is the newest`)}`,
+    says: say`${theClient(ctx.self)} has ${have}, and ${change(`the newest value is ${valueText(best)}`)}`,
   })
   ctx.cancelTimer(op.timer)
   endStandIns(op, ctx)
@@ -156,20 +179,20 @@ function returns(
   { read, scheme, code }: Quorum,
   ctx: ClientContext,
 ): void {
-  const have = progress(Math.min(op.answers.length, op.need), op.need, 'answer')
+  const have = progress(Math.min(op.answers.length, op.need), op.need, 'response')
   finish(client, op, 'ok', best, ctx)
   const isMany = versionsIn(best).length > 1
   const which = isMany
-    ? ', which do not know of each other'
+    ? ', which are concurrent versions'
     : differ(op.answers)
       ? scheme === 'everyone' || code.formOf('get.return') === 'first'
-        ? ', which came first'
-        : ', the newest of them'
+        ? ', the first to arrive'
+        : ', the newest'
       : ''
   ctx.announce?.({
     line: 'get.return',
     value: valueText(best),
-    says: say`${node(ctx.self)} has ${have}${heard(op.answers)}: ${words(op)} ${change(`returns ${valueText(best)}`)}${which}`,
+    says: say`${theClient(ctx.self)} has ${have}${heard(op.answers)}, so ${words(op)} ${change(`returns ${valueText(best)}`)}${which}`,
     milestone: milestones.getOk(...valuesIn(best)),
   })
   if (read === 'asyncRepair' && code.has('get.repair')) repairStale(op, ctx)
@@ -198,7 +221,7 @@ function afterRepair(client: ClientState, op: GetState, outcome: RepairOutcome, 
     finish(client, op, 'failed', null, ctx)
     ctx.announce?.({
       line: 'get.acks',
-      says: say`${node(ctx.self)} cannot bring ${valueText(repair.copy)} to ${counted(repair.need, 'replica')} any more: ${words(op)} ${wrong('fails')}`,
+      says: say`${theClient(ctx.self)} can no longer store the value ${valueText(repair.copy)} on ${counted(repair.need, 'replica')}, because too many refused it, so ${words(op)} ${wrong('fails')}`,
       milestone: milestones.getFailed(op.key),
     })
     return
@@ -207,7 +230,7 @@ function afterRepair(client: ClientState, op: GetState, outcome: RepairOutcome, 
   ctx.announce?.({
     line: 'get.return',
     value: valueText(repair.copy),
-    says: say`${node(ctx.self)} knows that ${replicaNames(repair.acks)} ${repair.acks.length === 1 ? 'has' : 'have'} ${heldText(repair)}: ${words(op)} ${change(`returns ${valueText(repair.copy)}`)}`,
+    says: say`${theClient(ctx.self)} now knows that ${replicaNames(repair.acks)} ${repair.acks.length === 1 ? 'has' : 'have'} ${heldText(repair)}. That is a write quorum, so ${words(op)} ${change(`returns ${valueText(repair.copy)}`)}`,
     milestone: milestones.getOk(...valuesIn(repair.copy)),
   })
 }
@@ -215,12 +238,12 @@ function afterRepair(client: ClientState, op: GetState, outcome: RepairOutcome, 
 const different = (answers: readonly Reply[]) => [...new Set(answers.map(({ copy }) => valueText(copy)))]
 const differ = (answers: readonly Reply[]) => different(answers).length > 1
 
-/** ", V14 and NIL": what the answers hold, where that is short. */
+/** " (V14 and NIL)": what the answers hold, where that is short. */
 function heard(answers: readonly Reply[]): string {
   const values = different(answers)
   const last = values.at(-1)
   if (answers.length === 1 || values.length > 3) return ''
-  return values.length === 1 ? `, all ${last}` : `, ${values.slice(0, -1).join(', ')} and ${last}`
+  return values.length === 1 ? '' : ` (${values.slice(0, -1).join(', ')} and ${last})`
 }
 
 /** Silent homes: the next nodes are asked in their place (sloppy quorum, Dynamo 2007, section 4.6). */
@@ -240,7 +263,7 @@ export function getNeedsStandIns(op: GetState, quorum: Quorum, ctx: ClientContex
       ctx.self as Name,
       found.map(({ home }) => home),
     ),
-    sends: say`asks ${replicaNames(found.map((one) => one.node))} instead`,
+    sends: say`asks ${replicaNames(found.map((one) => one.node))} as a fallback (sloppy quorum)`,
     milestone: milestones.getSloppy(),
   })
 }
@@ -249,7 +272,7 @@ export function getNeedsStandIns(op: GetState, quorum: Quorum, ctx: ClientContex
 export function getTimedOut(client: ClientState, op: GetState, quorum: Quorum, ctx: ClientContext): void {
   if (op.repair !== null) return repairTimedOut(client, op, ctx)
   const { timeout_us, unreachable } = quorum
-  const have = progress(op.answers.length, op.need, 'answer')
+  const have = progress(op.answers.length, op.need, 'response')
   const others = op.replicas.filter((name) => !op.asked.includes(name))
   if (others.length > 0) {
     op.asked = [...op.asked, ...others]
@@ -258,8 +281,8 @@ export function getTimedOut(client: ClientState, op: GetState, quorum: Quorum, c
     ctx.announce?.({
       line: 'get.timeout',
       value: have,
-      says: say`${node(ctx.self)} has waited long enough with ${have}`,
-      sends: say`asks ${replicaNames(others)}, too`,
+      says: say`${theClient(ctx.self)} times out with only ${have}`,
+      sends: say`sends the read request to the rest of the replica set: ${replicaNames(others)}`,
       milestone: milestones.getRetry(),
     })
     return
@@ -270,7 +293,7 @@ export function getTimedOut(client: ClientState, op: GetState, quorum: Quorum, c
     ctx.announce?.({
       line: 'get.local',
       value: valueText(best),
-      says: say`${node(ctx.self)} reaches only ${replicaNames(op.answers.map(({ from }) => from))}: ${words(op)} ${change(`returns ${valueText(best)}`)}`,
+      says: say`${theClient(ctx.self)} reaches only ${replicaNames(op.answers.map(({ from }) => from))}. To stay available, ${words(op)} ${change(`returns ${valueText(best)}`)} without a quorum`,
       milestone: milestones.getOk(...valuesIn(best)),
     })
     return
@@ -279,7 +302,7 @@ export function getTimedOut(client: ClientState, op: GetState, quorum: Quorum, c
   ctx.announce?.({
     line: 'get.unavailable',
     value: have,
-    says: say`${node(ctx.self)} has waited long enough with ${have}: ${words(op)} ${wrong('is unavailable')}`,
+    says: say`${theClient(ctx.self)} times out with only ${have}. Without a read quorum, ${words(op)} ${wrong('is unavailable')}`,
     milestone: milestones.getUnavailable(op.key),
   })
 }
@@ -291,7 +314,7 @@ function repairTimedOut(client: ClientState, op: GetState, ctx: ClientContext): 
   ctx.announce?.({
     line: 'get.unavailable',
     value: progress(acks.length, need, 'replica'),
-    says: say`${node(ctx.self)} cannot tell whether ${counted(need, 'replica')} ${need === 1 ? 'has' : 'have'} ${valueText(copy)}: ${words(op)} ${wrong('is unavailable')}`,
+    says: say`${theClient(ctx.self)} times out before ${counted(need, 'replica')} ${need === 1 ? 'confirms' : 'confirm'} the value ${valueText(copy)}, so ${words(op)} ${wrong('is unavailable')}`,
     milestone: milestones.getUnavailable(op.key),
   })
 }

@@ -38,9 +38,9 @@ export function keepHint(
     value: `${valueText(copy)} for ${home}`,
     says: isNews
       ? quorum.sloppy
-        ? say`${node(ctx.self)} stands in for ${node(home)}: it ${change(`keeps ${valueText(copy)} of ${k} as a hint`)}`
-        : say`${node(ctx.self)} ${change(`keeps ${valueText(copy)} of ${k} as a hint`)} for ${node(home)}`
-      : say`${node(ctx.self)} keeps ${valueText(copy)} of ${key(k)} for ${node(home)} already`,
+        ? say`Fallback node ${node(ctx.self)} ${change(`stores ${k} = ${valueText(copy)} as a hint`)}, to deliver it to replica ${node(home)} later`
+        : say`Replica ${node(ctx.self)} ${change(`stores ${k} = ${valueText(copy)} as a hint`)}, to deliver it to replica ${node(home)} later`
+      : say`Node ${node(ctx.self)} already has a hint for replica ${node(home)} with this or a newer value of ${key(k)}`,
     ...(isNews
       ? { milestone: quorum.sloppy ? milestones.standIn(ctx.self, home) : milestones.storeHint(ctx.self) }
       : {}),
@@ -83,16 +83,16 @@ export function offerHints(n: ReplicaState, quorum: Quorum, ctx: ReplicaContext)
   if (last.length > 0) {
     const homes = [...new Set(last.map(({ home }) => home))]
     ctx.explain?.({
-      says: say`${node(ctx.self)} has heard nothing from ${replicaNames(homes)} so often that it ${change(`gives up after this offer, its ${MAX_TRIES}th`)}`,
+      says: say`Node ${node(ctx.self)} makes its ${change(`last of ${MAX_TRIES} attempts`)} to reach ${replicaNames(homes)}`,
     })
-  }
+  } else ctx.explain?.({ says: say`Node ${node(ctx.self)} attempts a hinted handoff` })
   ctx.announce?.({
     line: 'handoff.send',
     value: counted(open.length, 'hint'),
     sends:
       open.length === 1
-        ? say`offers ${call(valueText(first.copy))} to ${node(first.home)}, its home`
-        : say`offers ${counted(open.length, 'hint')} to their homes`,
+        ? say`sends the stored value ${call(valueText(first.copy))} to replica ${node(first.home)}`
+        : say`sends ${counted(open.length, 'hint')} to the intended replicas`,
     ...newsOf(ctx.self as Name, first, last.length),
   })
 }
@@ -111,7 +111,7 @@ export function dropHint(n: ReplicaState, home: Name, k: string, copy: Copy, ctx
   if (place < 0) {
     ctx.explain?.({
       line: 'handoff.delete',
-      says: say`${node(ctx.self)} hears that ${node(home)} has ${valueText(copy)}; it holds nothing such any more`,
+      says: say`Node ${node(ctx.self)} ignores the acknowledgment from replica ${node(home)}, because it no longer has a hint with the value ${valueText(copy)}`,
     })
     return
   }
@@ -123,7 +123,7 @@ export function dropHint(n: ReplicaState, home: Name, k: string, copy: Copy, ctx
   ctx.announce?.({
     line: 'handoff.delete',
     value: `${valueText(copy)} for ${home}`,
-    says: say`${node(home)} has ${valueText(copy)} now: ${node(ctx.self)} ${change('deletes the hint')}`,
+    says: say`Node ${node(ctx.self)} ${change('deletes the hint')}, because replica ${node(home)} has acknowledged the value ${valueText(copy)}. The hinted handoff is complete`,
     milestone: milestones.handoffDone(home),
   })
 }

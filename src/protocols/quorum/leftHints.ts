@@ -4,7 +4,7 @@ import { milestones } from './milestones.ts'
 import type { Quorum } from './quorum.ts'
 import { silenceText } from './standIns.ts'
 import { duplicate } from './versions.ts'
-import { progress } from './words.ts'
+import { progress, theClient } from './words.ts'
 
 type ClientContext = Context<QuorumMessage, QuorumTimer>
 
@@ -33,7 +33,7 @@ export function leaveHints(op: PutState, ctx: ClientContext): void {
   if (keeper === undefined) {
     ctx.explain?.({
       line: 'put.hint',
-      says: say`${silenceText(ctx.self as Name, silent)}: nobody can keep a hint`,
+      says: say`${silenceText(ctx.self as Name, silent)}, so no replica can store a hint`,
     })
     return
   }
@@ -44,7 +44,7 @@ export function leaveHints(op: PutState, ctx: ClientContext): void {
     line: 'put.hint',
     value: `${keeper} for ${silent.join(', ')}`,
     says: silenceText(ctx.self as Name, silent),
-    sends: say`asks ${node(keeper)} to keep ${call(value)} for ${silent.length === 1 ? 'it' : 'them'}`,
+    sends: say`asks replica ${node(keeper)} to store the value ${call(value)} as a hint`,
     milestone: milestones.putHint(),
   })
 }
@@ -53,6 +53,6 @@ export function hintKept(op: PutState, from: Name, home: Name, ctx: ClientContex
   ctx.explain?.({
     line: 'put.hint',
     value: progress(op.acks.length, op.need, 'ack'),
-    says: say`${node(ctx.self)} hears that ${node(from)} keeps a hint for ${node(home)}, which is no ack`,
+    says: say`${theClient(ctx.self)} learns that replica ${node(from)} stores a hint for ${node(home)}. In a strict quorum, a hint does not count toward W`,
   })
 }

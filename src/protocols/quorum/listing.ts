@@ -34,14 +34,14 @@ function put({ versions, sloppy, hintedHandoff, unreachable }: Options): Procedu
     name: 'put',
     signature: 'client.put(k, v)',
     lines: [
-      line('put.send', `write(k, v, ${version}) to all N`),
-      ...(sloppy ? [line('put.standIn', 'for a home h without ack: ask next(h)')] : []),
+      line('put.send', `send write(k, v, ${version}) to all N`),
+      ...(sloppy ? [line('put.standIn', 'for silent replica h: use fallback')] : []),
       line('put.wait', 'wait for W acks'),
       line('put.ok', 'return ok'),
-      ...(hintedHandoff && !sloppy ? [line('put.hint', 'a home h without ack: leave it a hint')] : []),
-      line('put.failed', `if more than ${sloppy ? 'nodes' : 'N'} − W refuse: fail`),
-      ...(unreachable === 'answerLocal' ? [line('put.local', 'on timeout with an ack: return ok')] : []),
-      line('put.timeout', 'on timeout: unavailable'),
+      ...(hintedHandoff && !sloppy ? [line('put.hint', 'for silent replica h: store a hint')] : []),
+      line('put.failed', `if over ${sloppy ? '#nodes' : 'N'} − W refuse: fail`),
+      ...(unreachable === 'answerLocal' ? [line('put.local', 'on timeout with ≥ 1 ack: return ok')] : []),
+      line('put.timeout', 'on timeout: return unavailable'),
     ],
   }
 }
@@ -52,39 +52,44 @@ function write({ versions, sloppy, hintedHandoff }: Options): Procedure {
     name: 'write',
     signature: 'replica.write(k, v, t)',
     lines: [
-      line('write.refuse', 'if refusing > 0: return refused'),
-      ...(sloppy || hintedHandoff ? [line('write.hint', 'if for h: hints += (h, k, v, t)')] : []),
-      line('write.if', isByClock ? 'if no t′ in copy[k] has seen t' : 'if t > copy[k].t'),
-      line('write.store', isByClock ? '(v, t) for all that t has seen' : 'copy[k] = (v, t)', 2),
+      line('write.refuse', 'if write fails: return refused'),
+      ...(sloppy || hintedHandoff ? [line('write.hint', 'if meant for h: add hint(h, k, v, t)')] : []),
+      line('write.if', isByClock ? 'if no version in store[k] ≥ t' : 'if t > store[k].t'),
+      line('write.store', isByClock ? 'add (v, t); drop versions < t' : 'store[k] = (v, t)', 2),
       line('write.ack', 'return ack'),
     ],
   }
 }
 
 function get({ read, versions, sloppy, unreachable }: Options): Procedure {
-  const found = versions === 'timestamp' ? 'the newest version' : 'all newest versions'
+  const found = versions === 'timestamp' ? 'the newest version' : 'all concurrent versions'
   return {
     name: 'get',
     signature: 'client.get(k)',
     lines: [
       line('get.send', 'send read(k) to replicas'),
-      ...(sloppy ? [line('get.standIn', 'for a silent home h: ask next(h)')] : []),
-      line('get.wait', 'wait for R answers'),
+      ...(sloppy ? [line('get.standIn', 'for silent replica h: use fallback')] : []),
+      line('get.wait', 'wait for R responses'),
       ...(read === 'blockingRepair'
         ? [
-            line('get.differ', 'if answers differ'),
+            line('get.differ', 'if responses differ'),
             line('get.repair', 'send the newest to the others', 2),
-            line('get.acks', 'wait until W have it', 2),
+            line('get.acks', 'wait until W replicas have it', 2),
           ]
         : []),
       ...(read === 'writeBack'
-        ? [line('get.repair', 'write the newest to all N'), line('get.acks', 'wait for W acks')]
+        ? [line('get.repair', 'write the newest back to all N'), line('get.acks', 'wait for W acks')]
         : []),
       line('get.return', `return ${found}`),
-      ...(read === 'asyncRepair' ? [line('get.repair', 'send it to those with older ones')] : []),
-      line('get.timeout', 'on timeout: ask the others, once'),
-      ...(unreachable === 'answerLocal' ? [line('get.local', 'then return what is there')] : []),
-      line('get.unavailable', unreachable === 'answerLocal' ? 'else: unavailable' : 'then: unavailable'),
+      ...(read === 'asyncRepair' ? [line('get.repair', 'send the newest to stale replicas')] : []),
+      line('get.timeout', 'on timeout: ask remaining replicas'),
+      ...(unreachable === 'answerLocal' ? [line('get.local', 'on last timeout: return newest so far')] : []),
+      line(
+        'get.unavailable',
+        unreachable === 'answerLocal'
+          ? 'with no response: return unavailable'
+          : 'on last timeout: return unavailable',
+      ),
     ],
   }
 }
@@ -92,16 +97,16 @@ function get({ read, versions, sloppy, unreachable }: Options): Procedure {
 const READ: Procedure = {
   name: 'read',
   signature: 'replica.read(k)',
-  lines: [line('read.return', 'return copy[k]')],
+  lines: [line('read.return', 'return store[k]')],
 }
 
 /** Hinted handoff (Dynamo 2007, section 4.6). */
 const HANDOFF: Procedure = {
   name: 'handoff',
-  signature: 'handoff(), now and then',
+  signature: 'node.handoff(), periodically',
   lines: [
-    line('handoff.send', 'for hints (h, k, v, t): send to h'),
-    line('handoff.ack', 'h: write(k, v, t); return ack'),
+    line('handoff.send', 'for each hint(h, k, v, t): send to h'),
+    line('handoff.ack', 'at h: write(k, v, t); return ack'),
     line('handoff.delete', 'on ack: delete the hint'),
   ],
 }
@@ -111,17 +116,17 @@ const SYNC: readonly Procedure[] = [
   {
     name: 'antiEntropy',
     signature: 'n.antiEntropy(m)',
-    lines: [line('sync.start', 'm.compare(hash of the root)')],
+    lines: [line('sync.start', 'm.compare(root hash)')],
   },
   {
     name: 'compare',
     signature: 'n.compare(hashes)',
     lines: [
-      line('sync.if', 'if some hash[x] ≠ mine[x]'),
-      line('sync.down', 'return hashes of x’s children', 2),
-      line('sync.leaf', 'at a leaf: return its copies', 2),
-      line('sync.same', 'else: in sync'),
-      line('sync.merge', 'copies: keep newer, return newer'),
+      line('sync.if', 'if hashes[x] ≠ tree[x] for some x'),
+      line('sync.down', 'return the hashes of x’s children', 2),
+      line('sync.leaf', 'at a leaf: return its keys and values', 2),
+      line('sync.same', 'else: return in sync'),
+      line('sync.merge', 'on values: keep and return the newer'),
     ],
   },
 ]

@@ -260,7 +260,7 @@ export function label(message: QuorumMessage): string {
     case 'tree':
       return message.level === 0 ? 'root hash' : `${Object.keys(message.hashes).length} hashes`
     case 'copies':
-      return message.copies.length === 1 ? '1 copy' : `${message.copies.length} copies`
+      return message.copies.length === 1 ? '1 value' : `${message.copies.length} values`
     case 'inSync':
       return 'in sync'
     default:

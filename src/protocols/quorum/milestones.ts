@@ -1,7 +1,7 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import { RELEASED_LABELS, RELEASED_LEADER_LABELS } from './releasedLabels.ts'
-import { brief, copiesText, counted, progress } from './words.ts'
+import { brief, counted, progress } from './words.ts'
 
 /** A get returns no value (NIL), one value, or several siblings. */
 const formatValues = (values: readonly string[]) => (values.length === 0 ? 'NIL' : values.join(' | '))
@@ -9,40 +9,41 @@ const formatValues = (values: readonly string[]) => (values.length === 0 ? 'NIL'
 export const milestones = defineMilestones(
   {
     putSent: (value: string) => `put(${brief(value)}) sent`,
-    putOk: (value: string, acks: number) => `${brief(value)} put, ${counted(acks, 'ack')}`,
+    putOk: (value: string, acks: number) => `put(${brief(value)}) ok, ${counted(acks, 'ack')}`,
     putOkBelowQuorum: (value: string, acks: number, needed: number) =>
-      `${brief(value)} put, ${progress(acks, needed, 'ack')}`,
-    putOkViaLeader: (value: string, replicas: number) => `${brief(value)} put, ${copiesText(replicas)}`,
+      `put(${brief(value)}) ok, ${progress(acks, needed, 'ack')}`,
+    putOkViaLeader: (value: string, replicas: number) =>
+      `put(${brief(value)}) ok, ${counted(replicas, 'ack')}`,
     putFailed: (value: string) => `put(${brief(value)}) fails`,
     putUnavailable: (value: string) => `put(${brief(value)}) unavailable`,
-    putSloppy: () => 'put asks stand-ins',
-    putHint: () => 'put leaves a hint',
-    getSent: (client: Address) => `get by ${brief(String(client))}`,
-    getSentTo: (...replicas: string[]) => `get from ${brief(replicas.join(', '))}`,
-    getOk: (...values: string[]) => `get returns ${brief(formatValues(values))}`,
+    putSloppy: () => 'Write uses a fallback',
+    putHint: () => 'Write leaves a hint',
+    getSent: (client: Address) => `Read by ${brief(String(client))}`,
+    getSentTo: (...replicas: string[]) => `Read from ${brief(replicas.join(', '))}`,
+    getOk: (...values: string[]) => `Read returns ${brief(formatValues(values))}`,
     getFailed: (key: string) => `get(${brief(key)}) fails`,
     getUnavailable: (key: string) => `get(${brief(key)}) unavailable`,
-    getSloppy: () => 'get asks stand-ins',
-    getRetry: () => 'get asks the others',
+    getSloppy: () => 'Read uses a fallback',
+    getRetry: () => 'Read retries',
     acceptWrites: (node: Address) => `${node} accepts writes`,
-    startRefusing: (node: Address) => `${node} is to refuse`,
-    refuseWrite: (node: Address) => `${node} refuses`,
+    startRefusing: (node: Address) => `${node} will refuse writes`,
+    refuseWrite: (node: Address) => `${node} refuses a write`,
     wipe: (node: Address) => `${node} loses its disk`,
     clockSkew: (client: Address, direction: 'none' | 'ahead' | 'behind') =>
-      `clock of ${client} ${{ none: 'right', ahead: 'ahead', behind: 'behind' }[direction]}`,
-    standIn: (node: Address, home: Address) => `${node} stands in for ${home}`,
-    storeHint: (node: Address) => `${node} keeps a hint`,
-    startHandoff: (node: Address) => `${node} offers its hints`,
-    abandonHints: (node: Address, count: number) => `${node} gives up ${counted(count, 'hint')}`,
-    handoffDone: (home: Address) => `${home} has its copy`,
+      `${client}’s clock is ${{ none: 'correct', ahead: 'ahead', behind: 'behind' }[direction]}`,
+    standIn: (node: Address, home: Address) => `${node} stores a hint for ${home}`,
+    storeHint: (node: Address) => `${node} stores a hint`,
+    startHandoff: (node: Address) => `${node} starts the handoff`,
+    abandonHints: (node: Address, count: number) => `${node} stops retrying ${counted(count, 'hint')}`,
+    handoffDone: (home: Address) => `Handoff to ${home} done`,
     startSync: (node: Address, other: Address) => `${node} compares with ${other}`,
-    inSync: (node: Address, other: Address) => `${node} has the hash of ${other}`,
-    syncDone: (node: Address, other: Address) => `${node} has what was newer on ${other}`,
-    requestFailover: (node: Address) => `${node} is to take over`,
-    startFailover: (node: Address) => `${node} takes over`,
-    becomeLeader: (node: Address) => `${node} leads`,
+    inSync: (node: Address, other: Address) => `${node} is in sync with ${other}`,
+    syncDone: (node: Address, other: Address) => `${node} is updated from ${other}`,
+    requestFailover: (node: Address) => `Failover to ${node} requested`,
+    startFailover: (node: Address) => `${node} starts the failover`,
+    becomeLeader: (node: Address) => `${node} becomes leader`,
     stepDown: (node: Address) => `${node} steps down`,
-    ackPut: (leader: Address) => `${leader} answers the put`,
+    ackPut: (leader: Address) => `${leader} acknowledges the write`,
   },
   RELEASED_LABELS,
 )
@@ -50,7 +51,7 @@ export const milestones = defineMilestones(
 /** A get through a leader has the same id as any other get, but its released label truncates long values earlier. */
 export const leaderMilestones = defineMilestones(
   {
-    getOk: (...values: string[]) => `get ${brief(`returns ${formatValues(values)}`)}`,
+    getOk: (...values: string[]) => `Read returns ${brief(formatValues(values))}`,
   },
   RELEASED_LEADER_LABELS,
 )

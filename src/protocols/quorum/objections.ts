@@ -15,7 +15,8 @@ export function objections(action: Action, world: World<QuorumState>): Fault[] {
   if (status === undefined)
     return client === undefined ? because(`There is no node ${name} at this step.`) : []
   if (action.do === 'antiEntropy' && world.state(action.with as string)?.role !== 'replica')
-    return because(`${action.with as string} is no replica.`)
-  if (action.do === 'recover') return status === 'crashed' ? [] : because(`${name} is not down.`)
-  return status === 'up' ? [] : because(`${name} is down at this step.`)
+    return because(`${action.with as string} is not a replica.`)
+  if (action.do === 'recover')
+    return status === 'crashed' ? [] : because(`Node ${name} cannot recover, because it has not crashed.`)
+  return status === 'up' ? [] : because(`Node ${name} is down at this step.`)
 }

@@ -2,20 +2,20 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from './config.ts'
 
 const SCHEMES = {
-  quorum: 'quorums of W and R',
+  quorum: 'quorum consensus',
   leader: 'a leader',
-  everyone: 'nobody who orders puts',
+  everyone: 'unordered writes',
 } as const
 const READS = {
   none: 'no read repair',
-  asyncRepair: 'repair after a get',
-  blockingRepair: 'repair before a get returns',
+  asyncRepair: 'asynchronous read repair',
+  blockingRepair: 'blocking read repair',
   writeBack: 'write-back',
 } as const
 const VERSIONS = { timestamp: 'timestamps', vectorClock: 'vector clocks' } as const
 const UNREACHABLE = {
-  refuse: 'refusals where too few reply',
-  answerLocal: 'answers where too few reply',
+  refuse: 'failing without a quorum',
+  answerLocal: 'responding without a quorum',
 } as const
 
 /** What a user can set of a quorum scenario, in words. Sizes that the scheme does not use are not said. */
@@ -44,6 +44,6 @@ export function parameters({ config }: Scenario): Record<string, string> {
 }
 
 function silentText(sloppy: boolean, hintedHandoff: boolean): string {
-  if (!sloppy) return hintedHandoff ? 'hints' : 'strict quorums'
-  return hintedHandoff ? 'stand-ins and handoff' : 'stand-ins'
+  if (!sloppy) return hintedHandoff ? 'hinted handoff' : 'strict quorums'
+  return hintedHandoff ? 'sloppy quorums and hinted handoff' : 'sloppy quorums'
 }

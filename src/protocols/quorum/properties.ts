@@ -136,7 +136,7 @@ function disagreeing({ copies }: KeyState): Name[] {
 
 /** What every get must be; of no gets nothing can be said. */
 function ofGets({ gets }: Survey, isRight: (judgement: GetJudgement) => boolean): Verdict {
-  if (gets.length === 0) return vacuous('no gets yet')
+  if (gets.length === 0) return vacuous('no reads yet')
   return holdsUnless([
     ...new Set(gets.filter(({ judgement }) => !isRight(judgement)).map(({ client }) => client)),
   ])
@@ -144,14 +144,14 @@ function ofGets({ gets }: Survey, isRight: (judgement: GetJudgement) => boolean)
 
 function putsAreStored({ keys }: Survey): Verdict {
   const put = keys.filter(({ latest }) => latest.length > 0)
-  if (put.length === 0) return vacuous('no put is done yet')
+  if (put.length === 0) return vacuous('no completed writes yet')
   return holdsUnless(put.filter((one) => !isOnWReplicas(one)).map(({ key }) => key))
 }
 
 function replicasAgree({ keys }: Survey): Verdict {
   const stored = keys.filter(({ copies }) => copies.some(({ copy }) => copy !== undefined))
-  if (stored.length === 0) return vacuous('nothing is stored yet')
-  if (!stored.some(({ copies }) => copies.some(({ up }) => up))) return vacuous('no replica is up')
+  if (stored.length === 0) return vacuous('no data yet')
+  if (!stored.some(({ copies }) => copies.some(({ up }) => up))) return vacuous('all replicas are down')
   return holdsUnless([...new Set(stored.flatMap(disagreeing))])
 }
 
@@ -159,26 +159,26 @@ function replicasAgree({ keys }: Survey): Verdict {
 const properties: readonly (Property & { readonly check: (survey: Survey) => Verdict })[] = [
   {
     name: 'EveryPutOnWReplicas',
-    label: 'Puts on W replicas',
+    label: 'Writes are kept on W replicas',
     meaning:
-      'The value of each put that returned ok is on at least W replicas, or a newer one is (CS162 slide 3).',
+      'The value of every successful write, or a newer value, is stored on at least W replicas (CS162 slide 3).',
     kind: 'always',
     check: putsAreStored,
   },
   {
     name: 'SetsOverlap',
-    label: 'Sets overlap',
+    label: 'Quorums overlap',
     meaning:
-      'Each get was answered by a replica that had acked the last put before it; W + R > N makes sure of it (CS162 slide 3).',
+      'Every read quorum includes a replica that acknowledged the latest completed write, which W + R > N guarantees (CS162 slide 3).',
     kind: 'always',
     isViolationPermanent: true,
     check: (survey) => ofGets(survey, ({ overlaps }) => overlaps),
   },
   {
     name: 'FreshReads',
-    label: 'Gets are fresh',
+    label: 'No stale reads',
     meaning:
-      'Each get returned the last put that had returned ok before the get began, or one that ran beside it (regular register, Lamport 1986).',
+      'Every read returns the value of the latest write that completed before the read began, or of a concurrent write (regular register, Lamport 1986).',
     kind: 'always',
     isViolationPermanent: true,
     check: (survey) => ofGets(survey, ({ fresh }) => fresh),
@@ -187,18 +187,18 @@ const properties: readonly (Property & { readonly check: (survey: Survey) => Ver
     name: 'Linearizable',
     label: 'Linearizable',
     meaning:
-      'Some order of the operations, each at an instant between its call and its return, explains every answer (Herlihy and Wing 1990). A history that would take more than 2000 configurations is not decided.',
+      'Every operation appears to take effect at one instant between its call and its return, as if there were only one replica (Herlihy and Wing 1990). The check stops undecided after 2000 search states.',
     kind: 'always',
     isViolationPermanent: true,
     check: ({ isAnswered, violators: { clients, isUndecided } }) => {
-      if (!isAnswered) return vacuous('no answers yet')
+      if (!isAnswered) return vacuous('no completed operations yet')
       return clients.length === 0 && isUndecided ? UNDECIDED : holdsUnless(clients)
     },
   },
   {
     name: 'NoInventedValues',
-    label: 'No invented values',
-    meaning: 'Each value that a get returned was put before.',
+    label: 'Reads return only written values',
+    meaning: 'Every value that a read returns was written by some client.',
     kind: 'always',
     isViolationPermanent: true,
     check: (survey) => ofGets(survey, ({ known }) => known),
@@ -207,7 +207,7 @@ const properties: readonly (Property & { readonly check: (survey: Survey) => Ver
     name: 'ReplicasAgree',
     label: 'Replicas agree',
     meaning:
-      'All live replicas of each key have the same version of it (Dynamo 2007, section 4: eventually).',
+      'All live replicas of a key eventually store the same version (eventual consistency; Dynamo 2007, section 4).',
     kind: 'eventually',
     check: replicasAgree,
   },

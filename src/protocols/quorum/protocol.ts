@@ -9,6 +9,7 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { clientOf } from './client.ts'
 import type { QuorumAction, QuorumConfig } from './config.ts'
 import { exploring } from './exploring.ts'
+import { fieldLabels } from './fieldLabels.ts'
 import { quorumFormat } from './format.ts'
 import { hasHintToDeliver } from './hints.ts'
 import { judge } from './judgement.ts'
@@ -40,6 +41,7 @@ export const quorum: QuorumProtocol = {
   format: quorumFormat,
   suite: quorumProperties,
   monitors,
+  fieldLabels,
   listing: ({ config, actions }) => listing(config as QuorumConfig, new Set(actions.map((one) => one.do))),
   parameters,
   behaviour,

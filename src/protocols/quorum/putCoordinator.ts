@@ -16,7 +16,7 @@ import { noteReturn } from './operations.ts'
 import type { Quorum } from './quorum.ts'
 import { silenceText, silentHomes, standInsFor, waitForHomes } from './standIns.ts'
 import { type Copy, clockText, duplicate, type Version } from './versions.ts'
-import { counted, leftBehind, progress, replicaNames } from './words.ts'
+import { counted, leftBehind, progress, replicaNames, theClient } from './words.ts'
 
 type ClientContext = Context<QuorumMessage, QuorumTimer>
 
@@ -62,12 +62,12 @@ export function put(
   waitForHomes(op, quorum, ctx)
   waitToLeaveHints(op, quorum, ctx)
   client.operations.push(op)
-  const clock = version.clock === undefined ? '' : ` as ${clockText(version.clock)}`
+  const clock = version.clock === undefined ? '' : ` with clock ${clockText(version.clock)}`
   ctx.announce?.({
     line: 'put.send',
     value: replicas.length <= 3 ? replicas.join(', ') : `${replicas.length} replicas`,
-    says: say`${node(ctx.self)} invokes ${words(command)}${clock}`,
-    sends: say`sends the write to ${replicaNames(replicas)} and waits for ${counted(acks, 'ack')}`,
+    says: say`${theClient(ctx.self)} calls ${words(command)}${clock}`,
+    sends: say`sends the write to ${replicas.length > 3 ? `all ${replicas.length} replicas` : replicaNames(replicas)} and waits for ${counted(acks, version.clock === undefined ? 'acknowledgment' : 'ack')}`,
     milestone: milestones.putSent(op.value),
   })
 }
@@ -99,7 +99,7 @@ export function acked(
   if (op.acks.includes(from)) {
     ctx.explain?.({
       line: 'put.wait',
-      says: say`${node(ctx.self)} has counted the ack of ${node(from)} already`,
+      says: say`${theClient(ctx.self)} ignores a duplicate acknowledgment from replica ${node(from)}`,
     })
     return
   }
@@ -114,14 +114,14 @@ export function acked(
   ctx.explain?.({ line: 'put.wait', value: have, outcome: done })
   if (!done) {
     ctx.explain?.({
-      says: say`${node(ctx.self)} has ${change(have)} for ${words(op)}: ${node(from)} ${hasNewer ? 'has a newer version' : 'stored it'}`,
+      says: say`${theClient(ctx.self)} learns that replica ${node(from)} ${hasNewer ? 'has a newer version' : 'stored the value'}. It has ${change(have)} for ${words(op)} and keeps waiting`,
     })
     return
   }
   finish(client, op, 'ok', ctx)
   ctx.announce?.({
     line: 'put.ok',
-    says: say`${node(ctx.self)} has ${have}, from ${replicaNames(op.acks)}: ${words(op)} ${change('returns ok')}`,
+    says: say`${theClient(ctx.self)} has ${have}, from ${replicaNames(op.acks)}. The write quorum is complete, so ${words(op)} ${change('returns ok')}`,
     milestone: milestones.putOk(op.value, op.need),
   })
 }
@@ -142,7 +142,7 @@ export function refused(
   if (heard || op.status !== 'pending') {
     ctx.explain?.({
       line: 'put.wait',
-      says: say`${node(ctx.self)} learns that ${node(from)} refused; ${words(op)} ${heard ? 'has counted it' : 'has returned'} already`,
+      says: say`${theClient(ctx.self)} ignores the refusal from replica ${node(from)}, because ${words(op)} ${heard ? 'has already counted a reply from it' : 'has already returned'}`,
     })
     return
   }
@@ -158,7 +158,7 @@ export function refused(
     const home = op.standIns.find((one) => one.node === from)?.home ?? from
     const found = standInsFor(op, [home], quorum)
     if (found.length > 0) {
-      ctx.explain?.({ says: say`${node(ctx.self)} learns that ${node(from)} refused` })
+      ctx.explain?.({ says: say`${theClient(ctx.self)} learns that node ${node(from)} refused the write` })
       return askStandIns(op, found, quorum, ctx)
     }
   }
@@ -166,13 +166,13 @@ export function refused(
     ctx.explain?.({
       line: 'put.wait',
       value: progress(op.acks.length, op.need, 'ack'),
-      says: say`${node(ctx.self)} learns that ${node(from)} refused, and waits on: ${counted(able - op.refused.length, isSloppy ? 'node' : 'replica')} can still ack`,
+      says: say`${theClient(ctx.self)} learns that ${node(from)} refused the write. It keeps waiting, because ${counted(able - op.refused.length, isSloppy ? 'other node' : 'other replica')} can still form a write quorum`,
     })
     return
   }
   finish(client, op, 'failed', ctx)
   ctx.announce?.({
-    says: say`${node(ctx.self)} cannot get ${counted(op.need, 'ack')} any more: ${words(op)} ${wrong('fails')}${leftBehind(storedAt(op))}`,
+    says: say`${theClient(ctx.self)} can no longer get ${counted(op.need, 'acknowledgment')}, so ${words(op)} ${wrong('fails')}${leftBehind(storedAt(op))}`,
     milestone: milestones.putFailed(op.value),
   })
 }
@@ -201,7 +201,7 @@ function askStandIns(op: PutState, found: readonly StandIn[], quorum: Quorum, ct
   ctx.announce?.({
     line: 'put.standIn',
     value: found.map(({ home, node: name }) => `${name} for ${home}`).join(', '),
-    sends: say`sends the write to ${replicaNames(found.map((one) => one.node))} with a hint`,
+    sends: say`sends the write to ${replicaNames(found.map((one) => one.node))} as a fallback, with a hint (sloppy quorum)`,
     milestone: milestones.putSloppy(),
   })
 }
@@ -219,7 +219,7 @@ export function putTimedOut(
     ctx.announce?.({
       line: 'put.local',
       value: have,
-      says: say`${node(ctx.self)} reaches only ${replicaNames(op.acks)}: ${words(op)} ${change('returns ok')} with ${have}`,
+      says: say`${theClient(ctx.self)} reaches only ${replicaNames(op.acks)}. To stay available, ${words(op)} ${change('returns ok')} with only ${have}`,
       milestone: milestones.putOkBelowQuorum(op.value, op.acks.length, op.need),
     })
     return
@@ -228,7 +228,7 @@ export function putTimedOut(
   ctx.announce?.({
     line: 'put.timeout',
     value: have,
-    says: say`${node(ctx.self)} has waited long enough with ${have}: ${words(op)} ${wrong('is unavailable')}${leftBehind(storedAt(op))}`,
+    says: say`${theClient(ctx.self)} times out with only ${have}, so ${words(op)} ${wrong('is unavailable')}${leftBehind(storedAt(op))}`,
     milestone: milestones.putUnavailable(op.value),
   })
 }
@@ -237,11 +237,11 @@ export function putTimedOut(
 const storedAt = ({ acks, newerAt = [] }: PutState) => acks.filter((name) => !newerAt.includes(name))
 
 function lateAck(op: PutState, from: Name, hasNewer: boolean, ctx: ClientContext): void {
-  const outcome = op.status === 'ok' ? 'has returned ok already' : `stays ${op.status}`
+  const outcome = op.status === 'ok' ? 'has already completed' : 'has already reported the failure of'
   ctx.explain?.({
     line: 'put.wait',
-    value: 'a late ack',
-    says: say`${node(ctx.self)} hears late that ${node(from)} ${hasNewer ? 'has a newer version' : `stored ${op.value}`}: ${words(op)} ${outcome}`,
+    value: 'late ack',
+    says: say`${theClient(ctx.self)} ${outcome} ${words(op)}, so the late acknowledgment from ${hasNewer ? say`${node(from)}, which keeps a newer version,` : say`replica ${node(from)}`} changes nothing`,
   })
 }
 

@@ -2,7 +2,7 @@ import { type Context, call, change, node, say } from '../../engine/kernel/role.
 import type { GetState, Name, QuorumMessage, QuorumTimer, Repair } from './messages.ts'
 import { valueText } from './messages.ts'
 import { type Copy, duplicate, isNewer, isSameCopy, newest } from './versions.ts'
-import { counted, progress, replicaNames } from './words.ts'
+import { counted, progress, replicaNames, theClient } from './words.ts'
 
 type ClientContext = Context<QuorumMessage, QuorumTimer>
 
@@ -31,7 +31,7 @@ export function repairStale(op: GetState, ctx: ClientContext): void {
   ctx.explain?.({
     line: 'get.repair',
     value: stale.join(', '),
-    sends: say`sends ${call(valueText(best))} to ${replicaNames(stale)}, whose ${stale.length === 1 ? 'answer was' : 'answers were'} older`,
+    sends: say`sends ${call(valueText(best))} to ${replicaNames(stale)} as a read repair`,
   })
 }
 
@@ -52,7 +52,9 @@ export function repairFirst(
   op.repair = { copy: duplicate(copy), to, acks, refused: [], need }
   sendRepair(op, copy, to, ctx)
   const waits =
-    acks.length < need ? ` and waits until ${counted(need, 'replica')} ${need === 1 ? 'has' : 'have'} it` : ''
+    acks.length < need
+      ? ` and waits until ${counted(need, 'replica')} ${need === 1 ? 'has' : 'have'} the value`
+      : ''
   ctx.explain?.({
     line: 'get.repair',
     value: valueText(copy),
@@ -72,12 +74,12 @@ function sendRepair(
 
 /** What the replicas that acked a repair have, as far as the client knows. */
 export const heldText = ({ copy, isSuperseded }: Repair) =>
-  `${valueText(copy)}${isSuperseded ? ' or a newer version' : ''}`
+  `the value ${valueText(copy)}${isSuperseded ? ' or a newer one' : ''}`
 
 /** After a second repair the ack may be that of the first. */
 function repairedText({ copy, isRevised }: Repair, hasNewer: boolean): string {
   if (hasNewer) return 'a newer version'
-  return isRevised ? 'stored a repair' : `${valueText(copy)} now`
+  return isRevised ? 'stored a repaired value' : `stored the value ${valueText(copy)}`
 }
 
 /** What an ack or a refusal of a repair means for the get. */
@@ -94,10 +96,10 @@ export function repairAcked(op: GetState, from: Name, hasNewer: boolean, ctx: Cl
   if (op.status !== 'pending' || isKnown) {
     ctx.explain?.({
       line: repair.need === 0 ? 'get.repair' : 'get.acks',
-      value: 'a late ack',
+      value: 'late ack',
       says: isKnown
-        ? say`${node(ctx.self)} knows already that ${node(from)} has ${heldText(repair)}`
-        : say`${node(ctx.self)} hears that ${node(from)} has ${repairedText(repair, hasNewer)}; ${words(op)} has returned`,
+        ? say`${theClient(ctx.self)} ignores this acknowledgment, because it already knows that replica ${node(from)} has ${heldText(repair)}`
+        : say`${theClient(ctx.self)} learns that replica ${node(from)} has ${repairedText(repair, hasNewer)}. The read ${words(op)} has already returned`,
     })
     return 'waits'
   }
@@ -106,7 +108,7 @@ export function repairAcked(op: GetState, from: Name, hasNewer: boolean, ctx: Cl
   ctx.explain?.({ line: 'get.acks', value: have, outcome: isDone })
   if (isDone) return 'done'
   ctx.explain?.({
-    says: say`${node(ctx.self)} knows that ${change(have)} ${repair.acks.length === 1 ? 'has' : 'have'} ${heldText(repair)}: ${words(op)} waits on`,
+    says: say`${theClient(ctx.self)} learns that replica ${node(from)} has ${heldText(repair)}. Only ${change(have)} ${repair.acks.length === 1 ? 'has' : 'have'} confirmed it, so ${words(op)} keeps waiting`,
   })
   return 'waits'
 }
@@ -116,7 +118,7 @@ export function repairRefused(op: GetState, from: Name, ctx: ClientContext): Rep
   const { repair } = op
   if (repair === null || op.status !== 'pending' || repair.acks.includes(from)) {
     ctx.explain?.({
-      says: say`${node(ctx.self)} learns that ${node(from)} refused what ${words(op)} found; it needs it no more`,
+      says: say`${theClient(ctx.self)} ignores that replica ${node(from)} refused the repair, because ${words(op)} does not depend on it`,
     })
     return 'waits'
   }
@@ -126,7 +128,7 @@ export function repairRefused(op: GetState, from: Name, ctx: ClientContext): Rep
   ctx.explain?.({
     line: 'get.acks',
     value: progress(repair.acks.length, repair.need, 'replica'),
-    says: say`${node(ctx.self)} learns that ${node(from)} refused ${valueText(repair.copy)}, and waits on`,
+    says: say`${theClient(ctx.self)} learns that replica ${node(from)} refused the value ${valueText(repair.copy)}. It keeps waiting for the other replicas`,
   })
   return 'waits'
 }

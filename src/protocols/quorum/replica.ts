@@ -14,7 +14,7 @@ import { applyUpdate } from './scheme/everyone.ts'
 import { compare, copiesArrive, hashesArrive, inSync } from './sync/antiEntropy.ts'
 import { schedule, scheduled } from './sync/schedule.ts'
 import { type Copy, duplicate, includes, isNewer, isSameCopy, newest, versionsIn } from './versions.ts'
-import { counted } from './words.ts'
+import { clientName, counted } from './words.ts'
 
 type ReplicaContext = Context<QuorumMessage, QuorumTimer>
 type ReplicaRole = Role<ReplicaState, QuorumMessage, QuorumTimer, QuorumCommand>
@@ -62,8 +62,8 @@ export function refuseNext(n: ReplicaState, count: number, ctx: ReplicaContext):
     line: 'write.refuse',
     says:
       count === 0
-        ? say`${node(ctx.self)} accepts writes again`
-        : say`${node(ctx.self)} is going to ${change(`refuse its next ${count === 1 ? 'write' : counted(count, 'write')}`)}`,
+        ? say`Replica ${node(ctx.self)} accepts writes again`
+        : say`Replica ${node(ctx.self)} is set to ${change(`refuse its next ${count === 1 ? 'write' : counted(count, 'write')}`)}, to simulate a storage failure`,
     milestone: count === 0 ? milestones.acceptWrites(ctx.self) : milestones.startRefusing(ctx.self),
   })
 }
@@ -78,7 +78,7 @@ export function wipe(n: ReplicaState, ctx: ReplicaContext): void {
   if (n.handoffTimer !== null) ctx.cancelTimer(n.handoffTimer)
   n.handoffTimer = null
   ctx.announce?.({
-    says: say`The disk of ${node(ctx.self)} is lost: ${change(count === 1 ? '1 copy is gone' : `${count} copies are gone`)}`,
+    says: say`Replica ${node(ctx.self)} loses its disk, and with it ${change(counted(count, 'stored value'))}`,
     milestone: milestones.wipe(ctx.self),
   })
 }
@@ -91,7 +91,7 @@ function write(n: ReplicaState, message: Storing, from: Name, quorum: Quorum, ct
   const { operation, key: k, copy } = message
   if (refuses(n, k, copy, ctx)) {
     ctx.send(from, { kind: 'refused', operation })
-    ctx.explain?.({ sends: say`sends ${call('refused')} to ${node(from)}` })
+    ctx.explain?.({ sends: say`replies ${call('refused')} to ${clientName(from)}` })
     return
   }
   const home = message.kind === 'write' ? message.home : undefined
@@ -106,17 +106,17 @@ function write(n: ReplicaState, message: Storing, from: Name, quorum: Quorum, ct
     ...(isKept ? {} : { hasNewer: true as const }),
     ...(isHint ? { hintFor: home } : {}),
   })
-  ctx.explain?.({ line: 'write.ack', sends: say`sends ${call('ack')} to ${node(from)}` })
+  ctx.explain?.({ line: 'write.ack', sends: say`sends an ${call('ack')} to ${clientName(from)}` })
 }
 
 /** Whether the replica cannot store a write, because it was told to refuse some. */
 export function refuses(n: ReplicaState, k: string, copy: Copy, ctx: ReplicaContext): boolean {
   const isRefused = n.refusing > 0
-  ctx.explain?.({ line: 'write.refuse', value: `${n.refusing} > 0`, outcome: isRefused })
+  ctx.explain?.({ line: 'write.refuse', value: 'write fails', outcome: isRefused })
   if (!isRefused) return false
   n.refusing--
   ctx.announce?.({
-    says: say`${node(ctx.self)} cannot store ${valueText(copy)} and ${change(`keeps ${valueText(n.copies[k])}`)} under ${key(k)}`,
+    says: say`Replica ${node(ctx.self)} fails to store the value ${valueText(copy)}, so ${key(k)} ${change(`stays ${valueText(n.copies[k])}`)}`,
     milestone: milestones.refuseWrite(ctx.self),
   })
   return true
@@ -139,16 +139,16 @@ function store(n: ReplicaState, k: string, copy: Copy, { code }: Quorum, ctx: Re
     ctx.explain?.({
       line: 'write.store',
       says: isBeside
-        ? say`${node(ctx.self)} keeps both under ${key(k)}, because neither put has seen the other: ${change(valueText(next))}`
-        : say`${node(ctx.self)} changes its copy of ${key(k)} ${change(`from ${valueText(old)} to ${valueText(next)}`)}`,
+        ? say`Replica ${node(ctx.self)} keeps ${change(valueText(next))} as siblings for ${key(k)}, because the writes are concurrent`
+        : say`Replica ${node(ctx.self)} updates ${key(k)} ${change(`from ${valueText(old)} to ${valueText(next)}`)}`,
     })
     n.copies[k] = next
     return
   }
   ctx.explain?.({
     says: isSameCopy(old, copy)
-      ? say`${node(ctx.self)} has this ${valueText(copy)} already`
-      : say`${node(ctx.self)} keeps ${valueText(old)} under ${key(k)}: ${valueText(copy)} is older`,
+      ? say`Replica ${node(ctx.self)} already stores this version of ${key(k)}, so nothing changes`
+      : say`Replica ${node(ctx.self)} keeps the value ${valueText(old)} for ${key(k)}, because the incoming value ${valueText(copy)} has an older version`,
   })
 }
 
@@ -167,9 +167,9 @@ function read(
     value: valueText(copy),
     says:
       copy === null
-        ? say`${node(ctx.self)} has no copy of ${key(k)}`
-        : say`${node(ctx.self)} has ${valueText(copy)} under ${key(k)}`,
-    sends: say`answers ${call(valueText(copy))} to ${node(from)}`,
+        ? say`Replica ${node(ctx.self)} has no value for ${key(k)}`
+        : say`Replica ${node(ctx.self)} reads the value ${valueText(copy)} for ${key(k)}`,
+    sends: say`responds to ${clientName(from)} with ${call(valueText(copy))}`,
   })
 }
 
@@ -184,5 +184,8 @@ function takeBack(
   if (refuses(n, k, copy, ctx)) return
   store(n, k, copy, quorum, ctx)
   ctx.send(from, { kind: 'handedOff', key: k, copy: duplicate(copy) })
-  ctx.explain?.({ line: 'handoff.ack', sends: say`sends ${call('ack')} to ${node(from)}` })
+  ctx.explain?.({
+    line: 'handoff.ack',
+    sends: say`sends an ${call('ack')} to node ${node(from)}, which held the hint`,
+  })
 }

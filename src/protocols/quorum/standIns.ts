@@ -1,7 +1,7 @@
-import { type Context, node, type Sentence, say } from '../../engine/kernel/role.ts'
+import { type Context, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { GetState, Name, PutState, QuorumMessage, QuorumTimer, StandIn } from './messages.ts'
 import type { Quorum } from './quorum.ts'
-import { replicaNames } from './words.ts'
+import { replicaNames, theClient } from './words.ts'
 
 type ClientContext = Context<QuorumMessage, QuorumTimer>
 
@@ -43,7 +43,7 @@ export function waitForHomes(
     : null
 }
 
-/** "writer hears nothing from a and b". */
+/** "The writer gets no reply from a and b". */
 export function silenceText(self: Name, silent: readonly Name[]): Sentence {
-  return say`${node(self)} hears nothing from ${replicaNames(silent)}`
+  return say`${theClient(self)} gets no reply from ${replicaNames(silent)} in time`
 }

@@ -8,7 +8,7 @@ import { returnedOk } from './judgement.ts'
 import type { Asked, GetResult, Hint, Name, PutResult, QuorumState, ReplicaState } from './messages.ts'
 import { valueText } from './messages.ts'
 import { type Copy, covers, isSameCopy, newest, versionsIn } from './versions.ts'
-import { replicaNames } from './words.ts'
+import { clientName, replicaNames } from './words.ts'
 
 type QuorumWorld = World<QuorumState>
 
@@ -58,13 +58,16 @@ function askAgain(operation: Operation, world: QuorumWorld, { read }: QuorumConf
   // Who replied has since gone down, and is not why.
   const silent = asked.replicas.filter((home) => !hasReplied(operation, home, isWriting))
   const [first] = [...away, ...silent.flatMap((home) => between(client, home, world))]
-  const why = first?.why ?? (silent.length > 0 ? say`nothing came from ${replicaNames(silent)}` : TOO_FEW)
-  const says = say`${words} of ${node(client)} ${result === undefined ? 'never returns' : 'got no answer'}: ${why}`
+  const why = first?.why ?? (silent.length > 0 ? say`${replicaNames(silent)} did not reply` : TOO_FEW)
+  const says = say`The call ${words} by ${clientName(client)} ${result === undefined ? 'never returns' : 'did not succeed'}, because ${why}`
   const again: Action =
     asked.do === 'put'
       ? { do: 'put', client, key: asked.key, value: asked.value }
       : { do: 'get', client, key: asked.key }
-  return { says, remedy: remedyOf(obstacles, `${asked.do} again`, [again]) }
+  return {
+    says,
+    remedy: remedyOf(obstacles, asked.do === 'put' ? 'retry the write' : 'retry the read', [again]),
+  }
 }
 
 const TOO_FEW = say`too few replicas replied`
@@ -97,8 +100,8 @@ function deliver({ holder, hint }: Kept, world: QuorumWorld, { hintedHandoff }: 
   const { home, key, copy } = hint
   const obstacles = obstaclesToWrites(holder, home, world)
   const [first] = obstacles
-  const why = !hintedHandoff ? say`nobody hands hints over` : (first?.why ?? say`it has given up offering it`)
-  const says = say`${node(holder)} keeps ${call(valueText(copy))} for ${node(home)}: ${why}`
+  const why = !hintedHandoff ? say`hinted handoff is off` : (first?.why ?? say`all delivery attempts failed`)
+  const says = say`Node ${node(holder)} still holds the value ${call(valueText(copy))} as a hint for replica ${node(home)}, because ${why}`
   if (hintedHandoff && first !== undefined) return { says, remedy: remedyOf(obstacles, '', []) }
   // What nobody hands over is put once more, by those who wrote it.
   const lacking = versionsIn(copy).filter(({ version }) => !covers(copyOf(world, home, key), version))
@@ -109,7 +112,7 @@ function deliver({ holder, hint }: Kept, world: QuorumWorld, { hintedHandoff }: 
   const puts = lacking.map(
     ({ value, version: { writer } }): Action => ({ do: 'put', client: writer, key, value }),
   )
-  return { says, remedy: remedyOf([...obstacles, ...writers], 'put again', puts) }
+  return { says, remedy: remedyOf([...obstacles, ...writers], 'repeat the write', puts) }
 }
 
 /** Live replicas that lack what others have, where gets or comparisons are to repair that. */
@@ -129,10 +132,10 @@ function different(world: QuorumWorld): Stuck[] {
     if (old.length === 0 || source === undefined) return []
     const others = old.filter((name) => name !== source)
     const has = old.length === 1 ? 'has' : 'have'
-    const says = say`${replicaNames(old)} ${has} not got ${call(valueText(best))} of ${keyOf(key)} yet`
+    const says = say`${replicaNames(old)} ${has} not yet received the latest value of ${keyOf(key)}, ${call(valueText(best))}`
     const obstacles = others.flatMap((name) => obstaclesBetween(source, name, world))
     const comparisons = others.map((name): Action => ({ do: 'antiEntropy', node: source, with: name }))
-    return [{ says, remedy: remedyOf(obstacles, `compare with ${source}`, comparisons) }]
+    return [{ says, remedy: remedyOf(obstacles, `run anti-entropy with ${source}`, comparisons) }]
   })
 }
 
@@ -150,7 +153,7 @@ function obstaclesBetween(from: Address, home: Name, world: QuorumWorld): Obstac
   return [
     ...[from, home].filter((name) => world.status(name) === 'crashed').map((name) => recovering(name)),
     ...(separates(world.networkPartition, from, home)
-      ? [{ why: say`the network is cut`, label: 'heal', action: { do: 'heal' } }]
+      ? [{ why: say`the network is partitioned`, label: 'heal the network', action: { do: 'heal' } }]
       : []),
   ]
 }

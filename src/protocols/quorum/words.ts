@@ -17,9 +17,17 @@ export function counted(count: number, thing: string): string {
   return `${count} ${thing}${count === 1 ? '' : 's'}`
 }
 
-/** "1 copy", "3 copies". */
-export function copiesText(count: number): string {
-  return count === 1 ? '1 copy' : `${count} copies`
+/** Clients that are named after their role take an article. */
+const ROLE_NAMES: ReadonlySet<Address> = new Set(['writer', 'reader', 'client'])
+
+/** "The writer", "Client alice": a client at the start of a sentence. */
+export function theClient(name: Address): Sentence {
+  return ROLE_NAMES.has(name) ? say`The ${node(name)}` : say`Client ${node(name)}`
+}
+
+/** "the writer", "client alice": a client inside a sentence. */
+export function clientName(name: Address): Sentence {
+  return ROLE_NAMES.has(name) ? say`the ${node(name)}` : say`client ${node(name)}`
 }
 
 /** "1 of 2 acks". */
@@ -29,8 +37,8 @@ export function progress(have: number, need: number, thing: string): string {
 
 /** What copies an unsuccessful put has left behind, as far as its client knows. */
 export function leftBehind(acks: readonly Address[]): Sentence {
-  if (acks.length === 0) return say`; copies may have been stored`
-  return say`, but ${replicaNames(acks)} ${acks.length === 1 ? 'keeps its copy' : 'keep their copies'}`
+  if (acks.length === 0) return say`. Some replicas may still store the value`
+  return say`. The value stays on ${replicaNames(acks)}`
 }
 
 const MAX_TEXT = 24

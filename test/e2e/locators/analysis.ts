@@ -21,7 +21,7 @@ export const why = {
   open: button('Why?'),
   messageItem: menuItem(/^Why was it sent\?/),
   explainTerm: button('Show causes'),
-  staleVerdict: byText('which is stale'),
+  staleVerdict: byText('a stale read'),
   effectsTab: button('Effects'),
   valuesTab: button('Values'),
   termsTab: button('Glossary'),

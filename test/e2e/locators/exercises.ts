@@ -36,7 +36,7 @@ export const predict = {
 /** Texts that would reveal the answer to the question at a place. The spec also checks that they appear afterward. */
 export const SPOILERS = {
   'chord-join-50': /from 44 to 50|58\.pred = 50|50 ∈ \(44|[Pp]redecessor 58 50|keys 46|on arrival/,
-  'quorum-put-at-3-get-at-3': /returns v2|3 of 3 answers/,
+  'quorum-put-at-3-get-at-3': /returns v2|3 of 3 responses/,
   'mesos-two-frameworks': /picks MPI|[Oo]ffer to MPI|offers MPI|MPI receives “offer/,
   'mapreduce-word-count': /data-task="r2"(?:(?!data-task|data-output|<\/svg).)*rose|reducer 2 gets/,
 }

@@ -40,7 +40,7 @@ export const forms = {
 
 export const dragging = {
   moveNodeItem: menuItem(/^Move along/),
-  moveReadQuorumItem: menuItem(/^Move the read set/),
+  moveReadQuorumItem: menuItem(/^Move the read quorum/),
   toolbar: byRole('toolbar', /^Move/),
   moveOn: button(/Move forward/),
   release: button(/^Apply/),

@@ -23,5 +23,5 @@ export const layerFigures = {
   mesos: byRole('group', /^Mesos cluster with 6 agents/),
   hdfs: byRole('group', /^HDFS with 6 datanodes/),
   chord: byRole('group', /^Ring of/),
-  quorum: byRole('group', /^6 replicas/),
+  quorum: byRole('group', /^Quorum system\. Storage nodes: 6/),
 }

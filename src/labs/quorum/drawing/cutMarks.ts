@@ -33,7 +33,7 @@ export function cutMarks(
   }))
 }
 
-const nameOf = (side: Side | undefined): string => (side === undefined ? '' : `side ${side.letter}`)
+const nameOf = (side: Side | undefined): string => (side === undefined ? '' : `Side ${side.letter}`)
 
 function tornLine(x: number, height: number, zoom: number): string {
   const teeth = Math.max(2, Math.round(height / (TOOTH.height * zoom)))

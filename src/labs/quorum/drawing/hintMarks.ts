@@ -31,7 +31,7 @@ export function hintMark(
   const text = isSmall ? '◇' : `${cut(all[0] as string, Math.max(4, room))}${more}`
   return {
     text,
-    title: `keeps ${all.join(', ')}`,
+    title: `stores hints: ${all.join(', ')}`,
     width: (isSmall ? 18 : text.length * LETTER + PADDING) * zoom,
   }
 }

@@ -99,8 +99,8 @@ export function replicaMark(
     name,
     label: fitText(name, NAME_WIDTH * layout.spacing, 16 * Math.max(1, layout.zoom)),
     title: [
-      `${name}: ${isDown ? 'down, ' : ''}${isOther ? 'no replica of this key' : valueText(copy)}`,
-      ...(isMissed ? ['missed by this get'] : []),
+      `${name}: ${isDown ? 'down, ' : ''}${isOther ? 'not in the replica set of this key' : valueText(copy)}`,
+      ...(isMissed ? ['not in the read quorum'] : []),
       ...(note && note.text !== '' ? [note.text] : []),
       ...(hint ? [hint.title] : []),
     ].join(', '),
@@ -117,7 +117,7 @@ export function replicaMark(
       ? 'down'
       : isOther
         ? hint
-          ? 'stands in'
+          ? 'fallback'
           : 'other keys'
         : standing
           ? STANDING_LABELS[standing.kind]

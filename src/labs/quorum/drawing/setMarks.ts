@@ -45,7 +45,7 @@ export function setMarks(
             kind: 'write' as const,
             members: memberCount(put),
             needed: put.need,
-            ...labelled(write, labelOf(write, 'write set', 'W', put, layout), 'left', layout),
+            ...labelled(write, labelOf(write, 'Write quorum', 'W', put, layout), 'left', layout),
           },
         ]
       : []),
@@ -56,7 +56,7 @@ export function setMarks(
             kind: 'read' as const,
             members: memberCount(get),
             needed: get.need,
-            ...labelled(read, labelOf(read, 'read set', 'R', get, layout), 'right', layout),
+            ...labelled(read, labelOf(read, 'Read quorum', 'R', get, layout), 'right', layout),
           },
         ]
       : []),

@@ -39,7 +39,7 @@ export function ChoiceTable({
       ref={table}
       className={styles.table}
       style={{ '--rows': rows.length } as CSSProperties}
-      aria-label={`${figure.name} for every W and R of N = ${n}`}
+      aria-label={`${figure.name} for each W and R, with N = ${n}`}
     >
       <thead>
         <tr>

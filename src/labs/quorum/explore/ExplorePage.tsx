@@ -26,7 +26,7 @@ export function ExplorePage({ rest, keep }: PageProps) {
     if (faults.length === 0) return
     useNotices
       .getState()
-      .show({ kind: 'error', ofPlace: true, title: 'Values of this link do not fit', lines: faults })
+      .show({ kind: 'error', ofPlace: true, title: 'This link has invalid settings', lines: faults })
   }, [rest])
   const set = (sizes: Partial<System>) => change((old) => withSizes(old, sizes))
   const { n, w, r, lost } = choice
@@ -47,18 +47,18 @@ export function ExplorePage({ rest, keep }: PageProps) {
         <section aria-label="Overlap">
           <header className={styles.head}>
             <h2>
-              Overlap: W + R − N = {signed(overlap)}
-              {lost > 0 && `; W + R − N − k = ${signed(overlap - lost)}`}
+              Minimum overlap: W + R − N = {signed(overlap)}
+              {lost > 0 && `; after data loss: W + R − N − k = ${signed(overlap - lost)}`}
             </h2>
-            <span>the least that two sets share</span>
+            <span>Worst case</span>
           </header>
-          <SetsFigure n={n} pair={leastOverlap(choice)} label="The sets with the least overlap" />
+          <SetsFigure n={n} pair={leastOverlap(choice)} label="The quorums with the smallest overlap" />
         </section>
         <div className={styles.columns}>
           <div className={styles.column}>
             <section aria-label="W and R">
               <header className={styles.head}>
-                <h2>{table.name}, for every W and R</h2>
+                <h2>{table.name} for each W and R</h2>
               </header>
               <ChoiceTable choice={choice} onChoose={set} />
               <p className={styles.note} data-aside>
@@ -90,39 +90,39 @@ function Pairs({ choice, sets }: { choice: Choice; sets: ReturnType<typeof setMa
   const link = useMemo(() => stepThroughLink(n, pair), [n, pair])
   const pairs = sets && sets.writeSets.length * sets.readSets.length
   return (
-    <section aria-label="Pairs of sets">
+    <section aria-label="Pairs of quorums">
       <header className={styles.head}>
-        <h2>All write sets × all read sets</h2>
+        <h2>All pairs of quorums</h2>
         {sets && (
           <span>
-            <b className={styles.key} data-stale="true" /> stale {sets.stale.toLocaleString('en')} of{' '}
+            <b className={styles.key} data-stale="true" /> Stale: {sets.stale.toLocaleString('en')} of{' '}
             {pairs?.toLocaleString('en')}
           </span>
         )}
       </header>
       {sets ? (
         <>
-          <SetsFigure n={n} pair={pair} label="The chosen pair" />
+          <SetsFigure n={n} pair={pair} label="The selected pair" />
           <p className={styles.pair} data-pair>
             {pairText(pair)}
           </p>
           <Matrix n={n} lost={lost} sets={sets} at={at} onChoose={setAt} />
           <p className={styles.note}>
-            Rows: write sets. Columns: read sets. A cell counts the copies that both have; ✕ and hatched:
-            none, stale.
+            Rows are write quorums, and columns are read quorums. A cell counts the shared replicas that have
+            the new value. A hatched cell with ✕ is a stale read.
           </p>
         </>
       ) : (
         <p className={styles.note}>
-          Up to N = {SIZES.listed} every pair is listed here; beyond, the formula counts them.
+          The pairs are listed only up to N = {SIZES.listed}. For larger N, use the formula.
         </p>
       )}
       {link ? (
         <a className={styles.step} href={link}>
-          Step through a put and a get on these sets
+          Step through a write and a read with these quorums
         </a>
       ) : (
-        <p className={styles.note}>Systems of up to 50 replicas can be stepped through.</p>
+        <p className={styles.note}>Step-by-step runs are limited to 50 replicas.</p>
       )}
     </section>
   )

@@ -63,11 +63,11 @@ export function Matrix({
         style={{ gridTemplateColumns: `${head}px repeat(${readSets.length}, ${size}px)` }}
         role="slider"
         tabIndex={0}
-        aria-label="All write sets against all read sets"
+        aria-label="All pairs of a write quorum and a read quorum"
         aria-valuemin={1}
         aria-valuemax={writeSets.length * readSets.length}
         aria-valuenow={at.row * readSets.length + at.column + 1}
-        aria-valuetext={`write set ${namesText(chosen.write)}, read set ${namesText(chosen.read)}: ${pairText(chosen)}`}
+        aria-valuetext={`Write quorum ${namesText(chosen.write)}; read quorum ${namesText(chosen.read)}. ${pairText(chosen)}`}
         onKeyDown={press}
         onPointerOver={point}
         onPointerDown={point}

@@ -20,7 +20,7 @@ const TINT_SIDE = 0.43
 export function SetsFigure({ n, pair, label }: { n: number; pair: SetPair; label: string }) {
   const box = useRef<HTMLDivElement>(null)
   const width = useSize(box)?.width || 640
-  const description = `${label}: write set ${namesText(pair.write)}, read set ${namesText(pair.read)}. ${pairText(pair)}`
+  const description = `${label}: write quorum ${namesText(pair.write)}; read quorum ${namesText(pair.read)}. ${pairText(pair)}`
   const isMany = n > MOST_NAMED
   return (
     <div ref={box} className={styles.box} style={{ height: HEIGHT_px }}>
@@ -79,7 +79,7 @@ function FewReplicas({ n, pair, width }: Drawn) {
           y={write.bottom}
           anchor="start"
           room={write.right - write.left - 28}
-          label="write set"
+          label="Write quorum"
           size={`W = ${pair.write.length}`}
         />
       )}
@@ -89,7 +89,7 @@ function FewReplicas({ n, pair, width }: Drawn) {
           y={read.top}
           anchor="end"
           room={read.right - read.left - 28}
-          label="read set"
+          label="Read quorum"
           size={`R = ${pair.read.length}`}
         />
       )}
@@ -195,10 +195,10 @@ function ManyReplicas({ n, pair, width }: Drawn) {
         </g>
       ))}
       <text className={styles.set} x={x(pair.write[0] ?? 0)} y={y - reach - 14}>
-        write set, W = {pair.write.length}
+        Write quorum, W = {pair.write.length}
       </text>
       <text className={styles.set} x={x(pair.read.at(-1) ?? 0)} y={y + reach + 20} textAnchor="end">
-        read set, R = {pair.read.length}
+        Read quorum, R = {pair.read.length}
       </text>
     </>
   )

@@ -15,7 +15,7 @@ export function Settings({ choice, onChange }: { choice: Choice; onChange(choice
   const set = (sizes: Partial<System>) => onChange(withSizes(choice, sizes))
   return (
     <div className={styles.settings}>
-      <section aria-label="Sizes">
+      <section aria-label="Quorum sizes">
         <Slider
           letter="N"
           words="replicas"
@@ -25,11 +25,11 @@ export function Settings({ choice, onChange }: { choice: Choice; onChange(choice
           text={String(n)}
           onChange={(at) => set({ n: NS[at] ?? n })}
         />
-        <Slider letter="W" words="acks per put" max={n} value={w} onChange={(to) => set({ w: to })} />
-        <Slider letter="R" words="answers per get" max={n} value={r} onChange={(to) => set({ r: to })} />
+        <Slider letter="W" words="write quorum" max={n} value={w} onChange={(to) => set({ w: to })} />
+        <Slider letter="R" words="read quorum" max={n} value={r} onChange={(to) => set({ r: to })} />
         <Slider
           letter="k"
-          words="copies lost"
+          words="lost disks"
           min={0}
           max={w}
           value={lost}
@@ -37,7 +37,7 @@ export function Settings({ choice, onChange }: { choice: Choice; onChange(choice
         />
         <Slider
           letter="p"
-          words="replica is down"
+          words="failure chance"
           min={0}
           max={PS.length - 1}
           value={nearest(PS, p)}
@@ -48,11 +48,13 @@ export function Settings({ choice, onChange }: { choice: Choice; onChange(choice
           <b>
             {w} + {r} {w + r > n ? '>' : '≤'} {n}
           </b>
-          <span>{w + r > n ? 'W + R > N: the sets always meet' : 'W + R ≤ N: the sets can lie apart'}</span>
+          <span>
+            {w + r > n ? 'W + R > N: the quorums always overlap.' : 'W + R ≤ N: the quorums may not overlap.'}
+          </span>
         </p>
       </section>
       <fieldset className={styles.figures}>
-        <legend>Shown in the table</legend>
+        <legend>Metric to show in the table</legend>
         {FIGURES.map((figure) => (
           <FigureRow
             key={figure.id}

@@ -15,52 +15,57 @@ export function Staleness({ system, sets }: { system: System; sets: SetMatrix | 
   const pairs = sets === undefined ? 0 : sets.writeSets.length * sets.readSets.length
   const losses = lost === 0 ? 'N − W' : 'N − W + k'
   return (
-    <section data-aside className={styles.section} aria-label="P(stale) by formula and by simulation">
-      <h2>P(stale), formula and simulation</h2>
+    <section
+      data-aside
+      className={styles.section}
+      aria-label="Chance of a stale read, by formula and by simulation"
+    >
+      <h2>Chance of a stale read: formula and simulation</h2>
       <table className={styles.table}>
         <tbody>
           {sets && (
             <tr data-way="counted">
-              <th scope="row">counted</th>
+              <th scope="row">Exact count</th>
               <td>
-                stale {sets.stale.toLocaleString('en')} of {pairs.toLocaleString('en')} pairs
+                {sets.stale.toLocaleString('en')} of {pairs.toLocaleString('en')} quorum pairs are stale
               </td>
               <td>{numberText(sets.stale / pairs)}</td>
             </tr>
           )}
           <tr data-way="formula">
-            <th scope="row">formula</th>
+            <th scope="row">Formula</th>
             <td>
               C({losses}, R) / C(N, R) = C({n - w + lost}, {r}) / C({n}, {r})
             </td>
             <td>{numberText(missAfterLosses(n, w, r, lost))}</td>
           </tr>
           <tr data-way="drawn">
-            <th scope="row">drawn</th>
+            <th scope="row">Simulation</th>
             <td>
-              {PAIRS} pairs
+              {PAIRS} random quorum pairs
               {summary && (
                 <small>
-                  95 %: {numberText(summary.simulatedLow ?? 0)} to {numberText(summary.simulatedHigh ?? 0)}
+                  95% interval: {numberText(summary.simulatedLow ?? 0)} to{' '}
+                  {numberText(summary.simulatedHigh ?? 0)}
                 </small>
               )}
             </td>
             <td>{summary ? numberText(summary.simulated ?? 0) : '–'}</td>
           </tr>
           <tr data-way="stepwise">
-            <th scope="row">step by step</th>
+            <th scope="row">Stepwise</th>
             <td>
-              one replica of a read set at a time, each {PAIRS} times
-              {summary && <small>95 %: ± {numberText(1.96 * (summary.stepwiseError ?? 0))}</small>}
+              Simulates a read quorum one replica at a time, with {PAIRS} samples each
+              {summary && <small>95% interval: ± {numberText(1.96 * (summary.stepwiseError ?? 0))}</small>}
             </td>
             <td>{summary ? numberText(summary.stepwise ?? 0) : '–'}</td>
           </tr>
           {lost > 0 && (
             <tr data-way="mean">
-              <th scope="row">mean</th>
+              <th scope="row">Average</th>
               <td>
-                when any {lost} of the {n} replicas lose what they hold; above, the worst: {lost} of the {w}{' '}
-                copies
+                If any {lost} of the {n} replicas can be hit by disk loss. The rows above assume the worst
+                case: {lost} of the {w} in the write quorum.
               </td>
               <td>{numberText(meanMissAfterLosses(n, w, r, lost))}</td>
             </tr>
@@ -72,12 +77,12 @@ export function Staleness({ system, sets }: { system: System; sets: SetMatrix | 
           Simulate {PAIRS} pairs
         </Button>
         <progress
-          aria-label="How much is drawn"
+          aria-label="Simulation progress"
           max={1}
           value={drawing.state === 'running' ? drawing.share : 0}
           data-running={drawing.state === 'running'}
         />
-        <a href={`#/quorum/experiments/subsets/n=${n}&w=${w}&r=${r}&lost=${lost}`}>Measure in Experiments</a>
+        <a href={`#/quorum/experiments/subsets/n=${n}&w=${w}&r=${r}&lost=${lost}`}>Open in Experiments</a>
       </div>
       <p className={styles.note} role="status">
         {statusText(drawing)}
@@ -91,5 +96,5 @@ function statusText(drawing: Drawing): string {
   if (drawing.state !== 'done') return ''
   const { simulated = 0, simulatedLow = 0, simulatedHigh = 0, probability = 0 } = drawing.summary
   const isIn = probability >= simulatedLow && probability <= simulatedHigh
-  return `Drawn: ${numberText(simulated)}. The formula is ${isIn ? 'within' : 'outside'} the 95 % interval.`
+  return `The simulation gives ${numberText(simulated)}. The formula is ${isIn ? 'within' : 'outside'} its 95% confidence interval.`
 }

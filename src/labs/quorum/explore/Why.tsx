@@ -6,52 +6,53 @@ export function Why({ onTry }: { onTry(sizes: Partial<System>): void }) {
   return (
     <div className={styles.why} data-aside>
       <section aria-labelledby="why-more">
-        <h2 id="why-more">Why W + R &gt; N + 1?</h2>
+        <h2 id="why-more">Why use W + R &gt; N + 1?</h2>
         <p>
-          With W + R = N + 1 a read set may meet the write set in one replica only. When that one loses its
-          copy, to a broken disk or an older backup, the sets still meet and the get is stale all the same.
-          Each further replica in the overlap allows one more lost copy: no get misses the put as long as k
-          &lt; W + R − N. The price is that puts or gets wait for more replicas, and fewer of them may be
-          down.
+          With W + R = N + 1, a read quorum and a write quorum may share only one replica. If that replica
+          loses its data, for example in a disk failure, the read is stale even though the quorums overlap.
+          Each extra replica in the overlap tolerates one more lost disk: with k lost disks, no read is stale
+          as long as k &lt; W + R − N. The cost is that operations wait for more replicas and tolerate fewer
+          crashes.
         </p>
         <ul>
           <li>
             <button type="button" onClick={() => onTry({ n: 3, w: 2, r: 2, lost: 1 })}>
-              N = 3, W = R = 2, one copy lost
+              N = 3, W = R = 2, one lost disk
             </button>
             <span>P(stale) = 1/3</span>
-            <a href="#/quorum/quorum-lost-copy">Step through it</a>
+            <a href="#/quorum/quorum-lost-copy">Open the scenario</a>
           </li>
           <li>
             <button type="button" onClick={() => onTry({ n: 5, w: 4, r: 3, lost: 1 })}>
-              N = 5, W = 4, R = 3, one copy lost
+              N = 5, W = 4, R = 3, one lost disk
             </button>
             <span>P(stale) = 0</span>
-            <a href="#/quorum/quorum-lost-copy-overlap">Step through it</a>
+            <a href="#/quorum/quorum-lost-copy-overlap">Open the scenario</a>
           </li>
           <li>
             <button type="button" onClick={() => onTry({ n: 5, w: 4, r: 3, lost: 2 })}>
-              the same, two copies lost
+              N = 5, W = 4, R = 3, two lost disks
             </button>
             <span>P(stale) = 1/10</span>
           </li>
         </ul>
       </section>
       <section aria-labelledby="why-cut">
-        <h2 id="why-cut">What does a cut leave? (CAP)</h2>
+        <h2 id="why-cut">What happens during a network partition? (CAP)</h2>
         <p>
-          A cut of the network leaves each client with the replicas on its own side. Where these are fewer
-          than W or R, an operation is either consistent or available. To refuse it keeps every answer right:
-          units in stock must not be sold twice. To answer with what is there keeps the service up: a count of
-          video views may be behind. With W + R &gt; N, no two sides of a cut can serve puts on one and gets
-          on the other; with W + R ≤ N they can, and gets miss those puts.
+          During a partition, a client reaches only the replicas on its own side. If they are too few for a
+          quorum, the system must choose between consistency and availability. Rejecting the operation keeps
+          the data consistent, so a unit in stock is never sold twice. Responding anyway keeps the service
+          available, but a view count may be stale. With W + R &gt; N, one side cannot have a write quorum
+          while the other has a read quorum. With W + R ≤ N this can happen, and the reads then miss the
+          writes.
         </p>
         <ul>
           <li>
-            <a href="#/quorum/quorum-cap-stock">CAP: units in stock, right or refused</a>
+            <a href="#/quorum/quorum-cap-stock">CAP: consistency for units in stock</a>
           </li>
           <li>
-            <a href="#/quorum/quorum-cap-views">CAP: video views, always an answer</a>
+            <a href="#/quorum/quorum-cap-views">CAP: availability for video views</a>
           </li>
         </ul>
       </section>

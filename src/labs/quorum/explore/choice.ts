@@ -31,14 +31,14 @@ export interface ReadChoice {
 }
 
 /** The values of an address by the names that their sliders have. */
-const NAMES = { n: 'N', w: 'W', r: 'R', lost: 'Copies lost', p: 'Replica is down' } as const
+const NAMES = { n: 'N', w: 'W', r: 'R', lost: 'The number of lost disks', p: 'The failure chance' } as const
 
 /** Reads an address; untrusted. What does not fit gives way to what the page opens with, or to what fits. */
 export function readChoice(rest: string): ReadChoice {
   const query = new URLSearchParams(rest)
   const faults = [...query.keys()]
     .filter((name) => !Object.hasOwn(NAMES, name) && name !== 'show')
-    .map((name) => `“${name.slice(0, 30)}” is no value of this page.`)
+    .map((name) => `This page has no setting named “${name.slice(0, 30)}”.`)
   const number = (
     name: keyof typeof NAMES,
     standard: number,
@@ -50,7 +50,7 @@ export function readChoice(rest: string): ReadChoice {
     if (text === null) return standard
     const value = text.trim() === '' ? Number.NaN : Number(text)
     if (value >= least && value <= most && (!isWhole || Number.isInteger(value))) return value
-    faults.push(`${NAMES[name]}: needs a ${isWhole ? 'whole ' : ''}number from ${least} to ${most}.`)
+    faults.push(`${NAMES[name]} must be a ${isWhole ? 'whole ' : ''}number from ${least} to ${most}.`)
     return standard
   }
   const n = number('n', START.n, 1, SIZES.most)
@@ -60,6 +60,6 @@ export function readChoice(rest: string): ReadChoice {
   const p = number('p', START.p, 0, 1, false)
   const show = query.get('show') ?? START.figure
   const figure = FIGURES.find(({ id }) => id === show)?.id
-  if (figure === undefined) faults.push(`The table cannot show “${show.slice(0, 30)}”.`)
+  if (figure === undefined) faults.push(`The table has no metric named “${show.slice(0, 30)}”.`)
   return { choice: { n, w, r, p, lost, figure: figure ?? START.figure }, faults }
 }

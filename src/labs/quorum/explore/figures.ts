@@ -31,29 +31,30 @@ export interface Figure {
 export const FIGURES = [
   {
     id: 'stale',
-    name: 'P(stale)',
-    meaning: 'Share of the pairs of sets whose read set meets no copy of the last put. No late writes.',
+    name: 'Chance of a stale read',
+    meaning:
+      'The chance that a random read quorum has no replica with the latest write, assuming that the write reached exactly W replicas.',
     of: ({ n, w, r, lost }) => missAfterLosses(n, w, r, Math.min(lost, w)),
     text: chanceText,
     short: (value) => (value === 0 ? '✓' : chanceText(Number(value.toPrecision(2)))),
   },
   {
     id: 'putTolerates',
-    name: 'Failures a put tolerates',
-    meaning: 'N − W: so many replicas may be down, and puts still return.',
+    name: 'Failures that writes tolerate',
+    meaning: 'Writes still succeed with N − W replicas down.',
     of: ({ n, w }) => survives(n, w),
     text: String,
   },
   {
     id: 'getTolerates',
-    name: 'Failures a get tolerates',
-    meaning: 'N − R: so many replicas may be down, and gets still return.',
+    name: 'Failures that reads tolerate',
+    meaning: 'Reads still succeed with N − R replicas down.',
     of: ({ n, r }) => survives(n, r),
     text: String,
   },
   {
     id: 'putAvailable',
-    name: 'Availability of puts',
+    name: 'Write availability',
     meaning: 'The probability that at least W of N replicas are up, when each is down with probability p.',
     of: ({ n, w, p }) => unavailable(n, w, p),
     text: availabilityText,
@@ -61,7 +62,7 @@ export const FIGURES = [
   },
   {
     id: 'getAvailable',
-    name: 'Availability of gets',
+    name: 'Read availability',
     meaning: 'The probability that at least R of N replicas are up, when each is down with probability p.',
     of: ({ n, r, p }) => unavailable(n, r, p),
     text: availabilityText,
@@ -69,33 +70,34 @@ export const FIGURES = [
   },
   {
     id: 'bothAvailable',
-    name: 'Availability of both',
-    meaning: 'The probability that as many replicas are up as puts and gets need: the greater of W and R.',
+    name: 'Read and write availability',
+    meaning:
+      'The probability that enough replicas are up for both reads and writes, which takes the larger of W and R.',
     of: ({ n, w, r, p }) => unavailable(n, Math.max(w, r), p),
     text: availabilityText,
     short: shortAvailability,
   },
   {
     id: 'load',
-    name: 'Load: share that a replica serves',
+    name: 'Load per replica',
     meaning:
-      'Share of the operations that a replica takes part in, with as many puts as gets and all sets equally likely: (W + R) / 2N.',
+      'The fraction of all operations that one replica serves: (W + R) / 2N. This assumes random quorums and equally many reads and writes.',
     of: ({ n, w, r }) => (w + r) / (2 * n),
     text: (value) => numberText(Number(value.toPrecision(3))),
   },
   {
     id: 'putWaits',
-    name: 'Mean wait of a put, in legs',
+    name: 'Mean write latency',
     meaning:
-      'For the W-th of N acks, in means of a leg: each round trip is two legs, exponentially distributed with mean 1.',
+      'The mean time until W acknowledgments have arrived, in one-way message delays. Each delay is exponentially distributed with mean 1.',
     of: ({ n, w }) => meanWait(w, n),
     text: waitText,
   },
   {
     id: 'getWaits',
-    name: 'Mean wait of a get, in legs',
+    name: 'Mean read latency',
     meaning:
-      'For the R-th of N answers, in means of a leg: each round trip is two legs, exponentially distributed with mean 1.',
+      'The mean time until R responses have arrived, in one-way message delays. Each delay is exponentially distributed with mean 1.',
     of: ({ n, r }) => meanWait(r, n),
     text: waitText,
   },

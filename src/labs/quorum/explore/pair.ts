@@ -44,30 +44,29 @@ export function namesText(indices: readonly number[]): string {
 export function pairText(pair: SetPair): string {
   const both = shared(pair)
   const left = meeting(pair)
-  const verb = (names: readonly number[]) => (names.length === 1 ? 'is' : 'are')
-  if (both.length === 0) return 'No replica is in both sets: stale.'
+
+  if (both.length === 0) return 'The quorums do not overlap, so the read is stale.'
   if (left.length === 0) {
-    const holds = both.length === 1 ? 'has lost its copy' : 'have lost their copies'
-    return `${namesText(both)} ${verb(both)} in both sets, but ${holds}: stale.`
+    const holds =
+      both.length === 1 ? 'that replica has lost its disk' : 'those replicas have lost their disks'
+    return `The quorums overlap in ${namesText(both)}, but ${holds}, so the read is stale.`
   }
-  if (left.length === both.length) return `${namesText(both)} ${verb(both)} in both sets: fresh.`
-  return `${namesText(both)} ${verb(both)} in both sets, and ${namesText(left)} still ${
-    left.length === 1 ? 'has' : 'have'
-  } the value: fresh.`
+  if (left.length === both.length)
+    return `The quorums overlap in ${namesText(both)}, so the read sees the write.`
+  return `The quorums overlap in ${namesText(both)}. The value survives on ${namesText(left)}, so the read sees the write.`
 }
 
 /** What all pairs of a system have in common. */
 export function systemText({ n, w, r, lost }: System, staleShare: string): string {
   const least = w + r - n
-  const copies = lost === 1 ? '1 lost copy' : `${lost} lost copies`
+  const copies = lost === 1 ? '1 lost disk' : `${lost} lost disks`
   if (least <= 0) {
     const after = lost === 0 ? '' : ` with ${copies}`
-    return `W + R ≤ N: a read set can lie apart from the write set, and ${staleShare} of the gets${after} miss the last put.`
+    return `W + R ≤ N, so the read and write quorums need not overlap. The chance of a stale read${after} is ${staleShare}.`
   }
-  const all = `W + R > N: every read set meets every write set in at least ${counted(least, 'replica')}`
-  if (lost === 0)
-    return `${all}, so each get returns the last put, unless writes come late or copies are lost.`
+  const all = `W + R > N, so every read quorum overlaps every write quorum in at least ${counted(least, 'replica')}`
+  if (lost === 0) return `${all}. A read sees every completed write, unless a replica loses its data.`
   if (lost < least)
-    return `${all}. With ${copies}, at least ${least - lost} still has the value: no get misses it.`
-  return `${all}. With ${copies}, that can be too few: ${staleShare} of the gets miss the last put.`
+    return `${all}. With ${copies}, the value survives on at least ${least - lost} of them, so no read is stale.`
+  return `${all}. With ${copies}, that is not enough: the chance of a stale read is ${staleShare}.`
 }

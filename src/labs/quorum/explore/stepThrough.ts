@@ -1,7 +1,7 @@
 import { SCHEMA, type Scenario } from '../../../engine/scenario/scenario.ts'
 import { QUORUM_LIMITS } from '../../../protocols/quorum/config.ts'
 import { formatLink } from '../../../store/link.ts'
-import { meeting, namesText, replicaName, type SetPair, shared } from './pair.ts'
+import { namesText, replicaName, type SetPair, shared } from './pair.ts'
 
 const KEY = 'x'
 
@@ -13,35 +13,32 @@ export function scenarioOf(n: number, pair: SetPair): Scenario {
   const { write, read, lost } = pair
   const nodes = Array.from({ length: n }, (_, i) => replicaName(i))
   const [w, r] = [write.length, read.length]
-  const [both, left] = [shared(pair), meeting(pair)]
-  const overlap = both.length === 0 ? 'no replica is in both sets' : `${namesText(both)} in both sets`
+  const both = shared(pair)
+  const overlap =
+    both.length === 0 ? 'The quorums do not overlap.' : `The quorums overlap in ${namesText(both)}.`
   const loss =
     lost.length === 0
       ? ''
-      : ` ${namesText(lost)} ${lost.length === 1 ? 'loses its disk' : 'lose their disks'};`
-  const still =
-    both.length === left.length
-      ? ''
-      : `, ${left.length === 0 ? 'without a copy' : `${namesText(left)} with a copy`}`
+      : ` ${namesText(lost)} ${lost.length === 1 ? 'loses its disk' : 'lose their disks'} before the read.`
   return {
     schema: SCHEMA,
     lab: 'quorum',
     title: `N = ${n}, W = ${w}, R = ${r}`,
-    summary: `All replicas hold v1. The put of v2 is acked by ${namesText(write)};${loss} the get asks ${namesText(read)}: ${overlap}${still}.`,
+    summary: `The write of v2 reaches ${namesText(write)}, and the read asks ${namesText(read)}.${loss} ${overlap}`,
     seed: 1,
     network: { latency_ms: 10, loss: 0, duplication: 0 },
     config: { nodes, n, w, r, placement: { [KEY]: nodes } },
     actions: [
-      { do: 'put', client: 'writer', key: KEY, value: 'v1', mark: 'put(v1) to all' },
+      { do: 'put', client: 'writer', key: KEY, value: 'v1', mark: 'Write v1 to all' },
       ...nodes.filter((_, i) => !write.includes(i)).map((node) => ({ do: 'refuse', node, count: 1 })),
-      { do: 'put', client: 'writer', key: KEY, value: 'v2', mark: `put(v2) to ${namesText(write)}` },
+      { do: 'put', client: 'writer', key: KEY, value: 'v2', mark: `Write v2 to ${namesText(write)}` },
       ...lost.map((i) => ({ do: 'wipe', node: replicaName(i) })),
       {
         do: 'get',
         client: 'reader',
         key: KEY,
         from: read.map(replicaName),
-        mark: `get from ${namesText(read)}`,
+        mark: `Read from ${namesText(read)}`,
       },
     ],
     expect: [],

@@ -46,14 +46,14 @@ function OfGet({
   const missed = missedBy(frame, get)
   // Before it returns, it brings what it found to the replicas.
   const isRepairing = get.status === 'pending' && (get.repair?.need ?? 0) > 0
-  const outcome = get.status === 'unavailable' ? 'unavailable' : copies.length === 0 ? 'waits' : best
+  const outcome = get.status === 'unavailable' ? 'unavailable' : copies.length === 0 ? 'waiting' : best
   return (
     <Replies
-      title="answer from"
-      row="version"
+      title="Response from"
+      row="Value"
       replicas={replicas}
       replies={get.answers.map(({ from, copy }) => ({ from, text: valueText(copy) }))}
-      result={isRepairing ? 'newest is on' : get.status === 'pending' ? 'newest so far' : 'get returns'}
+      result={isRepairing ? 'Newest is on' : get.status === 'pending' ? 'Newest so far' : 'Read returns'}
       outcome={
         isRepairing ? (
           <b>{progress(get.repair?.acks.length ?? 0, get.repair?.need ?? 0, 'replica')}</b>
@@ -87,11 +87,11 @@ function OfPut({
   const text = put.status === 'pending' ? progress(put.acks.length, put.need, 'ack') : outcomeText(put.status)
   return (
     <Replies
-      title="reply from"
-      row="ack"
+      title="Reply from"
+      row="Ack"
       replicas={replicas}
       replies={replies}
-      result={put.status === 'pending' ? 'so far' : 'put returns'}
+      result={put.status === 'pending' ? 'So far' : 'Write returns'}
       outcome={isNews ? <mark>{text}</mark> : <b>{text}</b>}
     />
   )

@@ -10,7 +10,7 @@ export function ReadSetGrips({ marks: { sets, layout } }: { marks: QuorumMarks }
   if (read === undefined) return null
   return (
     <g className={styles.grips} data-grip="read">
-      <title>Pull the read set over other replicas</title>
+      <title>Drag the read quorum to other replicas</title>
       <path d={read.path} strokeWidth={FINGER} />
       {[read.left, read.right].map((x) => (
         <rect

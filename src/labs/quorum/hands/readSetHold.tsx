@@ -18,8 +18,8 @@ const listed = (names: readonly Name[]) =>
 
 /** The way to the read set by the menu of its client. */
 export const MOVE_READ_SET: MenuItem = {
-  label: 'Move the read set',
-  hint: 'Or pull its border over other replicas',
+  label: 'Move the read quorum',
+  hint: 'You can also drag its outline to other replicas',
   run: () => takeHold({ grip: 'read' }),
 }
 
@@ -53,12 +53,12 @@ export function readSetHold(
       )
       if (set.every((name) => start.includes(name)))
         return {
-          says: say`You hold the read set, ${listed(set)}. Move it over other replicas: it keeps its size.`,
+          says: say`The read quorum is ${listed(set)}. Move it to other replicas; its size stays the same.`,
           actions: [],
           ghost,
         }
       return {
-        says: say`Let go, and ${node(get.client)} gets ${key(get.key)} again, ${change(`from ${listed(set)}`)}.${meeting(set, writeSet(put))}`,
+        says: say`Release to make ${node(get.client)} read ${key(get.key)} again, ${change(`from ${listed(set)}`)}.${meeting(set, writeSet(put))}`,
         actions: [{ do: 'get', client: get.client, key: get.key, from: set }],
         ghost,
       }
@@ -70,6 +70,6 @@ function meeting(read: readonly Name[], write: readonly Name[]): Sentence {
   if (write.length === 0) return []
   const both = read.filter((name) => write.includes(name))
   return both.length === 0
-    ? say` That ${wrong('misses the write set')}.`
-    : say` That meets the write set in ${listed(both)}.`
+    ? say` This quorum ${wrong('does not overlap the write quorum')}.`
+    : say` This quorum overlaps the write quorum in ${listed(both)}.`
 }

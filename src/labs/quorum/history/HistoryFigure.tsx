@@ -60,7 +60,7 @@ export function HistoryFigure({
           width={width}
           height={height}
           role="group"
-          aria-label={`${label}. Up and down choose an operation, Enter selects it and says more.`}
+          aria-label={`${label}. Use the up and down arrow keys to move between operations, and Enter to show details.`}
           onKeyDown={(event) => chooseByKey(event, operations, onSelect)}
         >
           {marks.lanes.slice(1).map(({ name, y }) => (
@@ -121,13 +121,13 @@ function Operation({
   onPoint: (id: OperationId | undefined) => void
 }) {
   const { id, x1, x2, words: wordsAt, y, standing, label, title, tailTo, violates, isNow, point } = mark
-  const words = violates ? `${title}, one of those that no order explains` : title
+  const words = violates ? `${title}, part of the linearizability violation` : title
   const middle = y + ROW.bar + ROW.barHeight / 2
   return (
     <g
       role="button"
       tabIndex={isStop ? 0 : -1}
-      aria-label={point ? `${words}, takes effect as number ${point.number}` : words}
+      aria-label={point ? `${words}, position ${point.number} in the linearization order` : words}
       aria-pressed={isSelected}
       className={styles.operation}
       data-operation={id}

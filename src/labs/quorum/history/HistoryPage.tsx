@@ -44,14 +44,14 @@ export function HistoryPage({ lab, rest }: PageProps) {
       <div className={styles.result}>
         {typeof found === 'string' && (
           <section role="alert">
-            <h2>The history of this link is not here</h2>
+            <h2>Cannot load the history from this link</h2>
             <p>{found}</p>
           </section>
         )}
         {found === undefined && (
           <p className={styles.voice}>
-            Is there an order of the operations, each at an instant between its call and its return, that
-            explains every answer?
+            Paste a history to check whether it is linearizable: could each operation have taken effect at one
+            instant between its call and its return?
           </p>
         )}
         {own && <JudgedHistory key={rest} own={own} />}
@@ -85,14 +85,14 @@ function Setup({ own, onShow }: { own: OwnHistory | undefined; onShow: (history:
       (error: unknown) =>
         useNotices
           .getState()
-          .show({ kind: 'error', title: `${file.name} cannot be opened`, lines: [(error as Error).message] }),
+          .show({ kind: 'error', title: `Cannot open ${file.name}`, lines: [(error as Error).message] }),
     )
   }
   return (
     <form className={styles.setup} onSubmit={judge} data-aside={own && ''}>
-      <h1>Your own history</h1>
+      <h1>Check your own history</h1>
       <label>
-        <span>Puts, gets and compare-and-sets, as JSON lines or as Jepsen writes them</span>
+        <span>Operations (put, get or compare-and-set), as JSON lines or in Jepsen format</span>
         <textarea
           name="text"
           rows={10}
@@ -100,27 +100,29 @@ function Setup({ own, onShow }: { own: OwnHistory | undefined; onShow: (history:
           required={isEditable}
           spellCheck={false}
           defaultValue={isEditable ? (own?.text ?? draft) : ''}
-          placeholder={isEditable ? SAMPLE : `${own.name} is too long to be edited here.`}
+          placeholder={isEditable ? SAMPLE : `${own.name} is too long to edit here.`}
           onChange={(event) => {
             draft = event.target.value
           }}
         />
       </label>
       <label className={styles.initial}>
-        <span>Before its first put a key holds</span>
+        <span>Initial value of each key</span>
         <input name="initial" defaultValue={own?.initial ?? ''} placeholder="NIL" maxLength={100} />
       </label>
       <div className={styles.buttons}>
         <Button type="submit" weight="solid">
-          Judge
+          Check
         </Button>
-        <Button onClick={() => onShow({ name: 'Example', text: EXAMPLE, initial: '' })}>Example</Button>
-        <Button onClick={() => onShow({ name: 'Example of Jepsen', text: JEPSEN_EXAMPLE, initial: '' })}>
-          Jepsen
+        <Button onClick={() => onShow({ name: 'JSON example', text: EXAMPLE, initial: '' })}>
+          JSON example
+        </Button>
+        <Button onClick={() => onShow({ name: 'Jepsen example', text: JEPSEN_EXAMPLE, initial: '' })}>
+          Jepsen example
         </Button>
       </div>
       <label>
-        <span>or a file: choose it, or drop it on the page</span>
+        <span>Or choose a file, or drop one on the page</span>
         <input
           type="file"
           accept=".jsonl,.ndjson,.json,.edn,.txt,.log"

@@ -35,7 +35,7 @@ function Histories({ opened }: { opened: Opened }) {
   if (keys.length === 0) {
     return (
       <section className={styles.pane} aria-label="History">
-        <p className={styles.none}>Nothing was put or asked for.</p>
+        <p className={styles.none}>This run has no reads or writes.</p>
       </section>
     )
   }
@@ -100,7 +100,7 @@ function OfKey({ opened, historyKey: key }: { opened: Opened; historyKey: string
         <HistoryFigure
           marks={marks}
           available={available}
-          label={`History of ${key}`}
+          label={`History of key ${key}`}
           selected={selected}
           onSelect={(id) => select(id === selected ? undefined : { of: scenario, id })}
           onPoint={point}
@@ -108,7 +108,7 @@ function OfKey({ opened, historyKey: key }: { opened: Opened; historyKey: string
       </div>
       {drawn.length < all.length && (
         <p className={styles.none}>
-          {drawn.length} of {all.length} operations are drawn.
+          Showing {drawn.length} of {all.length} operations.
         </p>
       )}
       {one && (
@@ -144,13 +144,13 @@ function Verdict({ verdict, operations }: { verdict: KeyVerdict; operations: rea
       <h2>
         <PropertyIcon state={stateOf(verdict)} />
         {verdict.linearizable === null
-          ? 'Not decided'
+          ? 'Undecided'
           : verdict.linearizable
             ? 'Linearizable'
             : 'Not linearizable'}{' '}
         {verdict.linearizable === false && (
           <span>
-            since step <ToStep step={verdict.since} what="at which it broke" />
+            since step <ToStep step={verdict.since} what="where linearizability is first violated" />
           </span>
         )}
       </h2>
@@ -166,12 +166,12 @@ function verdictText(verdict: KeyVerdict, operations: readonly HistoryOperation[
     case false:
       return whyText(verdict.violation, operations)
     case null:
-      return `The search has tried ${verdict.bound.toLocaleString('en')} configurations and gives up.`
+      return `The checker stopped at its limit of ${verdict.bound.toLocaleString('en')} search states.`
   }
 }
 
 function orderText(count: number): string {
-  if (count === 0) return 'Nothing has returned yet.'
-  if (count === 1) return 'One operation, which takes effect within its interval.'
-  return `The order 1 to ${count} explains every answer.`
+  if (count === 0) return 'No operation has completed yet.'
+  if (count === 1) return 'A history with only one operation has no ordering conflict.'
+  return `In the order numbered 1 to ${count}, every read returns the latest write.`
 }

@@ -21,29 +21,29 @@ export function JudgedHistory({ own }: { own: OwnHistory }) {
     case 'working':
       return (
         <section className={styles.working}>
-          <p role="status">Judging {own.name} …</p>
-          <progress max={1} value={judging.share} aria-label="How much is judged" />
+          <p role="status">Checking {own.name}…</p>
+          <progress max={1} value={judging.share} aria-label="Progress of the check" />
           <Button onClick={cancel}>Cancel</Button>
         </section>
       )
     case 'cancelled':
       return (
         <section className={styles.working}>
-          <p role="status">{own.name} is not judged: it was cancelled.</p>
-          <Button onClick={again}>Judge it</Button>
+          <p role="status">The check of {own.name} was canceled.</p>
+          <Button onClick={again}>Check again</Button>
         </section>
       )
     case 'failed':
       return (
         <section role="alert">
-          <h2>{own.name} cannot be judged</h2>
+          <h2>Cannot check {own.name}</h2>
           <p>{judging.why}.</p>
         </section>
       )
     case 'refused':
       return (
         <section role="alert">
-          <h2>{own.name} cannot be read as a history</h2>
+          <h2>{own.name} is not a valid history</h2>
           {judging.lines.map((line) => (
             <p key={line}>{line}</p>
           ))}
@@ -68,7 +68,7 @@ export function JudgedHistory({ own }: { own: OwnHistory }) {
                   ? ': not linearizable'
                   : verdict.linearizable
                     ? ''
-                    : ': not decided'}
+                    : ': undecided'}
               </option>
             ))}
           </select>
@@ -90,16 +90,19 @@ function Verdict({
 }) {
   const first = (histories[0] as KeyHistory).verdict.linearizable
   const broken = histories.filter(({ verdict }) => verdict.linearizable === false).length
-  const keys = histories.length === 1 ? '' : `, ${histories.length.toLocaleString('en')} keys`
+  const keys = histories.length === 1 ? '' : ` on ${histories.length.toLocaleString('en')} keys`
   return (
     <section className={styles.verdict} data-linearizable={String(first)} aria-live="polite">
       <h2>
         <PropertyIcon state={first === null ? 'pending' : first ? 'holds' : 'violated'} />
-        {first === null ? 'Not decided' : first ? 'Linearizable' : 'Not linearizable'}
+        {first === null ? 'Undecided' : first ? 'Linearizable' : 'Not linearizable'}
       </h2>
       <p>
-        {name}: {count.toLocaleString('en')} operations{keys}
-        {broken > 0 && histories.length > 1 && `, ${broken.toLocaleString('en')} of them not linearizable`}
+        {name}: {count.toLocaleString('en')} {count === 1 ? 'operation' : 'operations'}
+        {keys}
+        {broken > 0 &&
+          histories.length > 1 &&
+          `. Keys that are not linearizable: ${broken.toLocaleString('en')}`}
       </p>
     </section>
   )
@@ -136,8 +139,8 @@ function OfKey({ history }: { history: KeyHistory }) {
         {verdict.linearizable === false
           ? reasonOf(history)
           : verdict.linearizable
-            ? 'The numbers are an order that explains every answer.'
-            : `The search has tried ${verdict.bound.toLocaleString('en')} configurations and gives up. The command line tries more.`}
+            ? 'If the operations take effect in the numbered order, every read returns the latest write.'
+            : `The checker stopped at its limit of ${verdict.bound.toLocaleString('en')} search states. The command-line tool has a higher limit.`}
       </p>
       <div ref={box} className={styles.figure}>
         <HistoryFigure
@@ -152,7 +155,7 @@ function OfKey({ history }: { history: KeyHistory }) {
       {marks.operations.length < operations.length && (
         <div className={styles.buttons}>
           <span>
-            {marks.operations.length} of {operations.length.toLocaleString('en')} operations are drawn.
+            Showing {marks.operations.length} of {operations.length.toLocaleString('en')} operations.
           </span>
           <Button disabled={at === 0} onClick={() => goTo(Math.max(0, at - PAGE))}>
             Earlier

@@ -21,10 +21,10 @@ export function OperationMessages({
       <caption>{title}</caption>
       <thead>
         <tr>
-          <th scope="col">message</th>
-          <th scope="col">from, to</th>
-          <th scope="col">sent</th>
-          <th scope="col">arrived</th>
+          <th scope="col">Message</th>
+          <th scope="col">From, to</th>
+          <th scope="col">Sent</th>
+          <th scope="col">Arrived</th>
         </tr>
       </thead>
       <tbody>
@@ -43,7 +43,7 @@ export function OperationMessages({
               {cut(String(record.from), 9)} → {cut(String(record.to), 9)}
             </td>
             <td>
-              <ToStep step={record.sentStep} what="sent" />
+              <ToStep step={record.sentStep} what="where the message is sent" />
             </td>
             <td>
               <End record={record} />
@@ -56,10 +56,13 @@ export function OperationMessages({
 }
 
 function End({ record: { endStep, lost } }: { record: MessageRecord }) {
-  if (!Number.isFinite(endStep)) return <span className={styles.none}>on its way</span>
+  if (!Number.isFinite(endStep)) return <span className={styles.none}>in flight</span>
   return (
     <>
-      <ToStep step={endStep} what={lost === undefined ? 'arrives' : 'is lost'} />
+      <ToStep
+        step={endStep}
+        what={lost === undefined ? 'where the message arrives' : 'where the message is lost'}
+      />
       {lost !== undefined && <span className={styles.lost}> ✕ lost</span>}
     </>
   )

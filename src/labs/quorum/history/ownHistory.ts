@@ -31,7 +31,7 @@ export function addressOf(history: OwnHistory): string {
   useNotices.getState().show({
     kind: 'info',
     title: 'This history is too large for a link',
-    lines: ['Reloading the page loses it: keep its file.'],
+    lines: ['Keep the original file, because reloading the page will discard the history.'],
   })
   return place
 }
@@ -40,12 +40,12 @@ export function addressOf(history: OwnHistory): string {
 export function historyAt(rest: string): OwnHistory | string | undefined {
   if (rest === '') return undefined
   if (!/^(?:~|%7E)/i.test(rest)) {
-    return kept.get(rest) ?? 'It was too large for the link and went with the page. Open its file again.'
+    return kept.get(rest) ?? 'The history was too large to store in the link. Open its file again.'
   }
   const unpacked = unpack(rest.replace(/^(?:~|%7E)/i, ''), 4 * MOST.characters)
   const { v, name, text, initial } = Object(unpacked.ok ? unpacked.value : {}) as Record<string, unknown>
   const isSound = v === 1 && [name, text, initial].every((one) => typeof one === 'string')
   return isSound
     ? ({ name, text, initial } as OwnHistory)
-    : 'The link is cut off or damaged. Copy it again, or ask for the file.'
+    : 'The link is incomplete or damaged. Copy it again, or ask for the original file.'
 }

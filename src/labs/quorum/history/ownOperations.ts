@@ -117,7 +117,9 @@ export function reasonOf({ operations, verdict }: KeyHistory): string {
     operations.flatMap((one) => (ids.has(one.id) && one.verb === 'get' ? [one.value] : [])),
   )
   const failed = operations.find((one) => one.source.isVoid && one.verb === 'put' && seen.has(one.value))
-  return failed === undefined ? reason : `${reason} The ${failed.asked} of line ${failed.source.line} failed.`
+  return failed === undefined
+    ? reason
+    : `${reason} The operation “${failed.asked}” on line ${failed.source.line} does not count, because it failed.`
 }
 
 /** An operation in one sentence, with its line and its times as they were given. */

@@ -30,7 +30,7 @@ export function useJudging({ text, initial }: HistoryText): {
       event.preventDefault()
       setJudging({
         kind: 'failed',
-        why: event.message || 'The part that judges it cannot be loaded. Check the connection',
+        why: event.message || 'The checker could not be loaded. Check your network connection',
       })
     })
     worker.postMessage({ text, initial } satisfies HistoryText)

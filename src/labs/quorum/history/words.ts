@@ -1,4 +1,6 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
+import { plain } from '../../../engine/kernel/role.ts'
+import { clientName } from '../../../protocols/quorum/words.ts'
 import { cut } from '../words.ts'
 import { type ConflictOperation, conflictOf, type Precedence } from './conflict.ts'
 import type { HistoryOperation, Standing } from './operations.ts'
@@ -8,27 +10,27 @@ const LONGEST = 14
 
 const textOf = ({ value, valueText }: Named) => cut(valueText ?? value ?? 'NIL', LONGEST)
 
+const clientText = ({ client }: Named) => plain(clientName(cut(client, LONGEST)))
+
 type Named = Pick<ConflictOperation, 'client' | 'verb' | 'place' | 'value' | 'valueText'>
 
 /**
- * An operation in a sentence: "writer's put(1)", "bob's get", "bob's 2nd get". Where nobody has counted, and the sentence
- * speaks of earlier gets of the same client, "bob's later get", "bob's last get".
+ * An operation in a sentence: "the write of 1 by client alice", "the 2nd read by client bob". If the reads are not numbered and the
+ * sentence mentions earlier reads of the same client: "the later read by client bob", "the last read by client bob".
  */
 function nameOf(one: Named, ...earlier: readonly Named[]): string {
-  const owner = `${cut(one.client, LONGEST)}'s`
-  if (one.verb === 'put') return `${owner} put(${textOf(one)})`
-  if (one.place !== undefined) return `${owner} ${one.place} get`
-  const gets = earlier.filter(({ client, verb }) => verb === 'get' && client === one.client).length
-  return `${owner} ${gets === 0 ? '' : gets === 1 ? 'later ' : 'last '}get`
+  const client = clientText(one)
+  if (one.verb === 'put') return `the write of ${textOf(one)} by ${client}`
+  if (one.place !== undefined) return `the ${one.place} read by ${client}`
+  const gets = earlier.filter((other) => other.verb === 'get' && other.client === one.client).length
+  return `the ${gets === 0 ? '' : gets === 1 ? 'later ' : 'last '}read by ${client}`
 }
 
-/** Which get it is has just been said; without its place, the name is said again. */
-const again = ({ place }: Named, name: string) => (place === undefined ? name : 'it')
+/** "the write of 1 by client alice completed", "the read by client bob returned 1". */
+const done = (one: Named) =>
+  one.verb === 'put' ? `${nameOf(one)} completed` : `${nameOf(one)} returned ${textOf(one)}`
 
-/** "writer's put(1) returned", "alice's get returned 1". */
-const done = (one: Named) => `${nameOf(one)} returned${answerOf(one)}`
-
-const answerOf = (one: Named) => (one.verb === 'put' ? '' : ` ${textOf(one)}`)
+const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 
 /** Why no order explains the operations of a violation. */
 export function whyText(violation: readonly OperationId[], operations: readonly HistoryOperation[]): string {
@@ -44,42 +46,42 @@ export function violationText(operations: readonly ConflictOperation[]): string 
   const conflict = conflictOf(operations)
   switch (conflict?.kind) {
     case 'invented':
-      return `${done(conflict.get)}, which nobody had put.`
+      return `${capitalize(done(conflict.get))}, but no client wrote that value.`
     case 'early':
-      return `${done(conflict.get)} before ${nameOf(conflict.put)} began.`
+      return `${capitalize(done(conflict.get))} before ${nameOf(conflict.put)} had even begun.`
     case 'nil': {
       const get = nameOf(conflict.get, conflict.done)
-      return `${done(conflict.done)} before ${get} began. Yet ${again(conflict.get, get)} answered ${textOf(conflict.get)}.`
+      return `${capitalize(done(conflict.done))} before ${get} began. Yet the later read returned the older value ${textOf(conflict.get)}.`
     }
     case 'crossed':
       return crossedText(conflict.one, conflict.other)
     case undefined:
-      return `No order of these ${operations.length} operations, each at an instant within its interval, explains every answer.`
+      return `The marked operations cannot be linearized: in every order that respects their call and return times, at least one returns a wrong result.`
   }
 }
 
 function crossedText(one: Precedence, other: Precedence): string {
   if (one.next === other.done) return between(one, other)
   if (other.next === one.done) return between(other, one)
-  return `${firstOf(one)} ${firstOf(other)}`
+  return `${firstOf(one)} ${firstOf(other)} Both cannot be true.`
 }
 
 /** One operation stands between two of another value, the last of which is a get. */
 function between({ done: before, next: middle }: Precedence, { next: last }: Precedence): string {
   const get = nameOf(last, before, middle)
-  return `${done(before)} before ${nameOf(middle, before)} began, which returned${answerOf(middle)} before ${get} began. Yet ${again(last, get)} answered ${textOf(last)}.`
+  return `The value ${textOf(middle)} replaced ${textOf(last)}, because ${done(before)} before ${nameOf(middle, before)} began. Yet ${get} began after both and returned ${textOf(last)}.`
 }
 
-/** Of two values, which one was there first: "a's get → 1 returned before a's get → 2 began: 1 was there before 2." */
+/** Says which of two values came first, and why. */
 function firstOf({ done: before, next }: Precedence): string {
-  const call = (one: Named) => (one.verb === 'put' ? nameOf(one) : `${nameOf(one)} → ${textOf(one)}`)
-  return `${call(before)} returned before ${call(next)} began: ${textOf(before)} was there before ${textOf(next)}.`
+  const later = next.verb === 'put' ? nameOf(next) : `a read of ${textOf(next)} by ${clientText(next)}`
+  return `The value ${textOf(before)} must be older than ${textOf(next)}, because ${done(before)} before ${later} began.`
 }
 
 /** An operation with its steps, for those who do not see its interval: "bob: get → NIL, called in step 10, returned in step 16". */
 export function intervalText(one: HistoryOperation, standing: Standing): string {
   const asked = `${one.client}: ${standing === 'ok' || standing === 'unknown' ? one.label : one.asked}`
-  if (standing === 'future') return `${asked}, to be called in step ${one.call}`
-  if (standing === 'pending') return `${asked}, called in step ${one.call}, pending`
-  return `${asked}, called in step ${one.call}, returned in step ${one.end}`
+  if (standing === 'future') return `${asked}, will be called at step ${one.call}`
+  if (standing === 'pending') return `${asked}, called at step ${one.call}, still pending`
+  return `${asked}, called at step ${one.call}, returned at step ${one.end}`
 }

@@ -5,9 +5,9 @@ import { treeMarks } from './treeMarks.ts'
 import { fullText, spentText } from './words.ts'
 
 const OUTCOMES = {
-  same: '✓ the same',
+  same: '✓ equal',
   different: '≠ different',
-  asked: 'on its way',
+  asked: 'in flight',
   unseen: 'not compared',
 } as const
 
@@ -17,8 +17,8 @@ export function ComparisonTable({ shown }: { shown: ShownComparison }) {
   const ordered = nodes.toSorted((a, b) => levelOf(a.path) - levelOf(b.path) || (a.path < b.path ? -1 : 1))
   return (
     <TwinTable
-      caption={`${shown.by} and ${shown.other} compared: ${spentText(shown)}, ${fullText(shown)}`}
-      titles={['node', shown.by, shown.other, 'outcome', 'keys']}
+      caption={`Merkle trees of ${shown.by} and ${shown.other}. ${spentText(shown)}, ${fullText(shown)}`}
+      titles={['Tree node', shown.by, shown.other, 'Result', 'Keys']}
     >
       {ordered.map(({ path, outcome }) => (
         <tr key={path}>

@@ -71,7 +71,7 @@ function Node({ node: { path, at, outcome, hash }, radius }: { node: TreeNode; r
       data-tree-node={path}
       data-outcome={outcome}
     >
-      <title>{`${path}: ${hash ?? 'not known yet'}`}</title>
+      <title>{`Hash of tree node ${path}: ${hash ?? 'not known yet'}`}</title>
       <circle className={styles.disc} r={outcome === 'unseen' ? radius * 0.7 : radius} />
       {outcome === 'same' && (
         <path className={styles.sign} d={`M${-arm} 0l${arm * 0.7} ${arm * 0.75}L${arm} ${-arm * 0.8}`} />

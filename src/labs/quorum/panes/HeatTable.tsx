@@ -23,7 +23,7 @@ export function HeatTable({ n, w, r }: { n: number; w: number; r: number }) {
             </th>
           ))}
           <th scope="col" className={styles.margin}>
-            put survives
+            Writes tolerate
           </th>
         </tr>
       </thead>
@@ -41,7 +41,7 @@ export function HeatTable({ n, w, r }: { n: number; w: number; r: number }) {
                     className={`${styles.cell} ${probability > 0 ? styles.risky : ''} ${isChosen ? styles.chosen : ''}`}
                     style={{ '--chance': probability } as CSSProperties}
                     aria-pressed={isChosen}
-                    aria-label={`W = ${row}, R = ${column}: a get misses the last put in ${percentText(probability)} of cases`}
+                    aria-label={`W = ${row}, R = ${column}: the chance of a stale read is ${percentText(probability)}`}
                     onClick={() => editScenario('W and R', (old) => withQuorums(old, { w: row, r: column }))}
                   >
                     {probability === 0 ? '✓' : percentText(probability)}
@@ -54,7 +54,7 @@ export function HeatTable({ n, w, r }: { n: number; w: number; r: number }) {
         ))}
         <tr>
           <th scope="row" className={styles.margin}>
-            get survives
+            Reads tolerate
           </th>
           {columns.map((column) => (
             <Survives key={column} what="get" count={survives(n, column)} />
@@ -68,13 +68,14 @@ export function HeatTable({ n, w, r }: { n: number; w: number; r: number }) {
 
 /** How many replicas may be down. */
 function Survives({ what, count }: { what: 'put' | 'get'; count: number }) {
+  const operations = what === 'put' ? 'Writes' : 'Reads'
   const text =
     count === 0
-      ? `a ${what} needs every replica`
-      : `a ${what} still works with ${counted(count, 'replica')} down`
+      ? `${operations} need every replica to be up`
+      : `${operations} still succeed with ${counted(count, 'replica')} down`
   return (
     <td className={styles.margin} title={text} aria-label={text}>
-      {count} <span>✕</span>
+      {count} down
     </td>
   )
 }

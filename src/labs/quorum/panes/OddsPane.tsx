@@ -14,17 +14,17 @@ export function OddsPane() {
   const { n, w, r, scheme } = config
   const why = whyNoChances(scheme)
   return (
-    <section className={styles.pane} aria-label="Chance that a get misses the last put">
+    <section className={styles.pane} aria-label="Chance of a stale read">
       <header className={styles.head}>
-        <h2>Chance a get misses the last put</h2>
-        <span>{why === undefined ? 'if only W have it' : 'not shown'}</span>
+        <h2>Chance of a stale read</h2>
+        <span>{why === undefined ? 'if only W replicas are written' : 'not applicable'}</span>
       </header>
       {why === undefined ? (
         <>
           <div className={styles.table}>
             <HeatTable n={n} w={w} r={r} />
             <p className={styles.caption}>{missText(n, w, r)}</p>
-            <p className={`${styles.caption} ${styles.more}`}>curves over time: scroll down</p>
+            <p className={`${styles.caption} ${styles.more}`}>Scroll down for charts over time</p>
           </div>
           <Plots config={config} network={scenario.network} />
         </>

@@ -88,7 +88,7 @@ function Replica({ name, state, focus }: { name: Name; state: ReplicaState; focu
       {listed.map((key) => {
         const copy = after[key] as Copy
         return (
-          <Field key={key} title={`copy of ${cut(key, 8)}`} name={`copy ${key}`}>
+          <Field key={key} title={`Key ${cut(key, 8)}`} name={`copy ${key}`}>
             {isChanged(key) ? (
               <>
                 <Diff before={cut(valueText(before[key]), 10)} after={cut(valueText(copy), 14)} />
@@ -109,8 +109,8 @@ function Replica({ name, state, focus }: { name: Name; state: ReplicaState; focu
         </Field>
       )}
       {keys.length === 0 && (
-        <Field title="stores" name="copies">
-          <span className={pane.none}>nothing</span>
+        <Field title="Stored keys" name="copies">
+          <span className={pane.none}>none</span>
         </Field>
       )}
       {listed.flatMap((key) =>
@@ -124,17 +124,17 @@ function Replica({ name, state, focus }: { name: Name; state: ReplicaState; focu
             )),
       )}
       {state.hints.slice(0, MOST).map(({ home, key, copy, tries }) => (
-        <Field key={`${home} ${key}`} title={`hint for ${cut(home, 6)}`} name={`hint ${home}`}>
+        <Field key={`${home} ${key}`} title={`Hint for ${cut(home, 6)}`} name={`hint ${home}`}>
           <b>
             {cut(key, 8)}: {cut(valueText(copy), 10)}
           </b>
           <small className={pane.none}>
-            {tries === 0 ? 'not offered yet' : `offered ${counted(tries, 'time')}`}
+            {tries === 0 ? 'not sent yet' : `sent ${counted(tries, 'time')}`}
           </small>
         </Field>
       ))}
       {state.refusing > 0 && (
-        <Field title="refuses" name="refusing">
+        <Field title="Will refuse" name="refusing">
           <span>its next {state.refusing === 1 ? 'write' : counted(state.refusing, 'write')}</span>
         </Field>
       )}
@@ -152,12 +152,12 @@ function Client({ state, frame }: { state: ClientState; frame: Frame<unknown> })
         </Field>
       ))}
       {listed.length === 0 && (
-        <Field title="operations" name="operations">
+        <Field title="Operations" name="operations">
           <span className={pane.none}>none</span>
         </Field>
       )}
       {state.skew_us !== 0 && (
-        <Field title="its clock" name="clock">
+        <Field title="Clock" name="clock">
           {Math.abs(state.skew_us) / 1000} ms {state.skew_us > 0 ? 'ahead' : 'behind'}
         </Field>
       )}
@@ -181,7 +181,7 @@ function Outcome({ one, frame }: { one: PutState | GetState; frame: Frame<unknow
           ? `stale: ${whereText(missed)}`
           : isPut
             ? `${cut(one.value, 10)}, ${counted(have, 'ack')}`
-            : counted(have, 'answer')}
+            : counted(have, 'response')}
       </small>
     </>
   )

@@ -29,7 +29,7 @@ export function SizesPane() {
   const { on, text, kept } = promiseOf(config, conditionsOf(scenario))
   const met = scheme === 'quorum' ? overlapOutcome(frame, shownOf(frame), kept) : undefined
   return (
-    <section className={styles.pane} aria-label="Sizes of the quorums">
+    <section className={styles.pane} aria-label="Quorum sizes">
       <Slider
         letter="N"
         words="replicas"
@@ -63,14 +63,14 @@ function Quorums({ config: { n, w, r } }: { config: QuorumConfig }) {
     <>
       <Slider
         letter="W"
-        words="acks per put"
+        words="write quorum"
         value={w}
         max={n}
         onChange={(to) => editScenario('W', (old) => withQuorums(old, { w: to }))}
       />
       <Slider
         letter="R"
-        words="answers per get"
+        words="read quorum"
         value={r}
         max={n}
         onChange={(to) => editScenario('R', (old) => withQuorums(old, { r: to }))}
@@ -84,11 +84,13 @@ function Followers({ config }: { config: QuorumConfig }) {
   return (
     <Slider
       letter="F"
-      words="followers first"
+      words="follower acks"
       min={0}
       value={followersFirst(config)}
       max={config.n - 1}
-      onChange={(to) => editScenario('the followers', (old) => withQuorums(old, { ackAfter: to }))}
+      onChange={(to) =>
+        editScenario('the number of follower acks', (old) => withQuorums(old, { ackAfter: to }))
+      }
     />
   )
 }

@@ -12,9 +12,9 @@ const LIST = new Intl.ListFormat('en-GB')
 export function conditionsOf({ config, actions }: Pick<Scenario, 'config' | 'actions'>): string[] {
   const { sloppy, unreachable } = config as QuorumConfig
   return [
-    ...(sloppy ? ['no stand-in acks'] : []),
-    ...(unreachable === 'answerLocal' ? ['puts reach W and gets reach R'] : []),
-    ...(actions.some(({ do: verb }) => verb === 'wipe') ? ['no copy is lost'] : []),
+    ...(sloppy ? ['no fallback node is used'] : []),
+    ...(unreachable === 'answerLocal' ? ['every operation reaches its quorum'] : []),
+    ...(actions.some(({ do: verb }) => verb === 'wipe') ? ['no replica loses its disk'] : []),
   ]
 }
 
@@ -22,10 +22,10 @@ export function conditionsOf({ config, actions }: Pick<Scenario, 'config' | 'act
 export function verdictText(n: number, w: number, r: number, conditions: readonly string[] = []): string {
   const shared = w + r - n
   if (shared > 0 && conditions.length > 0)
-    return `W + R > N: a get meets the last put, as long as ${LIST.format(conditions)}.`
+    return `W + R > N: reads see the latest write if ${LIST.format(conditions)}.`
   if (shared > 0)
-    return `W + R > N: a get always meets the last put, here in at least ${counted(shared, 'replica')}.`
-  return 'W + R ≤ N: a get can miss the last put; its read set can lie apart.'
+    return `W + R > N: read and write quorums overlap in at least ${counted(shared, 'replica')}.`
+  return 'W + R ≤ N: the quorums need not overlap, so a read can be stale.'
 }
 
 /** Where the chance of the chosen sizes comes from: the pairs of sets as counted, and the formula. */
@@ -33,7 +33,7 @@ export function missText(n: number, w: number, r: number): string {
   const chance = percentText(missProbability(n, w, r))
   if (n > COUNTED) return `C(N − W, R) / C(N, R) = C(${n - w}, ${r}) / C(${n}, ${r}) = ${chance}`
   const { pairs, apart } = countPairs(n, w, r)
-  return `${apart.toLocaleString('en')} of ${pairs.toLocaleString('en')} pairs of sets are apart = C(${n - w}, ${r}) / C(${n}, ${r}) = ${chance}`
+  return `No overlap in ${apart.toLocaleString('en')} of ${pairs.toLocaleString('en')} quorum pairs: C(${n - w}, ${r}) / C(${n}, ${r}) = ${chance}`
 }
 
 /** A chance in whole percent; less than half of one is not nothing. */

@@ -28,8 +28,8 @@ export function promiseOf(sizes: Sizes, conditions: readonly string[] = []): Siz
   const { scheme, n, w, r } = sizes
   if (scheme === 'leader') return leaderPromise(n, followersFirst(sizes))
   if (scheme === 'everyone') {
-    const text = 'Nobody orders updates: W and R say how long a put and a get wait, not what a get returns.'
-    return { on: 'no order', text, kept: false }
+    const text = 'Writes have no versions, so quorums cannot guarantee the latest value.'
+    return { on: 'No order', text, kept: false }
   }
   const kept = w + r > n
   return { on: `${w} + ${r} ${kept ? '>' : '≤'} ${n}`, text: verdictText(n, w, r, conditions), kept }
@@ -76,13 +76,13 @@ export function formatOverlapOutcome(outcome: OverlapOutcome): string {
   const value = cut(outcome.value, LETTERS)
   switch (outcome.kind) {
     case 'putNotOk':
-      return `W + R > N speaks of puts that return ok; put(${value}) did not.`
+      return `W + R > N covers only successful writes, and the write of ${value} failed.`
     case 'overlap':
-      return `W + R ≤ N: a get could miss put(${value}), but ${who(outcome.replies)} had acked it.`
+      return `W + R ≤ N, but this time the quorums happen to overlap in ${who(outcome.replies)}.`
     case 'disjointButFresh':
-      return `W + R ≤ N: the sets lie apart, but ${who(outcome.replies)} had ${value} all the same.`
+      return `W + R ≤ N: no overlap, but ${who(outcome.replies)} received the value ${value} in time.`
     case 'disjoint':
-      return `W + R ≤ N: the sets of put(${value}) and this get lie apart.`
+      return `W + R ≤ N: this read quorum does not overlap the write quorum of ${value}.`
   }
 }
 
@@ -97,21 +97,21 @@ const isPut = ({ description }: Operation) => (description as Asked).do === 'put
 function leaderPromise(n: number, followers: number): SizesPromise {
   const on = `F = ${followers}`
   if (followers > 0) {
-    const text = `An answered put is on ${followers + 1} of ${counted(n, 'replica')}: the leader can crash, and the put is not lost.`
+    const text = `A completed write is on at least ${followers + 1} of ${counted(n, 'replica')}, so it survives a leader crash.`
     return { on, text, kept: true }
   }
   const text =
     n === 1
-      ? 'There is no follower: while the leader is down, nobody has its puts.'
-      : 'The leader answers before it forwards a put: where it crashes between the two, the put can be lost.'
+      ? 'There are no followers, so the data is unavailable if the leader crashes.'
+      : 'The leader replies before it replicates a write, so a crash can lose the write.'
   return { on, text, kept: false }
 }
 
 /** Why the chances of a stale get are not shown; undefined where they are. */
 export function whyNoChances(scheme: QuorumConfig['scheme']): string | undefined {
   if (scheme === 'leader')
-    return 'Such chances come from write sets and read sets that may lie apart. Here the leader orders all puts of a key and answers all its gets, so that there are no such sets.'
+    return 'This table applies only to quorums. Here the leader handles every read and write of a key, so there are no read or write quorums.'
   if (scheme === 'everyone')
-    return 'Such chances take it that a get tells the newest of its R answers. Here updates have no order, so that no answer is the newest.'
+    return 'This table assumes that a read picks the newest of its R responses. Here writes have no versions, so a read cannot tell which is newest.'
   return undefined
 }

@@ -181,7 +181,7 @@ export function formatAge(age: Age | undefined): string {
     case undefined:
       return ''
     case 'missing':
-      return 'nothing'
+      return 'no value'
     case 'old':
       return 'old'
     case 'partial':

@@ -78,17 +78,16 @@ export function staleText(get: ShownGet, missed: MissedPut): string {
   const { value, acks, returnedStep, isDropped } = missed
   const answer = valueText(get.copy ?? undefined)
   if (isDropped)
-    return `The put of ${value} returned ok at step ${returnedStep}, before this get began. But by its timestamp it is older than ${answer}, so replicas keep ${answer}.`
+    return `The write of ${value} completed at step ${returnedStep}, before this read began. The replicas discarded it, because ${answer} has a later timestamp.`
   const answered = get.answers.map(({ from }) => from)
-  const took =
-    answered.length === 1 ? `the answer of ${answered[0]} alone` : `the answers of ${listed(answered)}`
-  const has = acks.length === 1 ? 'has' : 'have'
-  return `${listed(acks)} ${has} ${value}, whose put returned ok at step ${returnedStep}. This get began later and took ${took}: ${answer}.`
+  const lost = answered.filter((name) => acks.includes(name))
+  const reason = lost.length > 0 ? `but ${listed(lost)} had lost the value` : 'which did not have the value'
+  return `The write of ${value} completed on ${listed(acks)} at step ${returnedStep}. This later read used only ${listed(answered)}, ${reason}.`
 }
 
-/** The same in a few words: where the value is that the get has missed. */
-export const whereText = ({ value, acks, isDropped }: MissedPut): string =>
-  isDropped ? `${value} has an older timestamp` : `${value} is on ${listed(acks)}`
+/** The same in a few words. */
+export const whereText = ({ value, isDropped }: MissedPut): string =>
+  isDropped ? `${value} has an older timestamp` : `missed the write of ${value}`
 
 /** More names than these are counted. */
 const MOST = 3

@@ -14,9 +14,9 @@ export interface Standing {
 
 export const STANDING_LABELS: Readonly<Record<Standing['kind'], string>> = {
   notAsked: 'not asked',
-  messageLost: 'not heard',
+  messageLost: 'no reply',
   answeredLate: 'too late',
-  updatedSince: 'now new',
+  updatedSince: 'updated',
 }
 
 const UPDATED_SINCE: Standing = { kind: 'updatedSince', isMissed: false }

@@ -1,12 +1,12 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Judgement } from '../../../protocols/quorum/judgement.ts'
 import type { Asked } from '../../../protocols/quorum/messages.ts'
-import { cut, ordinal } from '../words.ts'
+import { cut } from '../words.ts'
 
 /** Letters of a key that have room beside a check. */
 const KEY = 6
 /** Letters that have room where two checks stand beside each other: no check changes its place when it is violated. */
-const LETTERS = 17
+const LETTERS = 18
 
 /**
  * What a check says in place of its name while it is violated: which gets it is about, counted from the start of the
@@ -21,13 +21,15 @@ export function violationText(
 ): string | undefined {
   switch (property) {
     case 'FreshReads':
-      return ofGets(violatingGets(property, frame), 'stale')
+      return ofGets(violatingGets(property, frame), 'Stale')
     case 'SetsOverlap':
-      return ofGets(violatingGets(property, frame), 'apart', 'Sets apart')
+      return ofGets(violatingGets(property, frame), 'No overlap')
     case 'NoInventedValues':
-      return ofGets(violatingGets(property, frame), 'invented')
+      return ofGets(violatingGets(property, frame), 'Returned a value never written')
     case 'EveryPutOnWReplicas':
-      return where.length === 1 ? `${cut(String(where[0]), KEY)} on too few` : 'Keys on too few'
+      return where.length === 1
+        ? `Key ${cut(String(where[0]), KEY)} is on too few replicas`
+        : 'Keys are on too few replicas'
     case 'Linearizable':
       return 'Not linearizable'
     default:
@@ -49,15 +51,10 @@ export function violatingGets(
   })
 }
 
-/** "Stale: 1st get", "Stale: 1st, 2nd", "3 gets stale": the first that has room. */
-function ofGets(
-  positions: readonly number[],
-  word: string,
-  head = `${word.charAt(0).toUpperCase()}${word.slice(1)}`,
-): string | undefined {
-  const wrong = positions.map((position) => ordinal(position))
-  if (wrong.length === 0) return undefined
-  const names = `${head}: ${wrong.join(', ')}`
-  const fitting = [...(wrong.length === 1 ? [`${names} get`] : []), names]
-  return fitting.find((text) => text.length <= LETTERS) ?? `${wrong.length} gets ${word}`
+/** "Stale: read 1", "Stale: reads 1, 2", or "Stale: 3 reads" if the list does not fit. */
+function ofGets(positions: readonly number[], head: string): string | undefined {
+  if (positions.length === 0) return undefined
+  if (positions.length === 1) return `${head}: read ${positions[0]}`
+  const list = `${head}: reads ${positions.join(', ')}`
+  return list.length <= LETTERS ? list : `${head}: ${positions.length} reads`
 }

@@ -15,24 +15,24 @@ export function Plots({ config, network }: { config: QuorumConfig; network: Netw
   const drawn = useCurves({ n, w, r, legs })
   const { href, exact } = measuredElsewhere(config, legs)
   return (
-    <section className={styles.plots} aria-label="How soon gets are answered, and fresh">
+    <section className={styles.plots} aria-label="Read latency and freshness over time">
       <div className={styles.pair} data-plots={drawn === undefined ? 'empty' : sizesOf(drawn.asked)}>
         <figure>
           <figcaption>
-            <b>Gets answered</b> within t ms
+            <b>Reads done</b> within t ms
           </figcaption>
           <Chart picture={answeredPicture(drawn)} height={HEIGHT_px} small />
         </figure>
         <figure>
           <figcaption>
-            <b>Fresh gets</b> t ms after a put
+            <b>Fresh reads</b> t ms after a write
           </figcaption>
           <Chart picture={freshPicture(drawn)} height={HEIGHT_px} small />
         </figure>
       </div>
       <p className={styles.note}>
-        Without loss or crash. <a href={href}>Measure in Experiments</a>
-        {!exact && ' (exponential)'}
+        Assumes no failures. <a href={href}>Open in Experiments</a>
+        {!exact && ' (with exponential delays)'}
       </p>
     </section>
   )

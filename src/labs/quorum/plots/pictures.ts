@@ -3,10 +3,10 @@ import type { CurvePoints } from './curves.ts'
 import type { Drawn } from './useCurves.ts'
 
 /** A little more than 1, so that names have room above curves that reach it. */
-const SHARE: ChartAxis = { label: 'share of gets', scale: 'linear', from: 0, to: 1.12, written: [0, 1] }
+const SHARE: ChartAxis = { label: 'Fraction of reads', scale: 'linear', from: 0, to: 1.12, written: [0, 1] }
 
 const time = (end_ms: number | undefined): ChartAxis => ({
-  label: 't, ms',
+  label: 't (ms)',
   scale: 'linear',
   from: 0,
   to: end_ms ?? 30,
@@ -36,12 +36,12 @@ export function answeredPicture(drawn: Drawn | undefined): Picture {
         : { ...now, name: `R = ${own.r}`, points },
     )
   }
-  return { title: 'Gets answered within t ms', x: time(answered?.end_ms), y: SHARE, curves }
+  return { title: 'Reads completed within t ms', x: time(answered?.end_ms), y: SHARE, curves }
 }
 
 /** How many gets that start t after a put has returned are fresh. Axes alone where nothing is drawn yet. */
 export function freshPicture(drawn: Drawn | undefined): Picture {
-  const title = 'Fresh gets t ms after a put'
+  const title = 'Fresh reads t ms after a write'
   const { fresh } = drawn?.curves ?? {}
   if (drawn === undefined || fresh === undefined) return { title, x: time(undefined), y: SHARE, curves: [] }
   const { n, w, r } = drawn.asked

@@ -18,8 +18,8 @@ export function applyUpdate(
   ctx.explain?.({
     line: 'apply.store',
     says: isSameCopy(old, copy)
-      ? say`${node(ctx.self)} applies ${valueText(copy)} to ${key(k)} once more`
-      : say`${node(ctx.self)} changes its copy of ${key(k)} ${change(`from ${valueText(old)} to ${valueText(copy)}`)}, the update that arrives last`,
+      ? say`Replica ${node(ctx.self)} applies the same update to ${key(k)} again, so the value stays ${valueText(copy)}`
+      : say`Replica ${node(ctx.self)} applies updates in arrival order, so it changes ${key(k)} ${change(`from ${valueText(old)} to ${valueText(copy)}`)}`,
   })
 }
 
@@ -32,16 +32,16 @@ export const EVERYONE_LISTING: readonly Procedure[] = [
       { id: 'put.send', indent: 1, text: 'send update(k, v) to all N' },
       { id: 'put.wait', indent: 1, text: 'wait for W acks' },
       { id: 'put.ok', indent: 1, text: 'return ok' },
-      { id: 'put.failed', indent: 1, text: 'if more than N − W refuse: fail' },
-      { id: 'put.timeout', indent: 1, text: 'on timeout: unavailable' },
+      { id: 'put.failed', indent: 1, text: 'if over N − W refuse: fail' },
+      { id: 'put.timeout', indent: 1, text: 'on timeout: return unavailable' },
     ],
   },
   {
     name: 'apply',
     signature: 'replica.update(k, v)',
     lines: [
-      { id: 'write.refuse', indent: 1, text: 'if refusing > 0: return refused' },
-      { id: 'apply.store', indent: 1, text: 'copy[k] = v' },
+      { id: 'write.refuse', indent: 1, text: 'if write fails: return refused' },
+      { id: 'apply.store', indent: 1, text: 'store[k] = v' },
       { id: 'write.ack', indent: 1, text: 'return ack' },
     ],
   },
@@ -50,15 +50,15 @@ export const EVERYONE_LISTING: readonly Procedure[] = [
     signature: 'client.get(k)',
     lines: [
       { id: 'get.send', indent: 1, text: 'send read(k) to replicas' },
-      { id: 'get.wait', indent: 1, text: 'wait for R answers' },
-      { id: 'get.return', indent: 1, text: 'return the first answer' },
-      { id: 'get.timeout', indent: 1, text: 'on timeout: ask the others, once' },
-      { id: 'get.unavailable', indent: 1, text: 'then: unavailable' },
+      { id: 'get.wait', indent: 1, text: 'wait for R responses' },
+      { id: 'get.return', indent: 1, text: 'return the first response' },
+      { id: 'get.timeout', indent: 1, text: 'on timeout: ask remaining replicas' },
+      { id: 'get.unavailable', indent: 1, text: 'on last timeout: return unavailable' },
     ],
   },
   {
     name: 'read',
     signature: 'replica.read(k)',
-    lines: [{ id: 'read.return', indent: 1, text: 'return copy[k]' }],
+    lines: [{ id: 'read.return', indent: 1, text: 'return store[k]' }],
   },
 ]

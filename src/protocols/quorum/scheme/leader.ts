@@ -11,7 +11,7 @@ import { milestones } from '../milestones.ts'
 import type { Quorum } from '../quorum.ts'
 import { refuseNext, refuses, wipe } from '../replica.ts'
 import { type Copy, duplicate, isNewer, newest } from '../versions.ts'
-import { counted } from '../words.ts'
+import { clientName, counted } from '../words.ts'
 import type { Entry, KeyOrder, Request } from './messages.ts'
 import { adoptTerm, followersOf, forward, orderOf, type ReplicaContext } from './order.ts'
 import { collect, collected, takeOver } from './takeOver.ts'
@@ -64,8 +64,8 @@ function requested(n: ReplicaState, message: Request, from: Name, quorum: Quorum
   if (isOld) {
     ctx.send(from, { kind: 'deposed', operation, key: k, term: order.term })
     ctx.explain?.({
-      says: say`${node(ctx.self)} knows of the later term ${order.term}`,
-      sends: say`tells ${node(from)} so`,
+      says: say`Replica ${node(ctx.self)} rejects the request, because term ${term} is over`,
+      sends: say`tells ${clientName(from)} that the current term is ${order.term}`,
     })
     return
   }
@@ -84,6 +84,7 @@ function serve(
   from: Name,
   quorum: Quorum,
   ctx: ReplicaContext,
+  wasQueued = false,
 ): void {
   if (put === undefined) {
     const copy = newest([n.copies[k]])
@@ -91,8 +92,10 @@ function serve(
     ctx.explain?.({
       line: 'lead.reply',
       value: valueText(copy),
-      says: say`${node(ctx.self)} has ${valueText(copy)} under ${key(k)}`,
-      sends: say`answers ${call(valueText(copy))} to ${node(from)}`,
+      ...(wasQueued
+        ? {}
+        : { says: say`The leader ${node(ctx.self)} reads the value ${valueText(copy)} for ${key(k)}` }),
+      sends: say`responds to ${clientName(from)} with ${call(valueText(copy))}`,
     })
     return
   }
@@ -100,7 +103,7 @@ function serve(
   if (order.seen.includes(name)) {
     ctx.explain?.({
       line: 'lead.if',
-      says: say`${node(ctx.self)} has put ${put.value} into the order already`,
+      says: say`The leader ${node(ctx.self)} ignores a duplicate request to write the value ${put.value}`,
     })
     return
   }
@@ -110,7 +113,7 @@ function serve(
   const copy: Copy = { value: put.value, version }
   if (refuses(n, k, copy, ctx)) {
     ctx.send(from, { kind: 'refused', operation })
-    ctx.explain?.({ sends: say`sends ${call('refused')} to ${node(from)}` })
+    ctx.explain?.({ sends: say`replies ${call('refused')} to ${clientName(from)}` })
     return
   }
   const entry: Entry = {
@@ -125,7 +128,7 @@ function serve(
     forward(order, entry, k, followersOf(k, ctx.self as Name, quorum), ctx)
     order.entries.push(entry)
     ctx.explain?.({
-      says: say`${node(ctx.self)} gives ${put.value} place ${order.index} in the order of ${key(k)}`,
+      says: say`The leader ${node(ctx.self)} orders the value ${put.value} as write number ${order.index} of ${key(k)}`,
     })
     return
   }
@@ -144,12 +147,12 @@ function answer(n: ReplicaState, order: KeyOrder, entry: Entry, k: string, ctx: 
     n.copies[k] = duplicate(entry.copy)
     ctx.explain?.({
       line: 'lead.apply',
-      says: say`${node(ctx.self)} changes its copy of ${key(k)} ${change(`from ${valueText(old)} to ${valueText(entry.copy)}`)}`,
+      says: say`The leader ${node(ctx.self)} updates ${key(k)} ${change(`from ${valueText(old)} to ${valueText(entry.copy)}`)}`,
     })
   } else
     ctx.explain?.({
       line: 'lead.apply',
-      says: say`${node(ctx.self)} knows that followers have ${valueText(entry.copy)}`,
+      says: say`Replica ${node(ctx.self)} now knows that enough followers store the value ${valueText(entry.copy)}`,
     })
   const { operation } = entry
   if (operation === null) return
@@ -158,7 +161,7 @@ function answer(n: ReplicaState, order: KeyOrder, entry: Entry, k: string, ctx: 
   ctx.announce?.({
     line: 'lead.reply',
     value: 'ok',
-    sends: say`answers ${call('ok')} to ${node(entry.client)}`,
+    sends: say`replies ${call('ok')} to ${clientName(entry.client)}`,
     milestone: milestones.ackPut(ctx.self),
   })
 }
@@ -168,6 +171,9 @@ function forwardAll(n: ReplicaState, k: string, quorum: Quorum, ctx: ReplicaCont
   const order = n.orders[k]
   if (order === undefined) return
   const followers = followersOf(k, ctx.self as Name, quorum)
+  ctx.explain?.({
+    says: say`Replica ${node(ctx.self)} starts to replicate the writes that it acknowledged as the leader`,
+  })
   for (const entry of order.entries.filter((one) => !one.forwarded)) forward(order, entry, k, followers, ctx)
 }
 
@@ -185,8 +191,8 @@ function follow(
   if (isOld) {
     ctx.send(from, { kind: 'deposed', key: k, term: order.term })
     ctx.explain?.({
-      says: say`${node(ctx.self)} follows the leader of term ${order.term} and does not take ${valueText(copy)}`,
-      sends: say`tells ${node(from)} so`,
+      says: say`Replica ${node(ctx.self)} rejects the value ${valueText(copy)}, because it comes from the leader of an old term`,
+      sends: say`tells ${node(from)} that the current term is ${order.term}`,
     })
     return
   }
@@ -202,9 +208,9 @@ function follow(
     value: `${valueText(copy)} newer than ${valueText(old)}`,
     outcome: isNews,
     says: isNews
-      ? say`${node(ctx.self)} changes its copy of ${key(k)} ${change(`from ${valueText(old)} to ${valueText(copy)}`)}`
-      : say`${node(ctx.self)} keeps ${valueText(old)} under ${key(k)}`,
-    sends: say`sends ${call('stored')} to ${node(from)}`,
+      ? say`Follower ${node(ctx.self)} updates ${key(k)} ${change(`from ${valueText(old)} to ${valueText(copy)}`)}`
+      : say`Follower ${node(ctx.self)} keeps the value ${valueText(old)} for ${key(k)}, which is already up to date`,
+    sends: say`replies ${call('stored')} to the leader ${node(from)}`,
   })
 }
 
@@ -221,7 +227,9 @@ function stored(
     ({ copy: { version } }) => version.writer === writer && version.seq === seq,
   )
   if (entry === undefined || term !== order.term || entry.acks.includes(from)) {
-    ctx.explain?.({ says: say`${node(ctx.self)} hears again, or late, what ${node(from)} has stored` })
+    ctx.explain?.({
+      says: say`Replica ${node(ctx.self)} ignores a late or duplicate acknowledgment from replica ${node(from)}`,
+    })
     return
   }
   entry.acks.push(from)
@@ -234,16 +242,18 @@ function stored(
       outcome: isEnough,
     })
     if (isEnough) {
+      if (entry.operation !== null)
+        ctx.explain?.({ says: say`Follower ${node(from)} has confirmed the write` })
       answer(n, order, entry, k, ctx)
       if (entry.operation === null) beginToLead(n, order, quorum, ctx)
     } else
       ctx.explain?.({
-        says: say`${node(ctx.self)} learns that ${node(from)} has ${valueText(entry.copy)}, and waits on`,
+        says: say`The leader ${node(ctx.self)} learns that follower ${node(from)} stored the value ${valueText(entry.copy)}. It waits for more followers`,
       })
   } else {
     ctx.explain?.({
       line: 'lead.forward',
-      says: say`${node(ctx.self)} learns that ${node(from)} has ${valueText(entry.copy)}`,
+      says: say`The leader ${node(ctx.self)} learns that follower ${node(from)} also stored the value ${valueText(entry.copy)}. The write is already complete`,
     })
   }
   if (entry.acks.length === quorum.n) order.entries = order.entries.filter((one) => one !== entry)
@@ -258,10 +268,10 @@ function beginToLead(n: ReplicaState, order: KeyOrder, quorum: Quorum, ctx: Repl
   ctx.announce?.({
     line: 'take.lead',
     value: `term ${order.term}`,
-    says: say`${node(ctx.self)} ${change(`leads term ${order.term}`)}`,
+    says: say`It ${change(`becomes the leader of term ${order.term}`)}`,
     milestone: milestones.becomeLeader(ctx.self),
   })
-  for (const { from, request } of waiting) serve(n, order, request, from, quorum, ctx)
+  for (const { from, request } of waiting) serve(n, order, request, from, quorum, ctx, true)
 }
 
 /** A later term has begun: what this leader has not answered yet, it never will. */
@@ -274,14 +284,17 @@ function stepDown(
   ctx: ReplicaContext,
 ): void {
   const order = orderOf(n, k, ctx.self as Name, quorum)
-  const led = order.leads && term > order.term
+  const isNewTerm = term > order.term
+  const led = order.leads && isNewTerm
   adoptTerm(order, k, term, ctx.self as Name, quorum)
   ctx.announce?.({
     line: 'follow.if',
     value: `term ${order.term}`,
     says: led
-      ? say`${node(ctx.self)} learns from ${node(from)} of term ${term} and ${change('steps down')}`
-      : say`${node(ctx.self)} hears from ${node(from)} of term ${term}`,
+      ? say`Replica ${node(ctx.self)} learns from ${node(from)} that term ${term} has begun with a new leader, so it ${change('steps down')}`
+      : isNewTerm
+        ? say`Replica ${node(ctx.self)} learns from ${node(from)} that term ${term} has begun`
+        : say`Replica ${node(ctx.self)} ignores the rejection from ${node(from)}, because it already knows that term ${term} has begun`,
     ...(led ? { milestone: milestones.stepDown(ctx.self) } : {}),
   })
 }

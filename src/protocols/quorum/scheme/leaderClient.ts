@@ -16,7 +16,7 @@ import { leaderMilestones, milestones } from '../milestones.ts'
 import { findOperation, noteReturn } from '../operations.ts'
 import type { Quorum } from '../quorum.ts'
 import { type Copy, duplicate, valuesIn } from '../versions.ts'
-import { replicaNames } from '../words.ts'
+import { replicaNames, theClient } from '../words.ts'
 import type { Request } from './messages.ts'
 import { leaderOf } from './terms.ts'
 
@@ -45,8 +45,8 @@ export function invoke(
   ctx.announce?.({
     line: 'ask.send',
     value: `${leader}, term ${termOf(client, key)}`,
-    says: say`${node(ctx.self)} invokes ${words(op)}`,
-    sends: say`sends it to the leader ${node(leader)}`,
+    says: say`${theClient(ctx.self)} calls ${words(op)}`,
+    sends: say`sends the request to the leader ${node(leader)}`,
     milestone: op.do === 'put' ? milestones.putSent(op.value) : milestones.getSent(ctx.self),
   })
 }
@@ -106,7 +106,7 @@ export function leaderClientOf(
       if (op?.status !== 'pending') {
         ctx.explain?.({
           line: 'ask.return',
-          says: say`${node(ctx.self)} gets ${label(message)} from ${node(from)} for an operation that is over`,
+          says: say`${theClient(ctx.self)} ignores the message ${call(label(message))} from ${node(from)}, because the operation has already ended`,
         })
       } else if (message.kind === 'reply') replied(client, op, message, from as Name, ctx)
       else if (message.kind === 'refused') failed(client, op, from as Name, ctx)
@@ -131,11 +131,11 @@ function replied(
   else op.answers.push({ from, copy: copy && duplicate(copy) })
   finish(client, op, 'ok', copy, ctx)
   const outcome = op.do === 'put' ? 'returns ok' : `returns ${valueText(copy)}`
-  const where = op.do === 'put' ? say`, which is on ${replicaNames(acks)}` : []
+  const where = op.do === 'put' ? say`. The write is confirmed on ${replicaNames(acks)}` : []
   ctx.announce?.({
     line: 'ask.return',
     value: op.do === 'put' ? 'ok' : valueText(copy),
-    says: say`${node(ctx.self)} hears from the leader ${node(from)}: ${words(op)} ${change(outcome)}${where}`,
+    says: say`${theClient(ctx.self)} receives the reply of the leader ${node(from)}, so ${words(op)} ${change(outcome)}${where}`,
     milestone:
       op.do === 'put'
         ? milestones.putOkViaLeader(op.value, acks.length)
@@ -148,7 +148,7 @@ function failed(client: ClientState, op: PutState | GetState, from: Name, ctx: C
   ctx.announce?.({
     line: 'ask.return',
     value: 'refused',
-    says: say`${node(ctx.self)} learns that the leader ${node(from)} refused: ${words(op)} ${wrong('fails')}`,
+    says: say`${theClient(ctx.self)} learns that the leader ${node(from)} refused the write, so ${words(op)} ${wrong('fails')}`,
     milestone: op.do === 'put' ? milestones.putFailed(op.value) : milestones.getFailed(op.key),
   })
 }
@@ -164,8 +164,8 @@ function askAgain(
   ctx.explain?.({
     line: 'ask.deposed',
     value: `term ${termOf(client, op.key)}`,
-    says: say`${node(ctx.self)} learns from ${node(from)} that ${change(`${leader} leads`)} term ${termOf(client, op.key)}`,
-    sends: say`sends ${words(op)} to ${node(leader)}`,
+    says: say`${theClient(ctx.self)} learns from ${node(from)} that ${change(`${leader} is the leader`)} of term ${termOf(client, op.key)}`,
+    sends: say`resends ${words(op)} to ${node(leader)}`,
   })
 }
 
@@ -186,8 +186,8 @@ function timedOut(client: ClientState, op: PutState | GetState, quorum: Quorum, 
     ctx.announce?.({
       line: 'ask.timeout',
       value: `term ${term}`,
-      says: say`${node(ctx.self)} hears nothing from ${node(silent)}`,
-      sends: say`asks ${node(next)} to lead ${change(`term ${term}`)}, and to answer ${words(op)}`,
+      says: say`${theClient(ctx.self)} times out waiting for the leader ${node(silent)}`,
+      sends: say`asks replica ${node(next)} to become the leader of ${change(`term ${term}`)} and to handle ${words(op)}`,
       milestone: milestones.requestFailover(next),
     })
     return
@@ -196,7 +196,7 @@ function timedOut(client: ClientState, op: PutState | GetState, quorum: Quorum, 
   ctx.announce?.({
     line: 'ask.timeout',
     value: `term ${term}`,
-    says: say`${node(ctx.self)} hears nothing from ${node(silent)}: ${words(op)} ${wrong('is unavailable')}, and ${node(next)} is asked next time`,
+    says: say`${theClient(ctx.self)} times out waiting for the leader ${node(silent)}, so ${words(op)} ${wrong('is unavailable')}. Its next request will go to ${node(next)}`,
     milestone: op.do === 'put' ? milestones.putUnavailable(op.value) : milestones.getUnavailable(op.key),
   })
 }

@@ -10,29 +10,29 @@ export function leaderListing(ackAfter: number): readonly Procedure[] {
       name: 'ask',
       signature: 'client.put(k, v), get(k)',
       lines: [
-        line('ask.send', 'leader(term).request(k, v, term)'),
+        line('ask.send', 'send request(k, v, term) to leader'),
         line('ask.return', 'return the reply'),
-        line('ask.deposed', 'if a later term exists: ask again'),
-        line('ask.timeout', 'on timeout: term += 1'),
+        line('ask.deposed', 'if term is outdated: retry'),
+        line('ask.timeout', 'on timeout: term += 1 (next leader)'),
       ],
     },
     {
       name: 'lead',
       signature: 'leader.request(k, v, t)',
       lines: [
-        line('lead.if', 'if t < term: return term'),
-        line('write.refuse', 'if refusing > 0: return refused'),
+        line('lead.if', 'if t < term: reject'),
+        line('write.refuse', 'if write fails: return refused'),
         ...(ackAfter === 0
           ? [
-              line('lead.apply', 'copy[k] = (v, term, ++index)'),
-              line('lead.reply', 'return ok, or copy[k]'),
+              line('lead.apply', 'store[k] = (v, term, ++index)'),
+              line('lead.reply', 'return ok (put) or store[k] (get)'),
               line('lead.forward', 'later: forward(k, v) to followers'),
             ]
           : [
-              line('lead.forward', 'forward(k, v, ++index) to others'),
-              line('lead.wait', `wait until ${followers} stored it`),
-              line('lead.apply', 'copy[k] = (v, term, index)'),
-              line('lead.reply', 'return ok, or copy[k]'),
+              line('lead.forward', 'forward(k, v, ++index) to followers'),
+              line('lead.wait', `wait for acks from ${followers}`),
+              line('lead.apply', 'store[k] = (v, term, index)'),
+              line('lead.reply', 'return ok (put) or store[k] (get)'),
             ]),
       ],
     },
@@ -40,18 +40,18 @@ export function leaderListing(ackAfter: number): readonly Procedure[] {
       name: 'follow',
       signature: 'follower.forward(k, v, t, i)',
       lines: [
-        line('follow.if', 'if t < term: return term'),
-        line('follow.store', 'if newer: copy[k] = (v, t, i)'),
+        line('follow.if', 'if t < term: reject'),
+        line('follow.store', 'if newer: store[k] = (v, t, i)'),
         line('follow.ack', 'return stored'),
       ],
     },
     {
       name: 'takeOver',
-      signature: 'next.takeOver(t)',
+      signature: 'replica.takeOver(t)',
       lines: [
-        line('take.collect', 'term = t; collect copies'),
-        line('take.adopt', `wait for N − ${Math.max(1, ackAfter)}; keep the newest`),
-        line('take.lead', 'lead'),
+        line('take.collect', 'term = t; collect the others’ values'),
+        line('take.adopt', `wait for N − ${Math.max(1, ackAfter)} values; keep the newest`),
+        line('take.lead', 'become leader'),
       ],
     },
   ]

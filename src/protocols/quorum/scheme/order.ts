@@ -54,6 +54,6 @@ export function forward(
   ctx.explain?.({
     line: 'lead.forward',
     value: valueText(entry.copy),
-    sends: say`forwards ${call(valueText(entry.copy))} to ${replicaNames(followers)}`,
+    sends: say`forwards the value ${call(valueText(entry.copy))} to ${replicaNames(followers)}`,
   })
 }

@@ -3,7 +3,7 @@ import { type Name, type QuorumMessage, type ReplicaState, valueText } from '../
 import { milestones } from '../milestones.ts'
 import type { Quorum } from '../quorum.ts'
 import { type Copy, newest } from '../versions.ts'
-import { counted, replicaNames } from '../words.ts'
+import { clientName, counted, replicaNames } from '../words.ts'
 import type { Entry, KeyOrder, Request } from './messages.ts'
 import { adoptTerm, followersOf, forward, orderOf, type ReplicaContext } from './order.ts'
 import { leaderOf } from './terms.ts'
@@ -38,7 +38,7 @@ export function takeOver(
   if (!isNew) {
     ctx.explain?.({
       line: 'take.adopt',
-      says: say`${node(self)} is about to take over, and lets ${node(from)} wait`,
+      says: say`Replica ${node(ctx.self)} queues the request from ${clientName(from)} until the failover is complete`,
     })
     askOn(order, k, quorum, ctx)
     return false
@@ -49,8 +49,8 @@ export function takeOver(
   ctx.announce?.({
     line: 'take.collect',
     value: `term ${term}`,
-    says: say`${node(self)} is next in line and ${change(`takes over for term ${term}`)}`,
-    ...(others.length > 0 ? { sends: say`asks ${replicaNames(others)} for their copies` } : {}),
+    says: say`Replica ${node(ctx.self)} is the next leader in line, so it ${change(`starts the failover to term ${term}`)}`,
+    ...(others.length > 0 ? { sends: say`asks ${replicaNames(others)} for the latest value` } : {}),
     milestone: milestones.startFailover(self),
   })
   return isReady(n, order, k, quorum, ctx)
@@ -70,7 +70,7 @@ function askOn(order: KeyOrder, k: string, quorum: Quorum, ctx: ReplicaContext):
   ctx.explain?.({
     line: 'take.collect',
     value: `term ${order.term}`,
-    sends: say`asks ${replicaNames(silent)} for their copies again`,
+    sends: say`asks ${replicaNames(silent)} for the latest value again`,
   })
 }
 
@@ -87,8 +87,8 @@ export function collect(
     ctx.send(from, { kind: 'deposed', key: k, term: order.term })
     ctx.explain?.({
       line: 'follow.if',
-      says: say`${node(ctx.self)} follows the leader of term ${order.term}`,
-      sends: say`tells ${node(from)} so`,
+      says: say`Replica ${node(ctx.self)} rejects the request from ${node(from)}, because term ${term} is over`,
+      sends: say`replies that the current term is ${order.term}`,
     })
     return
   }
@@ -98,8 +98,8 @@ export function collect(
   ctx.explain?.({
     line: 'take.collect',
     value: valueText(copy),
-    says: say`${node(ctx.self)} follows ${node(from)} in term ${term}`,
-    sends: say`tells it its copy: ${call(valueText(copy))}`,
+    says: say`Replica ${node(ctx.self)} accepts ${node(from)} as the leader of term ${term}`,
+    sends: say`replies with its latest value, ${call(valueText(copy))}`,
   })
 }
 
@@ -113,7 +113,9 @@ export function collected(
 ): KeyOrder | undefined {
   const order = orderOf(n, k, ctx.self as Name, quorum)
   if (order.heard === null || term !== order.term || order.heard.includes(from)) {
-    ctx.explain?.({ says: say`${node(ctx.self)} has no need any more of the copy of ${node(from)}` })
+    ctx.explain?.({
+      says: say`Replica ${node(ctx.self)} ignores the value from ${node(from)}, because it no longer needs it for the failover`,
+    })
     return undefined
   }
   order.heard.push(from)
@@ -122,7 +124,7 @@ export function collected(
   ctx.explain?.({
     line: 'take.adopt',
     value: `${order.heard.length + 1} of ${counted(enough(quorum), 'replica')}`,
-    says: say`${node(ctx.self)} hears that ${node(from)} has ${valueText(copy)}, and keeps ${valueText(best)}`,
+    says: say`Replica ${node(ctx.self)} receives the value ${valueText(copy)} from ${node(from)} and keeps the newest, ${valueText(best)}`,
   })
   return isReady(n, order, k, quorum, ctx) ? order : undefined
 }

@@ -3,7 +3,7 @@ import { type Name, type ReplicaState, valueText } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import type { Quorum } from '../quorum.ts'
 import { type Copy, duplicate, isNewer, isSameCopy, newest } from '../versions.ts'
-import { copiesText, counted } from '../words.ts'
+import { counted } from '../words.ts'
 import {
   answerOf,
   begin,
@@ -36,8 +36,8 @@ export function compare(
   ctx.announce?.({
     line: 'sync.start',
     value: comparison.tree[ROOT] as string,
-    says: say`${node(ctx.self)} compares its ${counted(comparison.keys, 'key')} with ${node(other)}`,
-    sends: say`sends the ${call('root hash')} of its tree to ${node(other)}`,
+    says: say`Replica ${node(ctx.self)} starts anti-entropy with ${node(other)} for ${counted(comparison.keys, 'key')}`,
+    sends: say`sends the ${call('root hash')} of its Merkle tree`,
     ...(periodic ? {} : { milestone: milestones.startSync(ctx.self, other) }),
   })
 }
@@ -68,8 +68,8 @@ export function hashesArrive(
     outcome: different.length > 0,
   })
   if (different.length === 0) return agree(comparison, message, from, ctx)
-  const where = message.level === 0 ? 'its root' : `${different.length} of ${counted(paths.length, 'node')}`
-  const says = say`${node(ctx.self)} finds that ${change(`${where} ${different.length === 1 ? 'differs' : 'differ'}`)} from ${node(from)}`
+  const where = message.level === 0 ? 'the root hash' : `${different.length} of ${paths.length} hashes`
+  const says = say`Replica ${node(ctx.self)} compares Merkle trees with ${node(from)} and finds that ${change(`${where} ${different.length === 1 ? 'differs' : 'differ'}`)}`
   if (message.level < comparison.depth) {
     const children = different.flatMap(childrenOf)
     sendHashes(comparison, children, message, ctx)
@@ -77,7 +77,7 @@ export function hashesArrive(
       line: 'sync.down',
       value: `${children.length} hashes`,
       says,
-      sends: say`sends ${call(`${children.length} hashes`)} of the nodes below to ${node(from)}`,
+      sends: say`sends the ${call(`${children.length} hashes`)} one level below`,
     })
     return
   }
@@ -90,8 +90,8 @@ export function hashesArrive(
     says,
     sends:
       copies.length === 0
-        ? say`tells ${node(from)} that it has ${call('no copies')} in ${leaves}`
-        : say`sends its ${copies.length === 1 ? 'copy' : copiesText(copies.length)} of ${leaves} to ${node(from)}`,
+        ? say`replies that it has ${call('no values')} in ${leaves}`
+        : say`sends its ${counted(copies.length, 'value')} in ${leaves}`,
   })
 }
 
@@ -113,8 +113,8 @@ function agree(
   ctx.send(to, { kind: 'inSync', by, round, periodic, spent: spend(comparison, 0, 0) })
   ctx.announce?.({
     line: 'sync.same',
-    says: say`${node(ctx.self)} has the hash that ${node(to)} has sent: there is nothing to copy`,
-    sends: say`sends ${call('in sync')} to ${node(to)}`,
+    says: say`Replica ${node(ctx.self)} finds that its hash matches the hash from ${node(to)}, so their data is the same`,
+    sends: say`replies ${call('in sync')}`,
     ...(periodic ? { routine: true as const } : { milestone: milestones.inSync(ctx.self, to) }),
   })
 }
@@ -133,7 +133,7 @@ export function inSync(
   comparison.done = true
   ctx.announce?.({
     line: 'sync.same',
-    says: say`${node(ctx.self)} hears that ${node(from)} held ${isRoot ? 'the same' : 'nothing newer'}: ${spentText(comparison)}`,
+    says: say`Replica ${node(ctx.self)} learns that ${node(from)} has ${isRoot ? 'the same data' : 'nothing newer'}. ${spentText(comparison)}`,
     ...(message.periodic ? { routine: true as const } : {}),
   })
 }
@@ -156,7 +156,7 @@ export function copiesArrive(
     const next = newest([old, copy]) as Copy
     n.copies[key] = next
     comparison.repaired.push(key)
-    changes.push(`${key} from ${valueText(old)} to ${valueText(next)}`)
+    changes.push(`key ${key} from ${valueText(old)} to ${valueText(next)}`)
   }
   comparison.keys = Math.max(comparison.keys, sharedCopies(n, ctx.self as Name, from, quorum).length)
   comparison.done = true
@@ -165,7 +165,7 @@ export function copiesArrive(
     ctx.announce?.({
       line: 'sync.merge',
       value: counted(changes.length, 'key'),
-      says: say`${says}. ${node(from)} has sent all that it held newer: ${spentText(comparison)}`,
+      says: say`${says}. ${spentText(comparison)}`,
       milestone: milestones.syncDone(ctx.self, from),
     })
     return
@@ -183,15 +183,15 @@ export function copiesArrive(
     says,
     sends:
       missing.length > 0
-        ? say`sends ${call(missing.length === 1 ? '1 newer copy' : `${missing.length} newer copies`)} to ${node(from)}`
-        : say`sends ${call('in sync')} to ${node(from)}, because it holds nothing newer`,
+        ? say`sends ${call(counted(missing.length, 'newer value'))} back to ${node(from)}`
+        : say`has no newer values for ${node(from)}, so it replies ${call('in sync')}`,
   })
 }
 
 function copied(self: Name, changes: readonly string[]): Sentence {
-  if (changes.length === 0) return say`${node(self)} has nothing to change`
-  if (changes.length === 1) return say`${node(self)} changes its copy of ${change(changes[0] as string)}`
-  return say`${node(self)} changes its copies of ${change(`${changes.length} keys`)}`
+  if (changes.length === 0) return say`Replica ${node(self)} finds no newer values to store`
+  if (changes.length === 1) return say`Replica ${node(self)} updates ${change(changes[0] as string)}`
+  return say`Replica ${node(self)} updates ${change(`${changes.length} keys`)}`
 }
 
 function copiesIn(
@@ -240,8 +240,8 @@ function sendCopies(
   })
 }
 
-/** "3 messages, 4 hashes and 1 copy, in place of 9 copies". */
+/** What the comparison has sent, and what a full exchange would send. */
 function spentText({ spent, keys }: Comparison): string {
   const hashes = `${spent.hashes} ${spent.hashes === 1 ? 'hash' : 'hashes'}`
-  return `${counted(spent.messages, 'message')} with ${hashes} and ${copiesText(spent.copies)}; all would be ${copiesText(keys)}`
+  return `Anti-entropy sent ${hashes} and ${counted(spent.copies, 'value')}; a full transfer would send ${counted(keys, 'value')}`
 }

@@ -92,7 +92,7 @@ export function comparisonOf(
   const found = n.comparisons.find((one) => isOf(one, message, from))
   if (found === undefined || found.done || !isNext(found, message)) {
     ctx.explain?.({
-      says: say`${node(ctx.self)} gets a part of a comparison with ${node(from)} that it has had, or has ended`,
+      says: say`Replica ${node(ctx.self)} ignores a duplicate or outdated anti-entropy message from ${node(from)}`,
     })
     return undefined
   }

@@ -30,6 +30,6 @@ function waitOn(n: ReplicaState, open: Comparison, ctx: ReplicaContext): void {
   open.waited++
   ctx.explain?.({
     line: 'sync.start',
-    says: say`${node(ctx.self)} goes on with the comparison with ${node(open.with)} that is not over yet`,
+    says: say`Replica ${node(ctx.self)} skips this anti-entropy round, because its comparison with ${node(open.with)} is still running`,
   })
 }

@@ -142,8 +142,8 @@ test('the stale gets of a run are named by their positions', () => {
     ['FreshReads', 'SetsOverlap'].map((property) => violationText(property, frame, [])),
   ).toMatchInlineSnapshot(`
     [
-      "Stale: 1st, 2nd",
-      "3 gets apart",
+      "Stale: reads 1, 2",
+      "No overlap: 3 reads",
     ]
   `)
 })
@@ -154,10 +154,10 @@ test('each outcome of two quorums has a sentence', () => {
   expect(new Set(texts).size).toBe(kinds.length)
   expect(texts).toMatchInlineSnapshot(`
     [
-      "W + R > N speaks of puts that return ok; put(v2) did not.",
-      "W + R ≤ N: a get could miss put(v2), but N3 had acked it.",
-      "W + R ≤ N: the sets lie apart, but N3 had v2 all the same.",
-      "W + R ≤ N: the sets of put(v2) and this get lie apart.",
+      "W + R > N covers only successful writes, and the write of v2 failed.",
+      "W + R ≤ N, but this time the quorums happen to overlap in N3.",
+      "W + R ≤ N: no overlap, but N3 received the value v2 in time.",
+      "W + R ≤ N: this read quorum does not overlap the write quorum of v2.",
     ]
   `)
 })

@@ -102,12 +102,12 @@ describe('the address of the page', () => {
     expect(faults).toHaveLength(6)
     expect(faults).toMatchInlineSnapshot(`
       [
-        "“size” is no value of this page.",
-        "W: needs a whole number from 1 to 5.",
-        "R: needs a whole number from 1 to 5.",
-        "Copies lost: needs a whole number from 0 to 2.",
-        "Replica is down: needs a number from 0 to 1.",
-        "The table cannot show “all”.",
+        "This page has no setting named “size”.",
+        "W must be a whole number from 1 to 5.",
+        "R must be a whole number from 1 to 5.",
+        "The number of lost disks must be a whole number from 0 to 2.",
+        "The failure chance must be a number from 0 to 1.",
+        "The table has no metric named “all”.",
       ]
     `)
     for (const rest of ['n=', 'n=101', 'n=1e3', 'n=2.5', 'w=0', 'p=NaN', '%%%', '/'.repeat(5)]) {
@@ -147,11 +147,11 @@ describe('a pair of sets', () => {
     expect(pairs.map(meeting)).toEqual([[1], [], [], [0], []])
     expect(pairs.map(pairText)).toMatchInlineSnapshot(`
       [
-        "N2 is in both sets: fresh.",
-        "N2 is in both sets, but has lost its copy: stale.",
-        "No replica is in both sets: stale.",
-        "N1 and N2 are in both sets, and N1 still has the value: fresh.",
-        "N1 and N2 are in both sets, but have lost their copies: stale.",
+        "The quorums overlap in N2, so the read sees the write.",
+        "The quorums overlap in N2, but that replica has lost its disk, so the read is stale.",
+        "The quorums do not overlap, so the read is stale.",
+        "The quorums overlap in N1 and N2. The value survives on N1, so the read sees the write.",
+        "The quorums overlap in N1 and N2, but those replicas have lost their disks, so the read is stale.",
       ]
     `)
     expect([namesText([0, 1, 2, 3]), namesText([0, 1, 2, 3, 4])]).toMatchInlineSnapshot(`
@@ -169,10 +169,10 @@ describe('a pair of sets', () => {
     expect(texts.map((one) => one.match(/[\d.]+%/)?.[0])).toEqual([undefined, '33.3%', undefined, '66.7%'])
     expect(texts).toMatchInlineSnapshot(`
       [
-        "W + R > N: every read set meets every write set in at least 1 replica, so each get returns the last put, unless writes come late or copies are lost.",
-        "W + R > N: every read set meets every write set in at least 1 replica. With 1 lost copy, that can be too few: 33.3% of the gets miss the last put.",
-        "W + R > N: every read set meets every write set in at least 2 replicas. With 1 lost copy, at least 1 still has the value: no get misses it.",
-        "W + R ≤ N: a read set can lie apart from the write set, and 66.7% of the gets miss the last put.",
+        "W + R > N, so every read quorum overlaps every write quorum in at least 1 replica. A read sees every completed write, unless a replica loses its data.",
+        "W + R > N, so every read quorum overlaps every write quorum in at least 1 replica. With 1 lost disk, that is not enough: the chance of a stale read is 33.3%.",
+        "W + R > N, so every read quorum overlaps every write quorum in at least 2 replicas. With 1 lost disk, the value survives on at least 1 of them, so no read is stale.",
+        "W + R ≤ N, so the read and write quorums need not overlap. The chance of a stale read is 66.7%.",
       ]
     `)
   })

@@ -45,13 +45,13 @@ describe('the verdict at a step', () => {
     ])
     expect(operations.map((operation) => intervalText(operation, 'ok'))).toMatchInlineSnapshot(`
       [
-        "writer: put 1, called in step 1, returned in step 18",
-        "alice: get → 1, called in step 5, returned in step 10",
-        "bob: get → NIL, called in step 11, returned in step 17",
+        "writer: put 1, called at step 1, returned at step 18",
+        "alice: get → 1, called at step 5, returned at step 10",
+        "bob: get → NIL, called at step 11, returned at step 17",
       ]
     `)
     expect(intervalText(operations[2], 'pending')).toMatchInlineSnapshot(
-      `"bob: get, called in step 11, pending"`,
+      `"bob: get, called at step 11, still pending"`,
     )
     expect(operations).toMatchObject([{ call: 1, end: 18 }, {}, { call: 11, end: 17 }])
     expect(at(recording, 16).verdict.linearizable).toBe(true)

@@ -24,7 +24,7 @@ describe('a history that a user brings', () => {
     ])
     expect(first.verdict.violation).toEqual([2, 3])
     expect(reasonOf(first)).toMatchInlineSnapshot(
-      `"a's put(1) returned before b's get began. Yet b's get answered 0."`,
+      `"The write of 1 by client a completed before the read by client b began. Yet the later read returned the older value 0."`,
     )
   })
 
@@ -34,7 +34,9 @@ describe('a history that a user brings', () => {
     )
     expect(own.verdict).toMatchObject({ linearizable: false, violation: [2] })
     expect(reasonOf(own)).toContain('"1"')
-    expect(reasonOf(own)).toMatchInlineSnapshot(`"client's get returned "1", which nobody had put."`)
+    expect(reasonOf(own)).toMatchInlineSnapshot(
+      `"The read by the client returned "1", but no client wrote that value."`,
+    )
   })
 
   test('a get that returns the value of a failed put is the only violating operation', () => {
@@ -48,7 +50,7 @@ describe('a history that a user brings', () => {
     expect(own.verdict).toMatchObject({ linearizable: false, violation: [3] })
     expect([reasonOf(own), operationText(own.operations[2])]).toMatchInlineSnapshot(`
       [
-        "a's get returned 2, which nobody had put. The put 2 of line 2 failed.",
+        "The read by client a returned 2, but no client wrote that value. The operation “put 2” on line 2 does not count, because it failed.",
         "Line 3, a: get → 2, called at 5, returned at 6",
       ]
     `)
@@ -63,8 +65,8 @@ describe('a history that a user brings', () => {
     expect(errors[0]).not.toBe(errors[1])
     expect(errors).toMatchInlineSnapshot(`
       [
-        "The link is cut off or damaged. Copy it again, or ask for the file.",
-        "It was too large for the link and went with the page. Open its file again.",
+        "The link is incomplete or damaged. Copy it again, or ask for the original file.",
+        "The history was too large to store in the link. Open its file again.",
       ]
     `)
     expect(await addressOfText('a.txt', 'to be or not to be')).toBeUndefined()

@@ -88,7 +88,7 @@ describe('stand-ins (Dynamo 2007, section 4.6)', () => {
     const marks = draw(cursor)
     const write = marks.sets.find(({ kind }) => kind === 'write')
     expect(write?.right).toBeGreaterThan(byName(marks.replicas, 'd').at.x)
-    expect(byName(marks.replicas, 'd').word).toMatchInlineSnapshot(`"stands in"`)
+    expect(byName(marks.replicas, 'd').word).toMatchInlineSnapshot(`"fallback"`)
   })
 
   test('a hint goes over the replicas from the stand-in to its home', () => {
@@ -113,8 +113,8 @@ describe('a cut (CS162 and CAP)', () => {
     expect(cuts).toHaveLength(1)
     expect([cuts[0].left, cuts[0].right]).toMatchInlineSnapshot(`
       [
-        "side A",
-        "side B",
+        "Side A",
+        "Side B",
       ]
     `)
     const x = cuts[0]?.labelAt.x as number

@@ -129,9 +129,9 @@ describe('words about the sizes', () => {
     expect(verdictText(9, 8, 8)).toContain('7')
     expect([verdictText(5, 3, 3), verdictText(5, 5, 5), verdictText(5, 2, 3)]).toMatchInlineSnapshot(`
       [
-        "W + R > N: a get always meets the last put, here in at least 1 replica.",
-        "W + R > N: a get always meets the last put, here in at least 5 replicas.",
-        "W + R ≤ N: a get can miss the last put; its read set can lie apart.",
+        "W + R > N: read and write quorums overlap in at least 1 replica.",
+        "W + R > N: read and write quorums overlap in at least 5 replicas.",
+        "W + R ≤ N: the quorums need not overlap, so a read can be stale.",
       ]
     `)
   })
@@ -140,14 +140,14 @@ describe('words about the sizes', () => {
     const sizes = { n: 3, w: 2, r: 2, ackAfter: 0 }
     expect(promiseOf({ ...sizes, scheme: 'quorum' })).toMatchObject({ on: '2 + 2 > 3', kept: true })
     expect(promiseOf({ ...sizes, scheme: 'everyone' })).toMatchObject({ kept: false })
-    expect(promiseOf({ ...sizes, scheme: 'everyone' }).on).toMatchInlineSnapshot(`"no order"`)
+    expect(promiseOf({ ...sizes, scheme: 'everyone' }).on).toMatchInlineSnapshot(`"No order"`)
     expect(promiseOf({ ...sizes, scheme: 'leader' })).toMatchObject({ on: 'F = 0', kept: false })
     // More followers than there are: all of them.
     const led = promiseOf({ ...sizes, scheme: 'leader', ackAfter: 9 })
     expect(led).toMatchObject({ on: 'F = 2', kept: true })
     expect(led.text).toContain('3')
     expect(led.text).toMatchInlineSnapshot(
-      `"An answered put is on 3 of 3 replicas: the leader can crash, and the put is not lost."`,
+      `"A completed write is on at least 3 of 3 replicas, so it survives a leader crash."`,
     )
   })
 
@@ -170,9 +170,7 @@ describe('words about the sizes', () => {
   test('conditions stand in place of "always"', () => {
     const text = verdictText(5, 3, 3, ['<first>', '<second>'])
     expect(text).toMatch(/<first>.*<second>/)
-    expect(text).toMatchInlineSnapshot(
-      `"W + R > N: a get meets the last put, as long as <first> and <second>."`,
-    )
+    expect(text).toMatchInlineSnapshot(`"W + R > N: reads see the latest write if <first> and <second>."`)
     expect(verdictText(5, 2, 3, ['<first>'])).toBe(verdictText(5, 2, 3))
   })
 
@@ -185,8 +183,8 @@ describe('words about the sizes', () => {
     ])
     expect(texts).toMatchInlineSnapshot(`
       [
-        "10 of 100 pairs of sets are apart = C(3, 3) / C(5, 3) = 10%",
-        "0 of 100 pairs of sets are apart = C(2, 3) / C(5, 3) = 0%",
+        "No overlap in 10 of 100 quorum pairs: C(3, 3) / C(5, 3) = 10%",
+        "No overlap in 0 of 100 quorum pairs: C(2, 3) / C(5, 3) = 0%",
         "C(N − W, R) / C(N, R) = C(19, 10) / C(20, 10) = 50%",
       ]
     `)

@@ -82,8 +82,8 @@ describe('what the figure shows of the put and the get', () => {
           "",
         ],
         "labels": [
-          "write set, W = 3",
-          "read set, R = 3",
+          "Write quorum, W = 3",
+          "Read quorum, R = 3",
           "v2 lost",
           "v2 lost",
           "✓ acked",
@@ -95,7 +95,7 @@ describe('what the figure shows of the put and the get', () => {
           "down",
           "new",
           "old",
-          "nothing",
+          "no value",
         ],
       }
     `)

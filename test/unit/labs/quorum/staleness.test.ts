@@ -40,8 +40,8 @@ describe('a stale get', () => {
     ])
     expect([whereText(missed), staleText(get, missed), reader.outcome]).toMatchInlineSnapshot(`
       [
-        "v2 is on N2",
-        "N2 has v2, whose put returned ok at step 14. This get began later and took the answer of N3 alone: v1.",
+        "missed the write of v2",
+        "The write of v2 completed on N2 at step 14. This later read used only N3, which did not have the value.",
         "stale v1",
       ]
     `)
@@ -71,8 +71,8 @@ describe('a stale get', () => {
       [
         "old",
         "too late",
-        "now new",
-        "now new",
+        "updated",
+        "updated",
         "old",
       ]
     `)
@@ -83,7 +83,7 @@ describe('a stale get', () => {
     const { get, missed, marks } = at(lost, recordedQuorum(lost).length)
     expect(missed).toMatchObject({ value: 'book+pen', returnedStep: 14, isDropped: true })
     expect(staleText(get, missed)).toMatchInlineSnapshot(
-      `"The put of book+pen returned ok at step 14, before this get began. But by its timestamp it is older than book, so replicas keep book."`,
+      `"The write of book+pen completed at step 14, before this read began. The replicas discarded it, because book has a later timestamp."`,
     )
     expect(marks.replicas.some(({ missed: is }) => is)).toBe(false)
   })

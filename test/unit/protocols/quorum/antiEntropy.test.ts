@@ -65,13 +65,13 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     ])
     expect(steps.map(narrate)).toMatchInlineSnapshot(`
       [
-        "N1 compares its 8 keys with N2. It sends the root hash of its tree to N2.",
-        "N2 finds that its root differs from N1. It sends 2 hashes of the nodes below to N1.",
-        "N1 finds that 1 of 2 nodes differs from N2. It sends 2 hashes of the nodes below to N2.",
-        "N2 finds that 1 of 2 nodes differs from N1. It sends 2 hashes of the nodes below to N1.",
-        "N1 finds that 1 of 2 nodes differs from N2. It sends its 2 copies of that leaf to N2.",
-        "N2 changes its copy of ham from NIL to h. It sends in sync to N1, because it holds nothing newer.",
-        "N1 hears that N2 held nothing newer: 6 messages with 7 hashes and 2 copies; all would be 8 copies.",
+        "Replica N1 starts anti-entropy with N2 for 8 keys. It sends the root hash of its Merkle tree.",
+        "Replica N2 compares Merkle trees with N1 and finds that the root hash differs. It sends the 2 hashes one level below.",
+        "Replica N1 compares Merkle trees with N2 and finds that 1 of 2 hashes differs. It sends the 2 hashes one level below.",
+        "Replica N2 compares Merkle trees with N1 and finds that 1 of 2 hashes differs. It sends the 2 hashes one level below.",
+        "Replica N1 compares Merkle trees with N2 and finds that 1 of 2 hashes differs. It sends its 2 values in that leaf.",
+        "Replica N2 updates key ham from NIL to h. It has no newer values for N1, so it replies in sync.",
+        "Replica N1 learns that N2 has nothing newer. Anti-entropy sent 7 hashes and 2 values; a full transfer would send 8 values.",
       ]
     `)
   })
@@ -181,11 +181,11 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     expect(comparisonOf(lost, 'N3').spent).toEqual({ messages: 4, hashes: 3, copies: 1 })
     expect(steps.map(narrate)).toMatchInlineSnapshot(`
       [
-        "N1 finds that its root differs from N3. It sends 2 hashes of the nodes below to N3.",
-        "N3 finds that 1 of 2 nodes differs from N1. It tells N1 that it has no copies in that leaf.",
-        "N1 has nothing to change. It sends 1 newer copy to N3.",
-        "The disk of N1 is lost: 1 copy is gone.",
-        "N3 changes its copy of K14 from NIL to V14. N1 has sent all that it held newer: 4 messages with 3 hashes and 1 copy; all would be 1 copy.",
+        "Replica N1 compares Merkle trees with N3 and finds that the root hash differs. It sends the 2 hashes one level below.",
+        "Replica N3 compares Merkle trees with N1 and finds that 1 of 2 hashes differs. It replies that it has no values in that leaf.",
+        "Replica N1 finds no newer values to store. It sends 1 newer value back to N3.",
+        "Replica N1 loses its disk, and with it 1 stored value.",
+        "Replica N3 updates key K14 from NIL to V14. Anti-entropy sent 3 hashes and 1 value; a full transfer would send 1 value.",
       ]
     `)
   })

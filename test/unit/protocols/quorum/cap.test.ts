@@ -61,7 +61,7 @@ describe('answerLocal', () => {
       { status: 'ok', value: 'V14', outcome: 'fresh' },
     ])
     expect(narrationOf(scenario, { milestone: 'getOk(V14)', line: 'get.local' })).toMatchInlineSnapshot(
-      `"reader reaches only N1: get(K14) returns V14."`,
+      `"The reader reaches only N1. To stay available, get(K14) returns V14 without a quorum."`,
     )
   })
 
@@ -124,6 +124,6 @@ describe('Q4: why W + R > N + 1?', () => {
     expect(valuesOf(run, 'K14')).toEqual({ N1: 'V15', N3: 'V15', N4: 'V15' })
     const [wipe] = findSteps(quorumScenario(actions, { config }), { milestone: 'wipe(N2)' })
     expect([wipe.before.hints.length, wipe.after.hints.length]).toEqual([1, 0])
-    expect(narrate(wipe)).toMatchInlineSnapshot(`"The disk of N2 is lost: 1 copy is gone."`)
+    expect(narrate(wipe)).toMatchInlineSnapshot(`"Replica N2 loses its disk, and with it 1 stored value."`)
   })
 })

@@ -125,14 +125,14 @@ describe('Q2 (CS162 slide 4): put(K14, V14) fails on N3', () => {
     ])
     expect(steps.map(narrate)).toMatchInlineSnapshot(`
       [
-        "N3 is going to refuse its next write.",
-        "writer invokes put(K14, V14). It sends the write to N1, N3 and N4 and waits for 2 acks.",
-        "N1 changes its copy of key K14 from NIL to V14. It sends ack to writer.",
-        "N3 cannot store V14 and keeps NIL under key K14. It sends refused to writer.",
-        "N4 changes its copy of key K14 from NIL to V14. It sends ack to writer.",
-        "writer has 1 of 2 acks for put(K14, V14): N1 stored it.",
-        "writer learns that N3 refused, and waits on: 2 replicas can still ack.",
-        "writer has 2 of 2 acks, from N1 and N4: put(K14, V14) returns ok.",
+        "Replica N3 is set to refuse its next write, to simulate a storage failure.",
+        "The writer calls put(K14, V14). It sends the write to N1, N3 and N4 and waits for 2 acknowledgments.",
+        "Replica N1 updates key K14 from NIL to V14. It sends an ack to the writer.",
+        "Replica N3 fails to store the value V14, so key K14 stays NIL. It replies refused to the writer.",
+        "Replica N4 updates key K14 from NIL to V14. It sends an ack to the writer.",
+        "The writer learns that replica N1 stored the value. It has 1 of 2 acks for put(K14, V14) and keeps waiting.",
+        "The writer learns that N3 refused the write. It keeps waiting, because 2 other replicas can still form a write quorum.",
+        "The writer has 2 of 2 acks, from N1 and N4. The write quorum is complete, so put(K14, V14) returns ok.",
       ]
     `)
   })

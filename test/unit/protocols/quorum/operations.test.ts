@@ -30,7 +30,7 @@ describe('put', () => {
     expect(run.operations[0]).toMatchObject({ status: 'failed', acks: ['N1'], returned_us: 20_000 })
     expect(valuesOf(run, 'K14')).toEqual({ N1: 'V14', N3: null, N4: null })
     expect(narrationOf(scenario, { milestone: 'putFailed(V14)' })).toMatchInlineSnapshot(
-      `"writer cannot get 2 acks any more: put(K14, V14) fails, but N1 keeps its copy."`,
+      `"The writer can no longer get 2 acknowledgments, so put(K14, V14) fails. The value stays on N1."`,
     )
   })
 
@@ -45,7 +45,7 @@ describe('put', () => {
     const run = quorumResult(scenario)
     expect(run.operations[0]).toMatchObject({ status: 'unavailable', acks: ['N1'], returned_us: 250_000 })
     expect(narrationOf(scenario, { milestone: 'putUnavailable(V14)' })).toMatchInlineSnapshot(
-      `"writer has waited long enough with 1 of 2 acks: put(K14, V14) is unavailable, but N1 keeps its copy."`,
+      `"The writer times out with only 1 of 2 acks, so put(K14, V14) is unavailable. The value stays on N1."`,
     )
   })
 
@@ -56,8 +56,8 @@ describe('put', () => {
     expect(lateAcks.map(({ from }) => from)).toEqual(['N3', 'N4'])
     expect(lateAcks.map(narrate)).toMatchInlineSnapshot(`
       [
-        "writer hears late that N3 stored V14: put(K14, V14) has returned ok already.",
-        "writer hears late that N4 stored V14: put(K14, V14) has returned ok already.",
+        "The writer has already completed put(K14, V14), so the late acknowledgment from replica N3 changes nothing.",
+        "The writer has already completed put(K14, V14), so the late acknowledgment from replica N4 changes nothing.",
       ]
     `)
   })
@@ -80,7 +80,7 @@ describe('put', () => {
     const [late] = findSteps(scenario, { node: 'N1', from: 'writer', line: 'write.ack' })
     expect(linesOf(late)).not.toContain('write.store')
     expect(narrate(late)).toMatchInlineSnapshot(
-      `"N1 keeps new under key K14: old is older. It sends ack to writer."`,
+      `"Replica N1 keeps the value new for key K14, because the incoming value old has an older version. It sends an ack to the writer."`,
     )
   })
 
@@ -92,9 +92,9 @@ describe('put', () => {
     expect(acks.map(({ input }) => input.hasNewer)).toEqual([true, true, true])
     expect(acks.map(narrate)).toMatchInlineSnapshot(`
       [
-        "bob has 1 of 2 acks for put(K14, old): N1 has a newer version.",
-        "bob has 2 of 2 acks, from N1 and N3: put(K14, old) returns ok.",
-        "bob hears late that N4 has a newer version: put(K14, old) has returned ok already.",
+        "Client bob learns that replica N1 has a newer version. It has 1 of 2 acks for put(K14, old) and keeps waiting.",
+        "Client bob has 2 of 2 acks, from N1 and N3. The write quorum is complete, so put(K14, old) returns ok.",
+        "Client bob has already completed put(K14, old), so the late acknowledgment from N4, which keeps a newer version, changes nothing.",
       ]
     `)
     const refused = ['N3', 'N4'].map((node) => ({ do: 'refuse', node }))
@@ -103,7 +103,7 @@ describe('put', () => {
     })
     expect(failure.after.operations[0]).toMatchObject({ acks: ['N1'], newerAt: ['N1'] })
     expect(narrate(failure)).toMatchInlineSnapshot(
-      `"bob cannot get 2 acks any more: put(K14, old) fails; copies may have been stored."`,
+      `"Client bob can no longer get 2 acknowledgments, so put(K14, old) fails. Some replicas may still store the value."`,
     )
   })
 
@@ -173,7 +173,7 @@ describe('get', () => {
     expect(operations[1]).toMatchObject({ status: 'ok', value: 'V14', returned_us: 20_000 + 220_000 })
     expect(operations[1]?.answers.map(({ from }) => from)).toEqual(['N3', 'N4'])
     expect(narrationOf(scenario, { milestone: 'getRetry()' })).toMatchInlineSnapshot(
-      `"reader has waited long enough with 1 of 2 answers. It asks N4, too."`,
+      `"The reader times out with only 1 of 2 responses. It sends the read request to the rest of the replica set: N4."`,
     )
   })
 
@@ -236,9 +236,11 @@ describe('crashes', () => {
     expect(quorumResult(scenario).operations[0]?.status).toBe('pending')
     const [recovery] = findSteps(scenario, { kind: 'recover' })
     expect([recovery.before.operations.length, recovery.after.operations.length]).toEqual([1, 0])
-    expect(narrate(recovery)).toMatchInlineSnapshot(`"writer is back and has forgotten 1 pending operation."`)
+    expect(narrate(recovery)).toMatchInlineSnapshot(
+      `"The writer recovers, but it has lost track of 1 pending operation."`,
+    )
     expect(narrationOf(scenario, { from: 'N4', message: 'ack' })).toMatchInlineSnapshot(
-      `"writer gets ack from N4 for an operation that it has forgotten."`,
+      `"The writer ignores the message ack from N4, because it no longer tracks that operation."`,
     )
   })
 
@@ -278,7 +280,7 @@ describe('time', () => {
     // By the versions nothing is wrong; by true time the get has missed a put.
     expect(properties.FreshReads).toBe('violated')
     expect(narrationOf(scenario, { milestone: 'clockSkew(slow, behind)' })).toMatchInlineSnapshot(
-      `"The clock of slow is 500 ms behind."`,
+      `"The clock of client slow is now 500 ms behind. The timestamps of its writes come from this clock."`,
     )
   })
 })

@@ -69,7 +69,7 @@ describe('what a get does for replicas with older copies', () => {
     const [late] = findSteps(scenario, { node: 'reader', from: 'N1', message: 'answer', line: 'get.repair' })
     expect(linesOf(late)).not.toContain('get.return')
     expect(narrate(late)).toMatchInlineSnapshot(
-      `"reader gets 1 from N1 late: get(K14) has returned already. It sends 1 to N3, whose answer was older."`,
+      `"The reader has already returned the outdated value 0, because the newer value 1 from N1 came too late for its read quorum. It sends 1 to N3 as a read repair."`,
     )
   })
 
@@ -106,7 +106,7 @@ describe('what a get does for replicas with older copies', () => {
     const scenario = withRead('writeBack', actions, { w: 2, r: 1, timeout_ms: 100 })
     expect(quorumResult(scenario).operations.at(-1)).toMatchObject({ status: 'unavailable', value: null })
     expect(narrationOf(scenario, { milestone: 'getUnavailable(K14)' })).toMatchInlineSnapshot(
-      `"reader cannot tell whether 2 replicas have V14: get(K14) is unavailable."`,
+      `"The reader times out before 2 replicas confirm the value V14, so get(K14) is unavailable."`,
     )
   })
 
@@ -115,7 +115,7 @@ describe('what a get does for replicas with older copies', () => {
     const scenario = withRead('writeBack', [put('V14'), ...refusals, get()])
     expect(quorumResult(scenario).operations.at(-1)).toMatchObject({ status: 'failed', value: null })
     expect(narrationOf(scenario, { milestone: 'getFailed(K14)', line: 'get.acks' })).toMatchInlineSnapshot(
-      `"reader cannot bring V14 to 2 replicas any more: get(K14) fails."`,
+      `"The reader can no longer store the value V14 on 2 replicas, because too many refused it, so get(K14) fails."`,
     )
   })
 

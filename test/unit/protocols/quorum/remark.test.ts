@@ -20,7 +20,7 @@ describe('the sentence says what is wrong with an answer', () => {
     const [first] = remarked(publicScenario('quorum-stale-read'))
     expect(first).toMatchObject({ client: 'reader', value: 'v1', isFresh: false })
     expect(first.narration).toMatchInlineSnapshot(
-      `"reader has 1 of 1 answer: get(k14) returns v1, which is stale."`,
+      `"The reader has 1 of 1 response, so get(k14) returns v1: a stale read, because it misses the write of v2."`,
     )
   })
 
@@ -29,7 +29,7 @@ describe('the sentence says what is wrong with an answer', () => {
     const gets = remarked(quorumScenario(actions, { config: { r: 1 } }))
     expect(gets).toMatchObject([{ client: 'reader', value: null, isFresh: false }])
     expect(gets[0].narration).toMatchInlineSnapshot(
-      `"reader has 1 of 1 answer: get(K14) returns NIL, although V14 was put."`,
+      `"The reader has 1 of 1 response, so get(K14) returns NIL: a stale read, because it misses the write of V14."`,
     )
   })
 
@@ -37,7 +37,7 @@ describe('the sentence says what is wrong with an answer', () => {
     const gets = remarked(publicScenario('quorum-new-then-old'))
     expect(gets).toMatchObject([{ client: 'bob', value: null, isFresh: true }])
     expect(gets[0].narration).toMatchInlineSnapshot(
-      `"bob has 2 of 2 answers, all NIL: get(x) returns NIL, which no order explains."`,
+      `"Client bob has 2 of 2 responses, so get(x) returns NIL. This result makes the history not linearizable."`,
     )
   })
 
@@ -45,7 +45,7 @@ describe('the sentence says what is wrong with an answer', () => {
     const scenario = quorumScenario([get()])
     expect(remarked(scenario)).toEqual([])
     expect(narrationOf(scenario, { milestone: 'getOk()' })).toMatchInlineSnapshot(
-      `"reader has 2 of 2 answers, all NIL: get(K14) returns NIL."`,
+      `"The reader has 2 of 2 responses, so get(K14) returns NIL."`,
     )
   })
 })

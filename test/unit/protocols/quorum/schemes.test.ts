@@ -34,10 +34,10 @@ describe('K5: what if the leader replies to the user and then crashes?', () => {
     const [forward] = findSteps(scenario, { node: 'N2', message: 'forward' })
     expect(forward.after.copies).toEqual({})
     expect(narrate(forward)).toMatchInlineSnapshot(
-      `"N2 follows the leader of term 2 and does not take 1. It tells N1 so."`,
+      `"Replica N2 rejects the value 1, because it comes from the leader of an old term. It tells N1 that the current term is 2."`,
     )
     expect(narrationOf(scenario, { milestone: 'stepDown(N1)', from: 'N2' })).toMatchInlineSnapshot(
-      `"N1 learns from N2 of term 2 and steps down."`,
+      `"Replica N1 learns from N2 that term 2 has begun with a new leader, so it steps down."`,
     )
   })
 
@@ -108,7 +108,7 @@ describe('a leader', () => {
     const [redirect] = findSteps(scenario, { node: 'late', from: 'N1', line: 'ask.deposed' })
     expect(redirect.after.terms).toEqual({ K14: 2 })
     expect(narrate(redirect)).toMatchInlineSnapshot(
-      `"late learns from N1 that N3 leads term 2. It sends get(K14) to N3."`,
+      `"Client late learns from N1 that N3 is the leader of term 2. It resends get(K14) to N3."`,
     )
   })
 
@@ -166,7 +166,7 @@ describe('a leader', () => {
     const [request] = findSteps(scenario, { node: 'N3', from: 'reader', line: 'take.collect' })
     expect(request.sent).toHaveLength(2)
     expect(narrate(request)).toMatchInlineSnapshot(
-      `"N3 is about to take over, and lets reader wait. It asks N1 and N4 for their copies again."`,
+      `"Replica N3 queues the request from the reader until the failover is complete. It asks N1 and N4 for the latest value again."`,
     )
     expect(quorumResult(scenario).operations.at(-1)).toMatchObject({ status: 'ok', value: '1' })
   })

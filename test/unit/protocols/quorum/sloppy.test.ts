@@ -40,10 +40,10 @@ describe('homes a, b, c; acks from b and a hint on d; get from a and c → NIL a
       milestones.map((milestone) => narrationOf(publicScenario('quorum-sloppy'), { milestone })),
     ).toMatchInlineSnapshot(`
       [
-        "writer hears nothing from a. It sends the write to d with a hint.",
-        "d stands in for a: it keeps 1 of x as a hint. It sends ack to writer.",
-        "d offers 1 to a, its home.",
-        "a has 1 now: d deletes the hint.",
+        "The writer gets no reply from a in time. It sends the write to d as a fallback, with a hint (sloppy quorum).",
+        "Fallback node d stores x = 1 as a hint, to deliver it to replica a later. It sends an ack to the writer.",
+        "Node d attempts a hinted handoff. It sends the stored value 1 to replica a.",
+        "Node d deletes the hint, because replica a has acknowledged the value 1. The hinted handoff is complete.",
       ]
     `)
   })
@@ -71,7 +71,9 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
     expect(quorumResult(one).operations[0]).toMatchObject({ status: 'ok', acks: ['N1', 'N4', 'N2'] })
     expect(
       narrationOf(one, { milestone: 'putSloppy()', from: 'N3', message: 'refused' }),
-    ).toMatchInlineSnapshot(`"writer learns that N3 refused. It sends the write to N2 with a hint."`)
+    ).toMatchInlineSnapshot(
+      `"The writer learns that node N3 refused the write. It sends the write to N2 as a fallback, with a hint (sloppy quorum)."`,
+    )
     // It is up, and takes the copy back.
     expect(valuesOf(quorumResult(one), 'K14').N3).toBe('V14')
     const two = quorumResult(quorumScenario([...refuse('N3', 'N2'), put('V14')], { config }))
@@ -143,7 +145,7 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
     )
     expect(offers[11].milestone?.id).toBe('abandonHints(N2, 1)')
     expect(narrate(offers[11])).toMatchInlineSnapshot(
-      `"N2 has heard nothing from N3 so often that it gives up after this offer, its 12th. It offers V14 to N3, its home."`,
+      `"Node N2 makes its last of 12 attempts to reach N3. It sends the stored value V14 to replica N3."`,
     )
     const restarted = [...away, ...down('N2'), ...back('N2', 'N3')]
     const run = quorumResult(quorumScenario(restarted, { config: { ...SLOPPY, w: 3 } }))

@@ -21,9 +21,9 @@ describe('hinted handoff in a strict quorum (Cassandra): a hint is no ack', () =
       narrationOf(scenario, { milestone: 'handoffDone(N3)', node: 'N1' }),
     ]).toMatchInlineSnapshot(`
       [
-        "writer hears nothing from N3. It asks N1 to keep V14 for it.",
-        "writer hears that N1 keeps a hint for N3, which is no ack.",
-        "N3 has V14 now: N1 deletes the hint.",
+        "The writer gets no reply from N3 in time. It asks replica N1 to store the value V14 as a hint.",
+        "The writer learns that replica N1 stores a hint for N3. In a strict quorum, a hint does not count toward W.",
+        "Node N1 deletes the hint, because replica N3 has acknowledged the value V14. The hinted handoff is complete.",
       ]
     `)
   })

@@ -18,7 +18,9 @@ describe('a run says what it leaves undone', () => {
         ],
       },
     ])
-    expect(stuck[0].says).toMatchInlineSnapshot(`"put(K14, V14) of writer got no answer: N3 is down"`)
+    expect(stuck[0].says).toMatchInlineSnapshot(
+      `"The call put(K14, V14) by the writer did not succeed, because N3 is down"`,
+    )
   })
 
   test('a get is not kept by a replica that refuses writes, nor by one that went down after its answer', () => {
@@ -34,7 +36,9 @@ describe('a run says what it leaves undone', () => {
         { do: 'get', client: 'reader', key: 'K14' },
       ],
     })
-    expect(stuck[0].says).toMatchInlineSnapshot(`"get(K14) of reader got no answer: N3 is down"`)
+    expect(stuck[0].says).toMatchInlineSnapshot(
+      `"The call get(K14) by the reader did not succeed, because N3 is down"`,
+    )
   })
 
   test('a put whose ack was lost, though a replica that had acked went down later', () => {
@@ -44,21 +48,25 @@ describe('a run says what it leaves undone', () => {
     expect(stuck[0].says).toContain('N1')
     expect(stuck[0].says).not.toContain('N3')
     expect(stuck[0].says).toMatchInlineSnapshot(
-      `"put(K14, V14) of writer got no answer: nothing came from N1"`,
+      `"The call put(K14, V14) by the writer did not succeed, because N1 did not reply"`,
     )
   })
 
   test('a client that crashed while it waited', () => {
     const { stuck } = quorumResult(quorumScenario([put('V14'), { ...crash('writer'), at_ms: 15 }]))
     expect(stuck[0].remedy[0]).toEqual({ do: 'recover', node: 'writer' })
-    expect(stuck[0].says).toMatchInlineSnapshot(`"put(K14, V14) of writer never returns: writer is down"`)
+    expect(stuck[0].says).toMatchInlineSnapshot(
+      `"The call put(K14, V14) by the writer never returns, because writer is down"`,
+    )
   })
 
   test('a hint whose home stays down', () => {
     const config = { hintedHandoff: true }
     const { stuck } = quorumResult(quorumScenario([crash('N3'), put('V14')], { config }))
     expect(stuck).toEqual([{ says: expect.stringContaining('N1'), remedy: [{ do: 'recover', node: 'N3' }] }])
-    expect(stuck[0].says).toMatchInlineSnapshot(`"N1 keeps V14 for N3: N3 is down"`)
+    expect(stuck[0].says).toMatchInlineSnapshot(
+      `"Node N1 still holds the value V14 as a hint for replica N3, because N3 is down"`,
+    )
   })
 
   test('no scenario of the lab ends so', () => {

@@ -136,12 +136,12 @@ describe('puts and gets with vector clocks', () => {
     const [put] = findSteps(scenario, { node: 'bob', line: 'put.send' })
     expect(put.after.operations[0].version.clock).toEqual({ bob: 1 })
     expect(narrate(put)).toMatchInlineSnapshot(
-      `"bob invokes put(cart, pen) as [bob 1]. It sends the write to N1, N2 and N3 and waits for 2 acks."`,
+      `"Client bob calls put(cart, pen) with clock [bob 1]. It sends the write to N1, N2 and N3 and waits for 2 acks."`,
     )
     const [write] = findSteps(scenario, { node: 'N1', from: 'bob', line: 'write.store' })
     expect(write.after.copies.cart).toMatchObject({ value: 'pen', siblings: [{ value: 'book' }] })
     expect(narrate(write)).toMatchInlineSnapshot(
-      `"N1 keeps both under key cart, because neither put has seen the other: pen | book. It sends ack to bob."`,
+      `"Replica N1 keeps pen | book as siblings for key cart, because the writes are concurrent. It sends an ack to client bob."`,
     )
   })
 })
