@@ -73,12 +73,12 @@ function answersOf(framework: string, { offers }: FrameworkState): MenuItem[] {
 function policyItem(framework: string, { policy }: FrameworkState): MenuItem {
   return policy === 'manual'
     ? {
-        label: 'Schedule automatically',
+        label: 'Automatic mode',
         hint: 'Let the framework’s scheduler answer offers; this restarts the run',
         run: () => changeFramework(framework, 'the scheduling policy', { policy: 'greedy' }),
       }
     : {
-        label: 'Schedule manually',
+        label: 'Manual mode',
         hint: 'Answer this framework’s offers yourself; this restarts the run',
         run: () => changeFramework(framework, 'the scheduling policy', { policy: 'manual' }),
       }

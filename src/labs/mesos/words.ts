@@ -1,7 +1,7 @@
 import { allocators } from '../../protocols/mesos/allocator/modules.ts'
 import type { AllocatorName } from '../../protocols/mesos/config.ts'
 import { type MesosMessage, shortList } from '../../protocols/mesos/messages.ts'
-import { words } from '../../protocols/mesos/resources.ts'
+import { kindsOf, words } from '../../protocols/mesos/resources.ts'
 import type { AgentState, Decision, FrameworkState, Task } from '../../protocols/mesos/state.ts'
 import { type Identity, taskLabel } from './identity.ts'
 
@@ -30,6 +30,8 @@ export function frameworkWords(
     return `${counted(placed.length, 'task')}: ${shortList(placed)}`
   if (placed.length > 0) return `${placed.length} launched, ${queue.length} waiting`
   if (next !== undefined) {
+    // More than CPU and memory would not fit in the framework's box.
+    if (kindsOf(next).length > 2) return `${counted(queue.length, 'task')} waiting`
     return queue.length === 1
       ? `${first} waiting: ${words(next)}`
       : `${queue.length} waiting, next: ${words(next)}`

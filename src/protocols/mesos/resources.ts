@@ -96,11 +96,15 @@ export function usable({ cpus, mem_gb }: Resources): boolean {
   return cpus >= 0.01 && mem_gb >= 0.032
 }
 
-/** "<6 CPU, 4 GB>", the notation of the slides. */
-export function words(resources: Resources): string {
-  const parts = kindsOf(resources).map((kind) => kindWords(kind, amountOf(resources, kind)))
-  return `<${parts.join(', ')}>`
+/** "6 CPU, 4 GB", for labels that have no space for the brackets. */
+export function formatAmounts(resources: Resources): string {
+  return kindsOf(resources)
+    .map((kind) => kindWords(kind, amountOf(resources, kind)))
+    .join(', ')
 }
+
+/** "<6 CPU, 4 GB>", the notation of the slides. */
+export const words = (resources: Resources): string => `<${formatAmounts(resources)}>`
 
 export const UNITS: Readonly<Record<Kind, string>> = {
   cpus: 'CPU',

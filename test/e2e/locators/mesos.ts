@@ -43,8 +43,8 @@ export const mesos = {
   taskCount: (scope: Scope) => scope.getByLabel('Number of tasks'),
   agentName: (scope: Scope) => scope.getByLabel('Name'),
 
-  makeManual: button('Schedule manually'),
-  makeAutomatic: button('Schedule automatically'),
+  makeManual: button('Manual mode'),
+  makeAutomatic: button('Automatic mode'),
   declineAll: button('Decline all'),
   answerButton: (scope: Scope, framework: string) => button(`Answer for ${framework}`)(scope),
   answerSheet: (scope: Scope, framework: string) => byRole('region', `Answer for ${framework}`)(scope),

@@ -61,7 +61,7 @@ export function Stub({
             aria-pressed={refuse_s === seconds}
             onClick={() => changeDraft({ refuse_s: seconds })}
           >
-            {seconds === 60 ? '1 min' : seconds === 0 ? '0' : `${seconds} s`}
+            {seconds === 60 ? '1 min' : `${seconds} s`}
           </button>
         ))}
       </fieldset>

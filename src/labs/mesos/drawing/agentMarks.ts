@@ -3,7 +3,13 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { bookOf, leaderOf } from '../../../protocols/mesos/leader.ts'
 import { shortList } from '../../../protocols/mesos/messages.ts'
-import { amountOf, type Kind, type Resources, words } from '../../../protocols/mesos/resources.ts'
+import {
+  amountOf,
+  formatAmounts,
+  type Kind,
+  type Resources,
+  words,
+} from '../../../protocols/mesos/resources.ts'
 import {
   type AgentEntry,
   type AgentState,
@@ -164,7 +170,7 @@ function runningLines(
   const lines = entry.tasks.map(
     (task) =>
       taskLine(task.task, task.job) ??
-      `${taskLabel(identities.get(task.framework), task.task)} ${words(task)}`,
+      `${taskLabel(identities.get(task.framework), task.task)}: ${formatAmounts(task)}`,
   )
   const more = lines.length - 3
   return more > 0 ? [...lines.slice(0, 2), `and ${more + 1} more tasks`] : lines

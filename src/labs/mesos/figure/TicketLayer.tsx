@@ -2,6 +2,7 @@ import { type MouseEvent, useLayoutEffect, useRef } from 'react'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import {
   amountOf,
+  formatAmounts,
   type Kind,
   kindsOf,
   kindWords,
@@ -156,6 +157,9 @@ function Sheet({
   const column = (share: number) => x + width * share
   const kinds = kindsOf(sum(mark.rows))
   const ends = columnEnds(kinds, mark.rows)
+  // With GPUs or bandwidth, a row needs smaller text than the ticket's height allows.
+  const characters = Math.max(0, ...mark.rows.map((row) => formatAmounts(row).length))
+  const rowText = kinds.length > 2 ? Math.max(12.5, Math.min(text, (1.1 * width) / characters)) : text
   return (
     <>
       <path
@@ -174,7 +178,7 @@ function Sheet({
         {fitText(mark.tone === 'lost' ? `✕ ${title}` : title, width - 12 * zoom, 15 * zoom)}
       </text>
       {mark.rows.map(({ agent, ...part }, i) => (
-        <g key={agent} fontSize={text}>
+        <g key={agent} fontSize={rowText}>
           <text className={styles.agent} x={column(0.1)} y={first + i * step} dy="0.35em">
             {fitText(agent, width * 0.5 - 3.6 * text, text)}
           </text>

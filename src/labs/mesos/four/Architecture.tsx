@@ -39,7 +39,7 @@ export function Architecture({
           <Figure id="idle" label="idle" value={idle} />
           {outcome.locked.length > 0 && <Figure id="locked" label="locked" value={locked} />}
           {scheduler === 'sharedState' && <Figure id="conflicts" label="conflicts" value={conflicts} />}
-          <Figure id="wait" label="waiting" value={waits} />
+          <Figure id="wait" label="queued" value={waits} />
         </dl>
       </div>
       <div ref={box} className={styles.chart}>

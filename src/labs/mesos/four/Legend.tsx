@@ -18,7 +18,7 @@ export function Legend({ outcomes }: { outcomes: readonly Outcome[] }) {
       ))}
       <li>
         <Sample className={marks.hole} />
-        Machine idle while tasks wait
+        Idle while tasks wait
       </li>
       {hasLocked && (
         <li>
@@ -36,7 +36,7 @@ export function Legend({ outcomes }: { outcomes: readonly Outcome[] }) {
       )}
       <li>
         <Sample className={marks.waiting} fill={fillOfFramework('Hadoop')} />
-        Waiting tasks (below the line)
+        Queued tasks (below line)
       </li>
     </ul>
   )

@@ -31,7 +31,7 @@ export const WORDS: Readonly<Record<Outcome['scheduler'] | Grain, Words>> = {
   static: {
     name: 'Static partitioning',
     inText: 'static partitioning',
-    character: 'Each framework owns half the machines',
+    character: 'Half the machines per framework',
     decisions: ({ decisions }) => `${decisions} decisions, one per job`,
   },
   global: {

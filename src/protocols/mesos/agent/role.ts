@@ -191,7 +191,7 @@ function runTask(
   tell(a, { framework, task, attempt, state: 'running' }, ctx)
   ctx.explain?.({
     line: 'run.executor',
-    value: isFirst ? `none for ${framework}` : `already running`,
+    value: 'no executor',
     outcome: isFirst,
   })
   ctx.explain?.({

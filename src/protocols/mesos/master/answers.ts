@@ -140,7 +140,7 @@ function tooLate(
   }
   ctx.explain?.({
     line: 'accept.book',
-    value: 'offer not open',
+    value: 'offer still open',
     outcome: false,
     says: say`${theMaster(ctx.self)} rejects ${node(framework)}’s reply, because the offer is no longer open`,
   })

@@ -79,11 +79,11 @@ describe('M7 (CS162 slide 60) on the stage', () => {
       [
         [
           "<8 CPU, 8 GB>",
-          "H1 <2 CPU, 4 GB>",
+          "H1: 2 CPU, 4 GB",
         ],
         [
           "<8 CPU, 16 GB>",
-          "H2 <4 CPU, 4 GB>",
+          "H2: 4 CPU, 4 GB",
         ],
         [
           "<16 CPU, 16 GB>",
