@@ -47,7 +47,7 @@ export function PanelFigure({
         </div>
       ))}
       <p>
-        {DISPUTED.term}: {fateOf(panel)}
+        Entry {DISPUTED.index}: {fateOf(panel)}
       </p>
     </div>
   )

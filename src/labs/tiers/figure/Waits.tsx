@@ -3,6 +3,9 @@ import { grouped } from '../picture/grouped.ts'
 import type { Picture } from '../picture/picture.ts'
 import styles from './figure.module.css'
 
+/** The width that the column heading and the total need side by side. */
+const BOTH_HEADINGS_WIDTH = 230
+
 /** How long the web server has waited for each answer, in the row of its shard. */
 export function Waits({
   picture: { waits, operation, elapsed_ms },
@@ -19,7 +22,9 @@ export function Waits({
   return (
     <>
       <g className={styles.heading} transform="translate(0 12)">
-        {!(plan.isNarrow && total) && <text x={plan.x.waits}>Reply time (ms)</text>}
+        {(total === undefined || plan.width - plan.x.waits >= BOTH_HEADINGS_WIDTH) && (
+          <text x={plan.x.waits}>Reply time (ms)</text>
+        )}
         {total && (
           <text x={plan.width} textAnchor="end">
             {plan.isTiny ? 'Total:' : 'User waited'} {total}

@@ -24,7 +24,7 @@ export function RentRail({
       <Section title="Machines and example prices">
         <Slider
           letter="n"
-          words="Machines owned"
+          words="Owned"
           min={0}
           max={MOST_MACHINES}
           value={owned}
