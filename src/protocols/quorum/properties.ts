@@ -197,7 +197,7 @@ const properties: readonly (Property & { readonly check: (survey: Survey) => Ver
   },
   {
     name: 'NoInventedValues',
-    label: 'Reads return only written values',
+    label: 'No invented values',
     meaning: 'Every value that a read returns was written by some client.',
     kind: 'always',
     isViolationPermanent: true,

@@ -17,7 +17,7 @@ export function ComparisonTable({ shown }: { shown: ShownComparison }) {
   const ordered = nodes.toSorted((a, b) => levelOf(a.path) - levelOf(b.path) || (a.path < b.path ? -1 : 1))
   return (
     <TwinTable
-      caption={`Merkle trees of ${shown.by} and ${shown.other}. ${spentText(shown)}, ${fullText(shown)}`}
+      caption={`Merkle trees of ${shown.by} and ${shown.other}. Sent: ${spentText(shown)}, ${fullText(shown)}`}
       titles={['Tree node', shown.by, shown.other, 'Result', 'Keys']}
     >
       {ordered.map(({ path, outcome }) => (

@@ -25,7 +25,7 @@ export function violationText(
     case 'SetsOverlap':
       return ofGets(violatingGets(property, frame), 'No overlap')
     case 'NoInventedValues':
-      return ofGets(violatingGets(property, frame), 'Returned a value never written')
+      return ofGets(violatingGets(property, frame), 'Invented')
     case 'EveryPutOnWReplicas':
       return where.length === 1
         ? `Key ${cut(String(where[0]), KEY)} is on too few replicas`

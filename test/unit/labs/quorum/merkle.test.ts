@@ -59,7 +59,7 @@ describe('two compared trees (Dynamo 2007, section 4.7)', () => {
     expect(shown).toMatchObject({ hashes: 7, copies: 2, messages: 6, keys: 8 })
     expect([spentText(shown), fullText(shown)]).toMatchInlineSnapshot(`
       [
-        "Sent 7 hashes and 2 values in 6 messages",
+        "7 hashes and 2 values in 6 messages",
         "instead of 8 values",
       ]
     `)
