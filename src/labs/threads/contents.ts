@@ -23,8 +23,8 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     },
     { name: 'threads-barrier', title: 'A barrier between two phases', group: 'Shared data' },
     {
-      name: 'Dining philosophers: deadlock',
-      title: 'Dining philosophers',
+      name: 'threads-philosophers',
+      title: 'Dining philosophers: deadlock',
       group: 'Classic problems',
       keywords: 'deadlock forks',
     },

@@ -45,11 +45,11 @@ const HDFS: readonly Procedure[] = [
     ['remote', 'else read the nearest replica'],
     ['next', 'if it fails: try the next one'],
   ]),
-  procedure('locate', 'namenode.locate(file, index)', [['return', 'return block ID, locations']]),
+  procedure('locate', 'namenode.locate(file)', [['return', 'return block ID, locations']]),
   procedure('serve', 'datanode.read(block, range)', [['return', 'return the data from disk']]),
-  procedure('watch', 'namenode.checkHeartbeats()', [
-    ['lost', 'if a datanode times out: mark dead'],
-    ['back', 'if it reports again: mark alive'],
+  procedure('watch', 'namenode.monitor()', [
+    ['lost', 'if no heartbeat: mark it dead'],
+    ['back', 'if heartbeats resume: mark alive'],
   ]),
 ]
 
@@ -63,7 +63,7 @@ const APPEND: readonly Procedure[] = [
     ['retry', 'if the append failed: retry'],
     ['done', 'return the record’s offset'],
   ]),
-  procedure('findPrimary', 'namenode.findPrimary(file)', [
+  procedure('findPrimary', 'namenode.findPrimary()', [
     ['add', 'if last block is full: add a block'],
     ['leave', 'if a replica failed: exclude it'],
     ['wait', 'if the primary is unavailable:'],
@@ -110,10 +110,10 @@ const UPKEEP: readonly Procedure[] = [
   procedure('copy', 'source.copy(block, target)', [['send', 'target.receive(block)']]),
   procedure('keep', 'target.receive(block)', [
     ['disk', 'store the block on disk'],
-    ['tell', 'namenode.blockReceived(block)'],
+    ['tell', 'namenode.received(block)'],
   ]),
-  procedure('received', 'namenode.blockReceived(block)', [['note', 'record the new replica']]),
-  procedure('report', 'namenode.blockReport(blocks)', [
+  procedure('received', 'namenode.received(block)', [['note', 'record the new replica']]),
+  procedure('report', 'namenode.blockReport()', [
     ['garbage', 'if block is in no file: delete it'],
     ['stale', 'if replica is stale: delete it'],
     ['surplus', 'if replica is surplus: delete it'],

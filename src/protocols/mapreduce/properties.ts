@@ -234,7 +234,7 @@ export const mapReduceProperties = propertySuite<MapReduceState, Survey>(survey,
   },
   {
     name: 'BlocksReplicated',
-    label: 'Every block is fully replicated',
+    label: 'Blocks are fully replicated',
     meaning:
       'Each block of a closed file is stored on as many live datanodes as the replication factor requires (GFS, SOSP 2003).',
     kind: 'eventually',

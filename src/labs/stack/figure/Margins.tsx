@@ -12,7 +12,7 @@ import styles from './figure.module.css'
 
 const DOES: Readonly<Record<Layer, string>> = {
   mapreduce: 'runs the job',
-  mesos: 'assigns resources',
+  mesos: 'offers resources',
   hdfs: 'stores the files',
   chord: 'locates the keys',
   quorum: 'stores the counts',
