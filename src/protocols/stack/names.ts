@@ -25,10 +25,7 @@ export const MAPREDUCE = partOf('mapreduce', 'worker', {
   client: 'client',
   namenode: 'namenode',
 })
-export const QUORUM: Part = {
-  ...partOf('quorum', 'replica', { [STORE]: STORE }),
-  labelOf: (local) => (local === STORE ? 'store client' : String(local)),
-}
+export const QUORUM = partOf('quorum', 'replica', { [STORE]: STORE })
 
 /** Nobody else has numbers for addresses. */
 export const CHORD: Part = {
