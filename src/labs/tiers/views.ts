@@ -17,7 +17,7 @@ export const tiersViews: LabViews = {
   Parameters: TiersParameters,
   beside: { Sliders },
   panes: [
-    { id: 'Sizes', label: 'Parameters', Content: Sliders, kind: 'state' },
+    { id: 'Sizes', label: 'Setup', Content: Sliders, kind: 'state' },
     { id: 'Tail', label: 'Latency', Content: TailPane, kind: 'state', tabbed: true, projected: true },
     { id: 'Load', label: 'Load', Content: LoadPane, kind: 'state', tabbed: true, projected: true },
     { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', tabbed: true },

@@ -24,7 +24,7 @@ export const isCampaigning = ({ s, isUp }: Seen): boolean =>
 export function standingWords(seen: Seen): string {
   const { role, leaderId, votedFor } = seen.s
   return seen.isUp && role === 'follower' && leaderId === null && votedFor !== null
-    ? `voted for ${votedFor}`
+    ? `vote: ${votedFor}`
     : roleWords(seen)
 }
 

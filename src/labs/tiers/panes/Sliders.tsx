@@ -35,7 +35,7 @@ export function Sliders() {
   if (cloud === undefined) return null
   const least = leastFor(cloud.scenario)
   return (
-    <section className={styles.sliders} aria-label="Parameters">
+    <section className={styles.sliders} aria-label="Setup">
       {SLIDERS.map(({ name, letter, words, stops, text }) => {
         const value = cloud.config[name]
         const values = [...new Set([...stops, value])]
