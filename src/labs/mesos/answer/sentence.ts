@@ -35,5 +35,5 @@ export function sentenceOf(answer: OpenAnswer, draft: Draft, labelOf: (task: str
   if (stranded.length === 0) return say`${you} If you place ${name} on ${over}, ${takes}.`
   const verb = stranded.length === 1 ? 'fits' : 'fit'
   const loss = say`${you} If you place ${name} on ${over}, ${takes}, and ${change(`${shortList(stranded.map(labelOf))} no longer ${verb} anywhere`)}.`
-  return others.length === 0 ? loss : say`${loss} Other agents with room: ${shortList(others)}.`
+  return others.length === 0 ? loss : say`${loss} You could use ${shortList(others)} instead.`
 }

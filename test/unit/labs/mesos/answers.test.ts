@@ -60,7 +60,7 @@ describe('an answer that is put together: S1 has <8 CPU, 8 GB>, S2 <8, 16>, S3 <
     })
     const words = plain(sentenceOf(answer, draft({ places, held: 'task 1', over: 'S2' }), label))
     expect(words).toMatchInlineSnapshot(
-      `"You are Mine’s scheduler. If you place task 1 on S2, that agent has no CPU left, and task 3 no longer fits anywhere. Other agents with room: S1, S3."`,
+      `"You are Mine’s scheduler. If you place task 1 on S2, that agent has no CPU left, and task 3 no longer fits anywhere. You could use S1, S3 instead."`,
     )
     expect(effectOf(answer, places, 'task 4', 'S3').isPossible).toBe(false)
   })
