@@ -53,13 +53,13 @@ export function onLeaderMessage(
       : message.entries.length > 0
         ? 'AppendEntries'
         : 'a heartbeat'
-  // The message is named only while the sentence stays within two lines.
+  // The message and the reply are named only while the sentence stays within two lines.
   const all = actions.length < 3 ? [say`receives ${received}`, ...actions] : actions
   const told = all.flatMap((deed, i) => [i === 0 ? ' ' : i === all.length - 1 ? ' and ' : ', ', ...deed])
   ctx.announce?.({
     ...(actions.length === 0 && message.isBeat && { routine: true }),
     says: say`Server ${node(self)}${told}${actions.length === 0 ? ' and has nothing to add to its log' : ''}`,
-    sends: say`replies with ${call(label(answer))}`,
+    ...(actions.length < 3 && { sends: say`replies with ${call(label(answer))}` }),
   })
 }
 

@@ -40,7 +40,7 @@ const withArticle = (name: string) => say`${name === 'heartbeat' ? 'a ' : ''}${c
 /** Sends a follower what it lacks, as far as the leader knows. */
 export function replicate(turn: Turn, follower: string, most?: number): RaftMessage {
   const message = sendEntries(turn, follower, false, most)
-  turn.ctx.explain?.({ sends: say`sends ${withArticle(label(message))} to follower ${node(follower)}` })
+  turn.ctx.explain?.({ sends: say`sends ${withArticle(label(message))} to ${node(follower)}` })
   return message
 }
 
@@ -54,7 +54,7 @@ export function broadcast(turn: Turn, line: string): void {
     sends:
       others.length === 0
         ? say`sends ${withArticle(words as string)} to its followers`
-        : say`sends each follower its missing entries`,
+        : say`updates its followers`,
   })
 }
 
