@@ -79,7 +79,7 @@ test.describe('on a phone', () => {
   test('a tap says what stale means, and another why this get is', async ({ page }) => {
     await open(page, '#/quorum/quorum-stale-read/34')
     await why.staleVerdict(common.narration(page)).tap()
-    await expect(page.getByRole('note')).toContainText(glossary.stale)
+    await expect(page.getByRole('note')).toContainText(glossary['stale|stale read'])
     await why.explainTerm(page).tap()
     const missed = explain(await modelOf('quorum-stale-read'), causesOf, 34).find(
       ({ kind }) => kind === 'missed',

@@ -1,0 +1,19 @@
+import type { Glossary } from '../terms.ts'
+
+export const chordTerms: Glossary = {
+  'consistent hashing':
+    'Placing nodes and keys on a ring, so that adding or removing a node moves only the keys next to that node.',
+  successor:
+    'The next node clockwise on the ring. A key is stored on the first node at or after its identifier.',
+  'predecessor|pred':
+    'The previous node on the ring. A node is responsible for the keys after its predecessor, up to its own identifier.',
+  'successor list':
+    'The next few nodes clockwise. If a node’s successor fails, the first live node in the list replaces it.',
+  'stabilization|stabilize':
+    'Chord’s periodic repair. A node asks its successor for that node’s predecessor, adopts it if it lies between them, and notifies its successor.',
+  'notify|notifies': 'The message by which a node tells its successor “I may be your predecessor.”',
+  'finger table|finger':
+    'A node’s table of shortcuts. Finger i of node n is the first node at or after n + 2^i, so a lookup needs O(log N) hops among N nodes.',
+  'virtual node': 'One of several ring positions held by the same machine. Virtual nodes even out the load.',
+  'hot spot': 'A node that receives far more requests than the others.',
+}

@@ -1,0 +1,26 @@
+import type { Glossary } from '../terms.ts'
+
+export const clusterscopeTerms: Glossary = {
+  lab: 'The part of Clusterscope that simulates one system, such as Chord or Mesos.',
+  scenario:
+    'The input of a simulation: an initial configuration, network settings, a random seed and a list of actions.',
+  run: 'The sequence of steps that results from a scenario. The same scenario always gives the same run.',
+  step: 'One event of a run, such as the arrival of a message, a timer that fires or a crash.',
+  'key step':
+    'A step at which a lecture stops, with a headline that explains it. Scenario files call key steps beats.',
+  milestone: 'A labeled step on the timeline, such as the end of a join.',
+  frame: 'The state of all nodes and messages after one step.',
+  branch:
+    'A variant of a run that starts when you change something, such as dropping a message. The original run is kept.',
+  listing: 'The pseudocode of a protocol, shown beside the figure.',
+  'protocol role': 'The code that one kind of node runs, such as a client, a replica or a master.',
+  challenge: 'A scenario with a goal that you must reach in as few moves as possible.',
+  invariant:
+    'A condition on the state of the whole system. Clusterscope checks each invariant after every step.',
+  'temporarily false':
+    'The status of an invariant that is allowed to be false while the protocol is still working, for example during a join.',
+  violated: 'The status of an invariant that is false although it must always be true.',
+  'model checker':
+    'A tool that tries every possible order of events, within stated bounds, to find a violation of an invariant.',
+  counterexample: 'A run that violates an invariant.',
+}

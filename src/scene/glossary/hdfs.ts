@@ -1,0 +1,18 @@
+import type { Glossary } from '../terms.ts'
+
+export const hdfsTerms: Glossary = {
+  HDFS: 'The Hadoop Distributed File System. It divides files into blocks and stores each block on several machines.',
+  block: 'A fixed-size piece of a file that is stored and replicated as a unit. GFS calls it a chunk.',
+  namenode:
+    'The HDFS master. It stores the metadata: which blocks form each file and where their replicas are. File data never passes through it.',
+  datanode: 'An HDFS server that stores blocks on its disk. GFS calls it a chunkserver.',
+  'replication factor': 'The number of replicas that HDFS keeps of each block, usually three.',
+  're-replication': 'Copying a block to another datanode after one of its replicas has been lost.',
+  rack: 'A group of machines behind one network switch. They communicate quickly, but can also fail together.',
+  pipeline:
+    'The chain of datanodes that a new block passes through. Each datanode stores the block and forwards it to the next.',
+  lease:
+    'An exclusive right that expires unless it is renewed, such as the right to write a file or to order the appends to a block.',
+  'record append':
+    'A write that adds a record to the end of a file at least once, at an offset that the file system chooses.',
+}

@@ -1,0 +1,20 @@
+import type { Glossary } from '../terms.ts'
+
+export const mapReduceTerms: Glossary = {
+  'input split|split': 'The part of the input that one map task reads, usually one HDFS block.',
+  'map task|mapper': 'A task that reads one input split and emits intermediate key-value pairs.',
+  combiner:
+    'A function that merges a map task’s pairs with the same key on the same machine, so that less data crosses the network.',
+  partitioner:
+    'The function that assigns each intermediate key to a reducer, usually hash(key) mod the number of reducers.',
+  'map output partition': 'The part of a map task’s output that is destined for one reducer.',
+  shuffle:
+    'The phase in which each reducer fetches its partition from every map task and groups the values by key.',
+  'reducer|reduce task':
+    'A task that receives all values of its keys and computes the final output from them.',
+  straggler: 'An unusually slow task or worker that delays the whole job.',
+  'backup task|speculative execution':
+    'A second attempt of a slow task on another worker. The attempt that finishes first is used.',
+  jobtracker: 'Hadoop’s MapReduce master. It schedules the tasks of a job and restarts failed ones.',
+  tasktracker: 'The Hadoop process on each worker that runs map and reduce tasks.',
+}

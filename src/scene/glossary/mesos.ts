@@ -1,0 +1,28 @@
+import type { Glossary } from '../terms.ts'
+
+export const mesosTerms: Glossary = {
+  framework:
+    'A system such as Hadoop or MPI that runs on Mesos. Its own scheduler decides which tasks to launch on the offered resources.',
+  agent:
+    'A machine that reports its resources to the Mesos master and runs tasks. The slides call it a slave.',
+  executor: 'A framework’s process on an agent. It runs that framework’s tasks there.',
+  'resource offer|offer':
+    'A list of free resources that the master proposes to one framework. They count toward that framework’s share until it replies.',
+  'allocation module':
+    'The pluggable part of the Mesos master that chooses which framework receives the next offer.',
+  'dominant share':
+    'The largest fraction of any one resource, such as CPU or memory, that a framework holds.',
+  'DRF|dominant resource fairness':
+    'Dominant resource fairness: the policy that offers resources to the framework with the smallest dominant share.',
+  'decline|declined': 'To return offered resources to the master unused.',
+  filter:
+    'A rule that stops the master from offering declined resources to the same framework again for a while.',
+  'suppress|suppresses|suppressed':
+    'To ask the master to stop sending offers, usually because the framework has no waiting tasks.',
+  revive: 'To ask the master for offers again. Reviving also clears the framework’s filters.',
+  rescind: 'To withdraw an offer that the framework has not yet answered.',
+  role: 'In Mesos, a group of frameworks that share one allocation.',
+  quota: 'The resources guaranteed to a role before the rest of the cluster is shared.',
+  weight:
+    'A factor that scales a fair share. Twice the weight entitles a role or framework to twice the resources.',
+}

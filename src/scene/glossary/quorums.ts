@@ -1,0 +1,28 @@
+import type { Glossary } from '../terms.ts'
+
+export const quorumTerms: Glossary = {
+  quorum: 'A set of replicas that is large enough to complete an operation.',
+  'write quorum': 'The W replicas that acknowledge a write before it returns.',
+  'read quorum':
+    'The R replicas that answer a read. If W + R > N, every read quorum overlaps every write quorum.',
+  version: 'A timestamp or vector clock stored with a value. Comparing versions shows which value is newer.',
+  coordinator: 'The node that sends a read or write to the replicas and counts their replies.',
+  'read repair': 'After a read, the newest value is sent to the replicas that replied with an older one.',
+  'write-back|write back|writes back':
+    'A read stores its result on a write quorum before it returns, so that no later read returns an older value.',
+  'sloppy quorum':
+    'A quorum in which other nodes substitute for unreachable replicas. Read and write quorums then need not overlap.',
+  'hinted handoff|hint':
+    'A substitute node keeps a write, called a hint, and delivers it when the intended replica is reachable again.',
+  sibling: 'One of several concurrent values of a key. All siblings are kept until a client merges them.',
+  'vector clock':
+    'A version with one counter per writer. It shows whether one write happened before another or the two are concurrent.',
+  'anti-entropy': 'A background process in which replicas compare their data and exchange the differences.',
+  'Merkle tree':
+    'A tree of hashes over the stored keys. If two replicas have the same hash for a subtree, they can skip all keys in it.',
+  'linearizable|linearizability':
+    'A history is linearizable if each operation appears to take effect at one instant between its call and its return.',
+  'eventual consistency': 'The guarantee that all replicas converge to the same value once writes stop.',
+  'CAP|CAP theorem':
+    'During a network partition, a system must give up either consistency (reads see the latest write) or availability (every request succeeds).',
+}
