@@ -1,54 +1,88 @@
-import { Fragment, useEffect, useState } from 'react'
+import { Fragment, useEffect, useMemo, useState } from 'react'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import type { LabViews, Pane } from '../labs/lab.ts'
 import { useCanBreak } from '../store/explore/canBreak.ts'
 import type { PaneId } from '../store/paneId.ts'
+import { type SidebarTab, useSidebar } from '../store/sidebar.ts'
 import { useView } from '../store/view.ts'
+import { InvariantSlots } from '../ui/invariants/InvariantSummary.tsx'
 import styles from './LabPage.module.css'
+import { SidebarTabs } from './SidebarTabs.tsx'
+
+const tabOf = (pane: PaneId): SidebarTab => (pane === 'Checks' ? 'invariants' : 'step')
 
 /** Code, state and checks beside the figure. On a narrow screen it shows one of its panes at a time. */
 export function Rail({ panes, presenting }: { panes: readonly Pane[]; presenting: boolean }) {
   const [chosen, setTab] = useState<PaneId>()
   // The answer stands among the checks, wherever it was asked for.
   useEffect(
-    () => useCanBreak.subscribe(({ asked }, before) => asked && !before.asked && setTab('Checks')),
+    () =>
+      useCanBreak.subscribe(({ asked }, before) => {
+        if (asked && !before.asked) useSidebar.getState().showTab('invariants')
+      }),
     [],
   )
-  const tab = panes.some(({ id }) => id === chosen) ? chosen : panes[0]?.id
-  const sharing = presenting ? [] : panes.filter(({ tabbed }) => tabbed)
+  const [badge, setBadge] = useState<HTMLElement | null>(null)
+  const [alert, setAlert] = useState<HTMLElement | null>(null)
+  const slots = useMemo(() => ({ badge, alert }), [badge, alert])
+  const chosenTab = useSidebar((sidebar) => sidebar.tab)
+  // Why? and What if? take over the whole sidebar.
+  const openTab = !presenting && panes.some(({ id }) => id === 'Checks') ? chosenTab : undefined
+  const tabPanes = openTab === undefined ? panes : panes.filter(({ id }) => tabOf(id) === openTab)
+  const tab = tabPanes.some(({ id }) => id === chosen) ? chosen : tabPanes[0]?.id
+  const showOnPhone = (id: PaneId) => {
+    setTab(id)
+    useSidebar.getState().showTab(tabOf(id))
+  }
+  const sharing = presenting ? [] : panes.filter(({ id, tabbed }) => tabbed && tabOf(id) === 'step')
   const inFront = useInFront(sharing)
   return (
     <aside className={styles.rail} aria-label="Code, state and invariants">
       {panes.length > 1 && (
         <div className={styles.tabs} role="group" aria-label="Panels">
           {panes.map(({ id, label }) => (
-            <button key={id} type="button" aria-pressed={tab === id} onClick={() => setTab(id)} data-tab={id}>
+            <button
+              key={id}
+              type="button"
+              aria-pressed={tab === id}
+              onClick={() => showOnPhone(id)}
+              data-tab={id}
+            >
               {label}
             </button>
           ))}
         </div>
       )}
-      {panes.map(({ id, Content, kind, onlyNarrow, tabbed }) => (
-        <Fragment key={id}>
-          {id === sharing[0]?.id && <SharedPlace panes={sharing} inFront={inFront} />}
-          <div
-            data-pane={id}
-            className={[
-              styles[kind],
-              onlyNarrow && !presenting && styles.onlyNarrow,
-              id === 'Settings' && styles.settings,
-              tabbed && !presenting && styles.tabbed,
-              tabbed && !presenting && id !== inFront && styles.behind,
-              kind !== 'code' && presenting && styles.projected,
-              tab === id && styles.shown,
-            ]
-              .filter(Boolean)
-              .join(' ')}
-          >
-            <Content />
-          </div>
-        </Fragment>
-      ))}
+      {openTab && <SidebarTabs badgeRef={setBadge} />}
+      <InvariantSlots value={slots}>
+        {panes.map((pane) => {
+          const { id, Content, kind, onlyNarrow } = pane
+          const sharesPlace = sharing.includes(pane)
+          const isInClosedTab = openTab !== undefined && tabOf(id) !== openTab
+          return (
+            <Fragment key={id}>
+              {pane === sharing[0] && !isInClosedTab && <SharedPlace panes={sharing} inFront={inFront} />}
+              <div
+                data-pane={id}
+                className={[
+                  styles[kind],
+                  onlyNarrow && !presenting && styles.onlyNarrow,
+                  id === 'Settings' && styles.settings,
+                  sharesPlace && styles.tabbed,
+                  (isInClosedTab || (sharesPlace && id !== inFront)) && styles.behind,
+                  kind !== 'code' && presenting && styles.projected,
+                  tab === id && styles.shown,
+                ]
+                  .filter(Boolean)
+                  .join(' ')}
+              >
+                <Content />
+              </div>
+            </Fragment>
+          )
+        })}
+      </InvariantSlots>
+      {openTab && openTab !== 'invariants' && <div ref={setAlert} className={styles.alert} />}
     </aside>
   )
 }

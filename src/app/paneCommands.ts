@@ -1,5 +1,6 @@
 import type { LabCommand, Pane } from '../labs/lab.ts'
 import { shownRun } from '../store/inside.ts'
+import { useSidebar } from '../store/sidebar.ts'
 import { useView } from '../store/view.ts'
 
 /** Below this width the panes are tabs, which are all in sight. */
@@ -18,8 +19,13 @@ export function paneCommands(panes: readonly Pane[]): readonly LabCommand[] {
     id: `pane-${pane.id}`,
     title: `Show ${pane.label}`,
     group: 'view',
-    run: () => view().showPane(pane.id),
-    enabled: () => canShow(pane) && (view().presenting ? pane.projected === true : pane.tabbed === true),
+    run() {
+      view().showPane(pane.id)
+      useSidebar.getState().showTab(pane.id === 'Checks' ? 'invariants' : 'step')
+    },
+    enabled: () =>
+      canShow(pane) &&
+      (view().presenting ? pane.projected === true : pane.tabbed === true || pane.id === 'Checks'),
   })
   return panes.filter(({ tabbed, projected }) => tabbed || projected).map(show)
 }

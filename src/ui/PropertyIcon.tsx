@@ -1,13 +1,11 @@
 import { Check, CircleDashed, X } from 'lucide-react'
+import type { InvariantStatus } from '../scene/invariantStatus.ts'
 import styles from './PropertyIcon.module.css'
-
-/** How a property stands: one that must always hold is violated, one that is worked towards is pending. */
-export type PropertyState = 'holds' | 'violated' | 'pending'
 
 const ICONS = { holds: Check, violated: X, pending: CircleDashed } as const
 
 /** The mark of a property: a tick, a cross, or a circle that is not closed yet. */
-export function PropertyIcon({ state }: { state: PropertyState }) {
+export function PropertyIcon({ state }: { state: InvariantStatus }) {
   const Icon = ICONS[state]
   return <Icon className={`${styles.icon} ${styles[state]}`} size={17} aria-hidden="true" />
 }

@@ -52,6 +52,8 @@ export interface Property {
   readonly label: string
   /** What it says, in one sentence, with its source. */
   readonly meaning: string
+  /** What the entries of a verdict's `where` are, such as "key". By default they are nodes. */
+  readonly offenderNoun?: string
   /** `always`: a state without it is a failure. `eventually`: the protocol is still working towards it. */
   readonly kind: 'always' | 'eventually'
   /** Of a property that holds eventually: the runs in which it must always hold, by their configuration. */

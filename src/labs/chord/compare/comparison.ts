@@ -3,10 +3,10 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { Action, Scenario } from '../../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../../protocols/registry.ts'
 import { type Alignment, align } from '../../../scene/alignment.ts'
+import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
 import { type Turn, turnsOf } from '../../../scene/propertyHistory.ts'
 import { type Violation, violationsIn } from '../../../scene/violations.ts'
 import { stepWithMark } from '../../../store/eventMark.ts'
-import type { PropertyState } from '../../../ui/PropertyIcon.tsx'
 import { hiddenProperties } from '../hiddenProperties.ts'
 import type { VariantRun } from './recordVariants.ts'
 
@@ -78,7 +78,7 @@ export function positionOfEvent(
 /** How a property stands in a column. */
 export interface Standing {
   readonly property: Property
-  readonly state: PropertyState
+  readonly state: InvariantStatus
   /** The step at which it stopped holding; undefined while it holds, and where it never did. */
   readonly since: number | undefined
   readonly where: readonly (number | string)[]

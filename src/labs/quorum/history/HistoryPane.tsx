@@ -2,10 +2,11 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { intervalsWithin } from '../../../scene/intervals.ts'
+import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
 import type { Opened } from '../../../store/opened.ts'
 import { useSession } from '../../../store/session.ts'
 import { useView } from '../../../store/view.ts'
-import { PropertyIcon, type PropertyState } from '../../../ui/PropertyIcon.tsx'
+import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
 import { textWidth } from '../../../ui/timeline/measureText.ts'
 import { useFonts } from '../../../ui/timeline/useFonts.ts'
 import { useSize } from '../../../ui/useSize.ts'
@@ -134,7 +135,7 @@ function usePointing({ recording }: Opened): (id: OperationId | undefined) => vo
   }
 }
 
-function stateOf({ linearizable }: KeyVerdict): PropertyState {
+function stateOf({ linearizable }: KeyVerdict): InvariantStatus {
   return linearizable === null ? 'pending' : linearizable ? 'holds' : 'violated'
 }
 

@@ -1,0 +1,33 @@
+import { isBroken, type Property, type Verdict } from '../engine/explore/property.ts'
+import type { Address } from '../engine/kernel/role.ts'
+
+/** `pending` covers an invariant that is temporarily false and one that cannot be checked yet. */
+export type InvariantStatus = 'holds' | 'violated' | 'pending'
+
+const MAX_LISTED = 4
+const LIST = new Intl.ListFormat('en-US')
+
+export function invariantStatus(property: Property, verdict: Verdict, config: unknown): InvariantStatus {
+  if (verdict.holds) return 'holds'
+  return isBroken(property, verdict, config) ? 'violated' : 'pending'
+}
+
+/** The status in words, such as "Temporarily false at nodes 44 and 50". */
+export function formatInvariantStatus(property: Property, verdict: Verdict, status: InvariantStatus): string {
+  if (status === 'holds') return 'Holds'
+  if (verdict.outside !== undefined) return verdict.outside.charAt(0).toUpperCase() + verdict.outside.slice(1)
+  const where = formatOffenders(verdict.where ?? [], property.offenderNoun)
+  return `${status === 'violated' ? 'Violated' : 'Temporarily false'}${where}`
+}
+
+function formatOffenders(offenders: readonly Address[], noun: string | undefined): string {
+  if (offenders.length === 0) return ''
+  const hidden = offenders.length - MAX_LISTED
+  const names = LIST.format([
+    ...offenders.slice(0, MAX_LISTED).map(String),
+    ...(hidden > 0 ? [`${hidden} more`] : []),
+  ])
+  const plural = offenders.length === 1 ? '' : 's'
+  if (noun !== undefined) return ` for ${noun}${plural} ${names}`
+  return typeof offenders[0] === 'number' ? ` at node${plural} ${names}` : ` for ${names}`
+}

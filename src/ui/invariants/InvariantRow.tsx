@@ -1,0 +1,83 @@
+import type { Property, Verdict } from '../../engine/explore/property.ts'
+import { formatInvariantStatus, type InvariantStatus } from '../../scene/invariantStatus.ts'
+import { nextTurn, type Turn } from '../../scene/propertyHistory.ts'
+import type { PaneId } from '../../store/paneId.ts'
+import { usePlayer } from '../../store/player.ts'
+import { useSidebar } from '../../store/sidebar.ts'
+import { useView } from '../../store/view.ts'
+import styles from '../Checks.module.css'
+import { AskButton } from '../explore/AskButton.tsx'
+import { EndMarks } from '../explore/EndMarks.tsx'
+import type { End } from '../explore/useEnds.ts'
+import { PropertyIcon } from '../PropertyIcon.tsx'
+
+const UNCHANGING = {
+  holds: 'This invariant holds at every step of the run.',
+  violated: 'This invariant is violated at every step of the run.',
+  pending: 'This invariant never holds during the run.',
+} as const satisfies Record<InvariantStatus, string>
+
+/** One invariant with its status and definition. A click goes to the next step at which the status changes. */
+export function InvariantRow({
+  property,
+  label,
+  verdict,
+  status,
+  end,
+  turns,
+  cursor,
+  foretells,
+  pane,
+}: {
+  property: Property
+  label: string
+  verdict: Verdict
+  status: InvariantStatus
+  end: End | undefined
+  turns: readonly Turn[]
+  cursor: number
+  foretells: boolean
+  /** The pane that explains a violation. */
+  pane: PaneId | undefined
+}) {
+  const target = nextTurn(turns, cursor)
+  const unchanging = verdict.isUndecided ? 'There is nothing to check in this run.' : UNCHANGING[status]
+  const hint = target === undefined ? unchanging : formatTurn(target, turns)
+  return (
+    <div className={`${styles.check} ${styles[status]}`}>
+      <button
+        type="button"
+        className={styles.row}
+        aria-disabled={target === undefined}
+        title={foretells ? hint : undefined}
+        onClick={() => {
+          if (target === undefined) return
+          usePlayer.getState().seek(target.step)
+          if (pane === undefined || target.holds) return
+          useView.getState().showPane(pane)
+          useSidebar.getState().showTab('step')
+        }}
+        data-property={property.name}
+        data-holds={verdict.holds}
+      >
+        <PropertyIcon state={status} />
+        <span className={styles.label}>{label}</span>
+        {end === undefined ? (
+          <b>{formatInvariantStatus(property, verdict, status)}</b>
+        ) : (
+          <EndMarks end={end} />
+        )}
+      </button>
+      <AskButton property={property} />
+      <p className={styles.meaning}>{property.meaning}</p>
+    </div>
+  )
+}
+
+function formatTurn({ step, holds, isUndecided }: Turn, turns: readonly Turn[]): string {
+  if (isUndecided) return `Go to step ${step}, where this invariant cannot be checked.`
+  if (!holds) return `Go to step ${step}, where this invariant becomes false.`
+  return turns.some((turn) => turn.step < step)
+    ? `Go to step ${step}, where this invariant holds again.`
+    : `Go to step ${step}, where this invariant first holds.`
+}
