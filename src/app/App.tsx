@@ -5,12 +5,11 @@ import { useSession } from '../store/session.ts'
 import { type Page as ShownPage, useView } from '../store/view.ts'
 import styles from './App.module.css'
 import { DropZone } from './DropZone.tsx'
-import { useDialogs } from './dialogs.ts'
+import { type DialogName, useDialogs } from './dialogs.ts'
 import { ErrorPage } from './ErrorPage.tsx'
 import { ExtraPage } from './ExtraPage.tsx'
 import { FirstMinute } from './firstMinute/FirstMinute.tsx'
 import { Header } from './Header.tsx'
-import { HelpDialog } from './HelpDialog.tsx'
 import { useLayer } from './inside/useLayer.ts'
 import { Keyboard } from './Keyboard.tsx'
 import { listLabs, loadLabPage, useLabViews, useListedLab } from './labParts.ts'
@@ -18,9 +17,6 @@ import { LectureBar } from './lecture/LectureBar.tsx'
 import { Notices } from './Notices.tsx'
 import { Palette } from './Palette.tsx'
 import { paneCommands } from './paneCommands.ts'
-import { QrDialog } from './QrDialog.tsx'
-import { RenameDialog } from './RenameDialog.tsx'
-import { RunDialog } from './RunDialog.tsx'
 import { useSpeaker } from './speaker/useSpeaker.ts'
 import { UpdatePrompt } from './UpdatePrompt.tsx'
 import { useLink } from './useLink.ts'
@@ -60,6 +56,9 @@ const TakeAlong = lazy(async () => ({ default: (await import('./export/TakeAlong
 const LectureSlides = lazy(async () => ({
   default: (await import('./export/LectureSlides.tsx')).LectureSlides,
 }))
+
+const SmallDialogs = lazy(async () => ({ default: (await import('./SmallDialogs.tsx')).SmallDialogs }))
+const SMALL_DIALOGS: readonly DialogName[] = ['help', 'glossary', 'run', 'qr', 'rename']
 
 const NO_SIGNS = [] as const
 
@@ -114,11 +113,10 @@ function Page() {
         labs={labs}
         commands={views && [...paneCommands(panes ?? views.panes), ...(views.commands ?? [])]}
       />
-      <HelpDialog signs={views ? (layer?.views ?? views).signs : NO_SIGNS} />
-      <RunDialog />
-      <QrDialog />
-      <RenameDialog />
       <Suspense>
+        {dialog !== undefined && SMALL_DIALOGS.includes(dialog) && (
+          <SmallDialogs signs={views ? (layer?.views ?? views).signs : NO_SIGNS} />
+        )}
         {dialog === 'take-along' && <TakeAlong />}
         {lecture && <LectureSlides id={lecture} />}
       </Suspense>

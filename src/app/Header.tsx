@@ -198,6 +198,7 @@ function MoreMenu({ lab }: { lab: Lab | undefined }) {
           {[
             { label: 'Search commands… (/)', run: () => showDialog('palette') },
             { label: 'Shortcuts and legend (?)', run: () => showDialog('help') },
+            { label: 'Glossary', run: () => showDialog('glossary') },
             { label: 'About this run', ofLab: true, run: () => showDialog('run') },
             { label: 'Present (P)', ofLab: true, run: () => present(true) },
             { label: 'Speaker view (S)', run: openSpeaker },

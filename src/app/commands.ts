@@ -94,6 +94,14 @@ const otherCommands: readonly Command[] = [
     enabled: isOpen,
   },
   {
+    id: 'glossary',
+    title: 'Glossary',
+    group: 'view',
+    keys: [],
+    run: () => useDialogs.getState().show('glossary'),
+    enabled: () => true,
+  },
+  {
     id: 'theme',
     title: 'Switch light/dark theme',
     group: 'view',

@@ -14,6 +14,9 @@ export const chordTerms: Glossary = {
   'notify|notifies': 'The message by which a node tells its successor “I may be your predecessor.”',
   'finger table|finger':
     'A node’s table of shortcuts. Finger i of node n is the first node at or after n + 2^i, so a lookup needs O(log N) hops among N nodes.',
+  'closest preceding finger|closest preceding node':
+    'The finger that comes closest to a key without passing it. A lookup is forwarded to this node.',
+  churn: 'Nodes continually joining and leaving a system.',
   'virtual node': 'One of several ring positions held by the same machine. Virtual nodes even out the load.',
   'hot spot': 'A node that receives far more requests than the others.',
 }

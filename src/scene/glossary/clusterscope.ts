@@ -8,6 +8,10 @@ export const clusterscopeTerms: Glossary = {
   step: 'One event of a run, such as the arrival of a message, a timer that fires or a crash.',
   'key step':
     'A step at which a lecture stops, with a headline that explains it. Scenario files call key steps beats.',
+  'background event':
+    'A periodic step that changes nothing of interest, such as a routine heartbeat. Stepping skips it.',
+  seed: 'The number that determines all random choices in a run.',
+  fingerprint: 'A hash of all steps of a run. Two runs with the same fingerprint behaved identically.',
   milestone: 'A labeled step on the timeline, such as the end of a join.',
   frame: 'The state of all nodes and messages after one step.',
   branch:
@@ -15,6 +19,7 @@ export const clusterscopeTerms: Glossary = {
   listing: 'The pseudocode of a protocol, shown beside the figure.',
   'protocol role': 'The code that one kind of node runs, such as a client, a replica or a master.',
   challenge: 'A scenario with a goal that you must reach in as few moves as possible.',
+  move: 'One action of yours in a challenge, such as dropping a message or crashing a node.',
   invariant:
     'A condition on the state of the whole system. Clusterscope checks each invariant after every step.',
   'temporarily false':
@@ -22,5 +27,7 @@ export const clusterscopeTerms: Glossary = {
   violated: 'The status of an invariant that is false although it must always be true.',
   'model checker':
     'A tool that tries every possible order of events, within stated bounds, to find a violation of an invariant.',
+  'reachable state':
+    'A combination of node states and messages in flight that some order of events can produce.',
   counterexample: 'A run that violates an invariant.',
 }

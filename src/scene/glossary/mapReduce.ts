@@ -12,6 +12,7 @@ export const mapReduceTerms: Glossary = {
     'The phase in which each reducer fetches its partition from every map task and groups the values by key.',
   'reducer|reduce task':
     'A task that receives all values of its keys and computes the final output from them.',
+  attempt: 'One execution of a task. A task gets another attempt after a failure or as a backup.',
   straggler: 'An unusually slow task or worker that delays the whole job.',
   'backup task|speculative execution':
     'A second attempt of a slow task on another worker. The attempt that finishes first is used.',

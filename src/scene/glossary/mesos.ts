@@ -14,6 +14,12 @@ export const mesosTerms: Glossary = {
     'The largest fraction of any one resource, such as CPU or memory, that a framework holds.',
   'DRF|dominant resource fairness':
     'Dominant resource fairness: the policy that offers resources to the framework with the smallest dominant share.',
+  'static partitioning':
+    'Giving each framework its own fixed set of machines, which the others cannot use even when they are idle.',
+  'two-level scheduler':
+    'A design in which the master decides how many resources each framework gets, and each framework decides which tasks to run on them.',
+  utilization: 'The fraction of the cluster’s resources that is in use.',
+  makespan: 'The time from the arrival of the first task until the last task finishes.',
   'decline|declined': 'To return offered resources to the master unused.',
   filter:
     'A rule that stops the master from offering declined resources to the same framework again for a while.',

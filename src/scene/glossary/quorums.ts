@@ -1,6 +1,8 @@
 import type { Glossary } from '../terms.ts'
 
 export const quorumTerms: Glossary = {
+  'replica set': 'The N nodes that store a key.',
+  NIL: 'The reply of a replica that has no value for the key.',
   quorum: 'A set of replicas that is large enough to complete an operation.',
   'write quorum': 'The W replicas that acknowledge a write before it returns.',
   'read quorum':
@@ -11,9 +13,12 @@ export const quorumTerms: Glossary = {
   'write-back|write back|writes back':
     'A read stores its result on a write quorum before it returns, so that no later read returns an older value.',
   'sloppy quorum':
-    'A quorum in which other nodes substitute for unreachable replicas. Read and write quorums then need not overlap.',
+    'A quorum in which fallback nodes substitute for unreachable replicas. Read and write quorums then need not overlap.',
   'hinted handoff|hint':
-    'A substitute node keeps a write, called a hint, and delivers it when the intended replica is reachable again.',
+    'A fallback node keeps a write, called a hint, and delivers it when the intended replica is reachable again.',
+  'fallback node': 'In a sloppy quorum, a node that accepts a write in place of an unreachable replica.',
+  'last write wins':
+    'A conflict rule that keeps the value with the highest timestamp. Clock skew can make it discard the newer write.',
   sibling: 'One of several concurrent values of a key. All siblings are kept until a client merges them.',
   'vector clock':
     'A version with one counter per writer. It shows whether one write happened before another or the two are concurrent.',

@@ -1,0 +1,19 @@
+import type { Sign } from '../labs/lab.ts'
+import { GlossaryDialog } from './GlossaryDialog.tsx'
+import { HelpDialog } from './HelpDialog.tsx'
+import { QrDialog } from './QrDialog.tsx'
+import { RenameDialog } from './RenameDialog.tsx'
+import { RunDialog } from './RunDialog.tsx'
+
+/** These dialogs share one chunk, which keeps them out of the first load. Each renders only while it is open. */
+export function SmallDialogs({ signs }: { signs: readonly Sign[] }) {
+  return (
+    <>
+      <HelpDialog signs={signs} />
+      <GlossaryDialog />
+      <RunDialog />
+      <QrDialog />
+      <RenameDialog />
+    </>
+  )
+}
