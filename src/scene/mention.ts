@@ -2,7 +2,7 @@ import type { Segment, Sentence } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import type { Names } from '../engine/record/narrate.ts'
 import type { MessageRecord, Step } from '../engine/record/step.ts'
-import { focusOf, shownChanges } from './focus.ts'
+import { shownChanges } from './focus.ts'
 
 /** Something that a sentence names. */
 export interface Mention {
@@ -26,8 +26,8 @@ const hasWord = (text: string | undefined, word: string) =>
 
 /** What a mention in the sentence of a frame stands for. */
 export function meantBy({ kind, text }: Mention, frame: Frame<unknown>, names: Names): Meant {
-  const { done, coming, onArrival } = focusOf(frame)
-  const told = [done, onArrival ? coming : undefined].filter((step) => step !== undefined)
+  const done = frame.last
+  const told = done === undefined ? [] : [done]
   const saying = (step: Step<unknown>) =>
     step.notes.filter(
       ({ says = [], sends = [], value }) =>
@@ -52,7 +52,7 @@ export function meantBy({ kind, text }: Mention, frame: Frame<unknown>, names: N
       origin: sentStep,
     }
   }
-  const step = told.find((one) => saying(one).length > 0) ?? done
+  const step = done
   const handled = [...(step?.sent ?? []), step?.messageId ?? -1].flatMap(
     (id) => frame.recording.message(id) ?? [],
   )

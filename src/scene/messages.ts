@@ -48,7 +48,9 @@ export function shownMessages(frame: Frame<unknown>): ShownMessage[] {
  */
 export function toldMessages({ last, inFlight, recording }: Frame<unknown>): MessageRecord[] {
   if (last === undefined) return []
-  const sends = last.notes.some((note) => note.sends !== undefined) || last.kind === 'duplicate'
+  const sends =
+    last.notes.some((note) => note.sends !== undefined || note.says !== undefined) ||
+    last.kind === 'duplicate'
   const quotes = last.notes.some((note) =>
     note.sends?.some((part) => typeof part === 'object' && 'call' in part),
   )

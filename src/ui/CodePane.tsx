@@ -1,4 +1,3 @@
-import { focusOf } from '../scene/focus.ts'
 import { useSession } from '../store/session.ts'
 import { Listing, type Standing } from './Listing.tsx'
 import { useNodeTone } from './useNodeTone.ts'
@@ -8,6 +7,5 @@ export function CodePane({ standing }: { standing?: Standing }) {
   const opened = useSession((session) => session.opened)
   const toneOf = useNodeTone()
   if (opened === undefined) return null
-  const { done, coming } = focusOf(opened.frame)
-  return <Listing done={done} coming={coming} listing={opened.listing} toneOf={toneOf} standing={standing} />
+  return <Listing done={opened.frame.last} listing={opened.listing} toneOf={toneOf} standing={standing} />
 }

@@ -1,6 +1,5 @@
 import { type ReactNode, use } from 'react'
 import type { Address } from '../engine/kernel/role.ts'
-import type { Focus } from '../scene/focus.ts'
 import { useView } from '../store/view.ts'
 import { Button } from './Button.tsx'
 import { InFlight } from './InFlight.tsx'
@@ -134,9 +133,4 @@ export function Field({
       </dd>
     </>
   )
-}
-
-/** When what is on the highlighter changes. */
-export function When({ focus }: { focus: Pick<Focus, 'onArrival'> }) {
-  return <small className={styles.when}>{focus.onArrival ? 'on arrival' : 'just changed'}</small>
 }

@@ -15,7 +15,6 @@ interface Shown {
   readonly procedure: Procedure
   /** Undefined where none does, and the procedure is shown all the same. */
   readonly step: Step<unknown> | undefined
-  readonly when: 'running' | 'next'
 }
 
 /** Who stands at which line, where nodes rest in the middle of their code: then all of it is shown. */
@@ -24,31 +23,23 @@ export type Standing = ReadonlyMap<string, readonly Address[]>
 /** Space above the first line, in pixels, as the style sheet has it. */
 const PADDING = 12
 
-/** The pseudo-code: the line that ran, what its conditions came to, and the line that the arrival will run. */
+/** The pseudocode of the procedure that ran in a step, with the values that its lines computed. */
 export function Listing({
   done,
-  coming,
   listing,
   toneOf,
   standing,
 }: {
   done: Step<unknown> | undefined
-  coming: Step<unknown> | undefined
   listing: readonly Procedure[]
   toneOf: (address: Address) => NodeTone
   standing?: Standing | undefined
 }) {
-  const active = shownProcedures(listing, done, standing ? undefined : coming)
-  const shown = standing
-    ? listing.map(
-        (procedure): Shown =>
-          active.find((one) => one.procedure === procedure) ?? {
-            procedure,
-            step: undefined,
-            when: 'running',
-          },
-      )
-    : active
+  const lineId = done && runningLine(done)
+  const running = lineId === undefined ? undefined : procedureOf(listing, lineId)
+  const shown = listing
+    .filter((procedure) => standing !== undefined || procedure === running)
+    .map((procedure): Shown => ({ procedure, step: procedure === running ? done : undefined }))
   const box = useRef<HTMLElement>(null)
   const height = useSize(box)?.height
   // Where the panel is too low for all of it, the running line is what must be seen.
@@ -70,25 +61,18 @@ export function Listing({
           {done === undefined ? 'No code has run yet.' : 'No code runs in this step.'}
         </p>
       )}
-      {shown.map(({ procedure, step, when }) => (
-        <div key={`${procedure.name} ${when}`} data-procedure={procedure.name}>
+      {shown.map(({ procedure, step }) => (
+        <div key={procedure.name} data-procedure={procedure.name}>
           <div className={styles.signature}>
             <span>{procedure.signature}</span>
             {step && (
               <em>
-                {when === 'running' ? 'running on' : 'runs next on'}{' '}
-                {step.node !== null && <NodeId address={step.node} tone={toneOf(step.node)} />}
+                running on {step.node !== null && <NodeId address={step.node} tone={toneOf(step.node)} />}
               </em>
             )}
           </div>
           {procedure.lines.map((line) => (
-            <Line
-              key={line.id}
-              line={line}
-              step={step}
-              when={when}
-              here={standing && (standing.get(line.id) ?? [])}
-            />
+            <Line key={line.id} line={line} step={step} here={standing && (standing.get(line.id) ?? [])} />
           ))}
         </div>
       ))}
@@ -99,19 +83,16 @@ export function Listing({
 const Line = memo(function Line({
   line,
   step,
-  when,
   here,
 }: {
   line: ListingLine
   step: Step<unknown> | undefined
   here: readonly Address[] | undefined
-  when: 'running' | 'next'
 }) {
   const notes = step?.notes.filter((note) => note.line === line.id) ?? []
-  const running = when === 'running' && step !== undefined && runningLine(step) === line.id
-  const next = when === 'next' && step?.notes.find((note) => note.line !== undefined)?.line === line.id
-  const skipped = when === 'running' && notes.length === 0 && here === undefined
-  const tone = running ? styles.running : next ? styles.next : skipped ? styles.skipped : ''
+  const running = step !== undefined && runningLine(step) === line.id
+  const skipped = notes.length === 0 && here === undefined
+  const tone = running ? styles.running : skipped ? styles.skipped : ''
   const bent = useBend(line.id)
   const text = bent === undefined ? line.text : textOf(bent.bend, bent.form, line.text)
   const isOut = bent?.form === 'out'
@@ -130,9 +111,7 @@ const Line = memo(function Line({
         data-line={line.id}
       >
         <Text className={styles[`indent${line.indent}`]}>{text}</Text>
-        {when === 'running' && (
-          <Found note={notes.findLast((note) => note.value !== undefined)} beside={text} />
-        )}
+        <Found note={notes.findLast((note) => note.value !== undefined)} beside={text} />
         {here && here.length > 0 && (
           <span className={styles.here} title="Threads that run this line next or are blocked on it">
             {here.map((name) => (
@@ -169,23 +148,6 @@ function shortValue(value: string, beside: string): string {
   const short = value.replace(/^(?:\D\S* is |\S+ (?=∈ ))/, '')
   const fits = (text: string) => beside.length + text.length <= BESIDE
   return !fits(value) && fits(short) ? short : value
-}
-
-/** The procedure of the running line, and that of the line that comes next where it is another one. */
-function shownProcedures(
-  listing: readonly Procedure[],
-  done: Step<unknown> | undefined,
-  coming: Step<unknown> | undefined,
-): Shown[] {
-  const shown: Shown[] = []
-  const running = done && runningLine(done)
-  const current = running && procedureOf(listing, running)
-  if (done && current) shown.push({ procedure: current, step: done, when: 'running' })
-  const first = coming?.notes.find((note) => note.line !== undefined)?.line
-  const following = first && procedureOf(listing, first)
-  if (coming && following && following !== current)
-    shown.push({ procedure: following, step: coming, when: 'next' })
-  return shown
 }
 
 function procedureOf(listing: readonly Procedure[], line: string): Procedure | undefined {

@@ -23,8 +23,7 @@ export function TwinTable({
   /** The heads of the columns; the first column is that of row heads. */
   titles: readonly string[]
   children: ReactNode
-  /** When the changes in the table are made, for those who read it by machine. */
-  'data-changes'?: 'arrival' | 'now'
+  'data-ring-table'?: true
 }) {
   return (
     <table className={styles.table} {...data}>

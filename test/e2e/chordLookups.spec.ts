@@ -132,11 +132,10 @@ test('C5 to C7 (CS162 slides 30 to 32): successor lists and copies, and what hal
   })
 
   await test.step('C5 (CS162 slide 30): the list in the answer, and what becomes of it on arrival', async () => {
-    await open(page, '#/chord/chord-replicas-15/16')
+    await open(page, '#/chord/chord-replicas-15/17')
     const pane = page.locator('[data-inspected="8"]')
-    await expect(chord.onArrivalNote(pane.locator('[data-field="successors"]'))).toBeVisible()
     await expect(pane.locator('[data-field="concatenation"]')).toHaveText(/^20 \+ 32, 35\D+20\D*$/)
-    await expectNarration(page, await modelOf('chord-replicas-15'), 16)
+    await expectNarration(page, await modelOf('chord-replicas-15'), 17)
     await asTable(page)
     await expect(page.locator('[data-row="8"] [data-field="list"]')).toContainText('32, 35')
   })

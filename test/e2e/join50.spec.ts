@@ -38,22 +38,23 @@ test('C3 (CS162 slides 15 to 28): the arrow key steps through the pointers of ev
   await expect(dht.property(page, 'Ideal')).toHaveAttribute('data-holds', 'true')
 })
 
-test('the marks of a change on arrival, the hash, a lookup by successors and the keys of each node', async ({
+test('the marks of a change, the hash, a lookup by successors and the keys of each node', async ({
   page,
 }) => {
-  await test.step('C3: the change on arrival is marked by more than color, on figure, card and inspector', async () => {
+  await test.step('C3: a change is marked by more than color, on the figure and the card', async () => {
     const model = await modelOf('chord-join-50')
     await open(page, '#/chord/chord-join-50/10')
     await expectNarration(page, model, 10)
-    await expect(common.narration(page)).toHaveText(model.narrationAt(10))
-    await expect(page.locator('[data-pointer="predecessor 58 50"]')).toHaveAttribute('data-tone', 'new')
-    await expect(page.locator('[data-pointer="predecessor 58 44"]')).toHaveAttribute('data-tone', 'old')
-    await expect(page.locator('[data-card="58"] [data-field="predecessor"] s')).toHaveText('44')
-    await expect(chord.onArrivalNote(common.nodePanel(page, 58)).first()).toBeVisible()
+    await expect(page.locator('[data-pointer][data-tone="new"]')).toHaveCount(0)
     await expect(page.locator('[data-line="stabilize.notify"]')).toHaveAttribute('aria-current', 'step')
     await expect(
       chord.falseCondition(page.locator('[data-line="stabilize.if"]'), '44 ∈ (50, 58)'),
     ).toBeVisible()
+    await pressTo(page, 'ArrowRight', 11)
+    await expect(common.narration(page)).toHaveText(model.narrationAt(11))
+    await expect(page.locator('[data-pointer="predecessor 58 50"]')).toHaveAttribute('data-tone', 'new')
+    await expect(page.locator('[data-pointer="predecessor 58 44"]')).toHaveAttribute('data-tone', 'old')
+    await expect(page.locator('[data-card="58"] [data-field="predecessor"] s')).toHaveText('44')
   })
 
   await test.step('the trace hash in the browser is the one that the command line prints', () =>

@@ -22,7 +22,13 @@ export const PARTS: readonly Part[] = [
   { name: 'code', at: 1, words: 'The code that is running', ...paneAnchors('Code') },
   { name: 'timeline', at: 3, words: 'Drag to move through the run', anchor: '[data-part="timeline"]' },
   { name: 'state', at: 7, words: 'The state of this node', ...paneAnchors('State') },
-  { name: 'checks', at: 11, words: 'Invariants of the ring', ...paneAnchors('Checks') },
+  {
+    name: 'checks',
+    at: 11,
+    words: 'Invariants of the ring',
+    ...paneAnchors('Checks'),
+    anchor: '[data-sidebar-tab="invariants"]',
+  },
   {
     name: 'actions',
     at: 16,

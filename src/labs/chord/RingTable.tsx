@@ -36,8 +36,8 @@ export function RingTable({
   return (
     <TwinTables className={styles.beside}>
       <TwinTable
-        data-changes={focus.onArrival ? 'arrival' : 'now'}
-        caption={captionOf(shown.length, ids.length, focus)}
+        data-ring-table
+        caption={captionOf(shown.length, ids.length)}
         titles={[
           'Node',
           'Status',
@@ -70,12 +70,10 @@ export function RingTable({
   )
 }
 
-function captionOf(shown: number, all: number, { onArrival }: Focus): string {
-  const which =
-    shown === all
-      ? 'Nodes in the ring'
-      : `${shown} of ${all.toLocaleString('en')} nodes: the nodes in this step, the selected node, and their neighbors`
-  return onArrival ? `${which}. The changes shown happen when the message arrives` : which
+function captionOf(shown: number, all: number): string {
+  return shown === all
+    ? 'Nodes in the ring'
+    : `${shown} of ${all.toLocaleString('en')} nodes: the nodes in this step, the selected node, and their neighbors`
 }
 
 /** The finger table of a node, finger 0 first. */

@@ -43,7 +43,7 @@ export function JobStage() {
   const [chosen, setChosen] = useState<{ cursor: number; part: Part }>()
 
   const focus = useMemo(() => frame && focusOf(frame), [frame])
-  const followed = useMemo(() => (frame && focus ? partOf(frame, focus) : 'map'), [frame, focus])
+  const followed = useMemo(() => (frame ? partOf(frame) : 'map'), [frame])
   const part = chosen !== undefined && chosen.cursor === frame?.cursor ? chosen.part : followed
   const shape = useMemo(
     () => frame && config && shapeOf(frame as World<MapReduceState>, config),

@@ -239,6 +239,7 @@ const properties: readonly ChordProperty[] = [
   },
   {
     name: 'EveryKeyFound',
+    offenderNoun: 'key',
     label: 'Every key can be found',
     meaning: 'Every stored key is on the node where a lookup for that key ends.',
     kind: 'eventually',

@@ -103,6 +103,7 @@ const PROPERTIES: readonly Judged[] = [
   },
   {
     name: 'KeysAtOwners',
+    offenderNoun: 'key',
     label: 'Keys are at their owners',
     meaning: 'For every key stored on a live node, the responsible node has the key or a pointer to it.',
     kind: 'eventually',
@@ -110,6 +111,7 @@ const PROPERTIES: readonly Judged[] = [
   },
   {
     name: 'KeysReplicated',
+    offenderNoun: 'key',
     label: 'Keys are on k closest nodes',
     meaning:
       'Each of the k live nodes closest to a stored key has its latest value (Maymounkov and Mazières 2002, section 2.5).',
@@ -121,6 +123,7 @@ const PROPERTIES: readonly Judged[] = [
   },
   {
     name: 'NoKeyLost',
+    offenderNoun: 'key',
     label: 'No key is lost',
     meaning:
       'Every stored key is still on a live node; repair cannot restore a key that only crashed nodes have.',

@@ -21,7 +21,7 @@ export function AskButton({ property: { name, label } }: { property: Property })
       className={styles.row}
       aria-label={words}
       aria-expanded={isAsked}
-      title={isAsked ? words : 'Can this break? Search for a run from this step that violates the invariant'}
+      title={isAsked ? words : 'Search for a run from this step that violates the invariant'}
       onClick={() => {
         lastAsked = name
         const { ask, close } = useCanBreak.getState()
@@ -29,7 +29,7 @@ export function AskButton({ property: { name, label } }: { property: Property })
         else ask(name)
       }}
     >
-      {isAsked ? '×' : '?'}
+      {isAsked ? 'Back' : 'Can this break?'}
     </button>
   )
 }

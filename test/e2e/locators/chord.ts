@@ -28,7 +28,6 @@ export const dht = {
 export const chord = {
   /** The name of the figure has the number of nodes, and then the node that is about to join. */
   ring: byRole('group', /^Ring of/),
-  onArrivalNote: (scope: Scope) => scope.getByText('on arrival', { exact: true }),
   falseCondition: (line: Scope, condition: string) => line.getByText(`${condition}? no`),
   variantField: field('Protocol'),
   routingField: field('Routing'),

@@ -27,7 +27,7 @@ export const common = {
   timeline: byRole('region', 'Timeline'),
   pseudocode: byRole('region', 'Pseudocode'),
   pseudocodeEvenIfHidden: byLabel('Pseudocode'),
-  invariants: byRole('region', 'Properties'),
+  invariants: byRole('region', 'Invariants'),
   tableViewToggle: byRole('checkbox', 'Table view'),
   stepForward: button('Step forward'),
   stepSlider: byRole('slider', 'Step'),

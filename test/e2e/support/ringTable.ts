@@ -12,14 +12,14 @@ export async function asTable(page: Page, on = true) {
   await common.tableViewToggle(page).setChecked(on)
 }
 
-/** A node's current pointers in the table view of Chord. A change that awaits a message does not count yet. */
+/** A node's current pointers in the table view of Chord. */
 export function pointersOf(page: Page, node: number): Promise<Pointers | undefined> {
-  return page.locator('[data-changes]').evaluate((table: HTMLElement, id) => {
+  return page.locator('[data-ring-table]').evaluate((table: HTMLElement, id) => {
     const row = table.querySelector(`[data-row="${id}"]`)
     if (row === null) return undefined
     const read = (field: string) => {
       const cell = row.querySelector(`[data-field="${field}"]`)
-      const current = cell.querySelector(table.dataset.changes === 'arrival' ? 's' : 'b') ?? cell
+      const current = cell.querySelector('b') ?? cell
       return /\d/.test(current.textContent) ? Number(current.textContent) : null
     }
     return { succ: read('successor'), pred: read('predecessor') }

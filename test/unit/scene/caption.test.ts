@@ -42,10 +42,9 @@ describe('while the user predicts what comes next', () => {
   })
 
   test('no part of the page knows the change before it is made', () => {
-    expect(focusOf(recording.frame(10, true))).toMatchObject({ onArrival: true })
+    expect(focusOf(recording.frame(10, true))).toMatchObject({ coming: { index: 11 }, changes: [] })
     expect(focusOf(recording.frame(10, false))).toMatchObject({
       coming: undefined,
-      onArrival: false,
       changes: [],
     })
   })

@@ -9,10 +9,10 @@ describe('the event that a frame is about', () => {
     chordScenario([{ do: 'stabilize', node: 8 }], { config: { successors: 3 } }),
   )
 
-  test('a node that only remembers what it waits for has changed nothing: the frame shows the arrival', () => {
+  test('a node that only remembers what it waits for has changed nothing', () => {
     const asks = recording.frame(1)
     expect(changesOf(recording.steps[0] as never).map(({ field }) => field)).toContain('waiting')
-    expect(focusOf(asks)).toMatchObject({ onArrival: true, changes: [], nodes: [15, 8] })
+    expect(focusOf(asks)).toMatchObject({ changes: [], nodes: [8, 15] })
   })
 
   test('no frame is about bookkeeping, on a branch either', () => {

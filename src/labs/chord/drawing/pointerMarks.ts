@@ -65,7 +65,7 @@ export function pointerMarks(
       to,
       path: kind === 'successor' ? successorPath(layout, from, to, radius(from), radius(to)) : undefined,
       curve,
-      ...(tone === 'new' && !focus.onArrival && { swing }),
+      ...(tone === 'new' && { swing }),
     })
   }
   for (const { id, active, selected, standing } of nodes) {

@@ -5,7 +5,7 @@ import type { Id } from '../../../protocols/dht/identifiers.ts'
 import { changeOf, type Focus, focusOf } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
 import { Diff } from '../../../ui/Diff.tsx'
-import { EmptyInspector, Field, Inspector, When } from '../../../ui/Inspector.tsx'
+import { EmptyInspector, Field, Inspector } from '../../../ui/Inspector.tsx'
 import { NodeId } from '../../../ui/NodeId.tsx'
 import { useMedia } from '../../../ui/timeline/useMedia.ts'
 import { NameList } from '../../dht/NameList.tsx'
@@ -78,7 +78,7 @@ function NodePane() {
       <NameList />
       <Pointer name="predecessor" id={id} state={state} focus={focus} />
       <Pointer name="successor" id={id} state={state} focus={focus} />
-      {config.successors > 1 && <SuccessorList id={id} state={state} focus={focus} frame={opened.frame} />}
+      {config.successors > 1 && <SuccessorList id={id} state={state} focus={focus} />}
       <Field title="Stored keys" name="keys">
         <StoredKeys id={id} keys={state.keys} inWords={listOfKeys} focus={focus} />
       </Field>
@@ -104,10 +104,7 @@ function Pointer({
       {change === undefined ? (
         shown(state[name])
       ) : (
-        <>
-          <Diff before={shown(change.before)} after={shown(change.after)} />
-          <When focus={focus} />
-        </>
+        <Diff before={shown(change.before)} after={shown(change.after)} />
       )}
     </Field>
   )

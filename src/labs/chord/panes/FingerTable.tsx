@@ -31,15 +31,12 @@ export function FingerTable({
 }) {
   const rows = fingerRows(id, state, focus, bits).reverse()
   const hasSums = bits <= MOST_BITS_WITH_SUMS
-  const tried = decision && triedOf(rows, decision, focus.onArrival)
+  const tried = decision && triedOf(rows, decision)
   const inEvent = (row: FingerRow) => tried?.get(row.i) === 'yes' || (!tried && isChanged(row))
   const { shown, above, below } = rowsAround(rows, inEvent, most)
   return (
     <table className={styles.table} data-fingers={id}>
-      <caption className="visually-hidden">
-        Finger table of node {id}
-        {focus.onArrival && rows.some(isChanged) ? '. The changes shown happen when the message arrives' : ''}
-      </caption>
+      <caption className="visually-hidden">Finger table of node {id}</caption>
       <thead>
         <tr>
           <th scope="col">i</th>

@@ -1,10 +1,9 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import pane from '../../../ui/Inspector.module.css'
-import { Field, When } from '../../../ui/Inspector.tsx'
+import { Field } from '../../../ui/Inspector.tsx'
 import { NodeId } from '../../../ui/NodeId.tsx'
 import { countThatFits, listText } from '../listText.ts'
 import { concatenationAt } from '../picture/concatenation.ts'
@@ -17,19 +16,9 @@ const ROOM_OF_TEXT = 12
 const MORE = 80
 
 /** The successor list of a node, nearest first, as it is and as it changes; and of what stabilize makes it. */
-export function SuccessorList({
-  id,
-  state,
-  focus,
-  frame,
-}: {
-  id: Id
-  state: ChordState
-  focus: Focus
-  frame: Frame<unknown>
-}) {
+export function SuccessorList({ id, state, focus }: { id: Id; state: ChordState; focus: Focus }) {
   const { before, after, changed } = successorLists(id, state, focus)
-  const pieces = concatenationAt(frame, focus, id, after)
+  const pieces = concatenationAt(focus, id, after)
   const shown = countThatFits(after.map(widthOf), ROOM, MORE)
   return (
     <>
@@ -40,10 +29,7 @@ export function SuccessorList({
         hint={`Successor list: ${after.join(', ') || 'empty'}`}
       >
         {changed ? (
-          <>
-            <Diff before={listText(before, ROOM_OF_TEXT)} after={listText(after, ROOM_OF_TEXT)} />
-            <When focus={focus} />
-          </>
+          <Diff before={listText(before, ROOM_OF_TEXT)} after={listText(after, ROOM_OF_TEXT)} />
         ) : (
           <>
             {after.slice(0, shown).map((one, i) => (

@@ -1,4 +1,3 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { ChordMessage } from '../../../protocols/chord/messages.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
@@ -12,18 +11,13 @@ export interface Concatenation {
 }
 
 /**
- * What a node puts together when the answer to stabilize arrives, or has just arrived (CS162 slide 30): its new
+ * What a node puts together when the answer to stabilize arrives (CS162 slide 30): its new
  * successor, the one that answers, and that one's list.
  *
  * @param after its list then.
  */
-export function concatenationAt(
-  frame: Frame<unknown>,
-  focus: Focus,
-  id: Id,
-  after: readonly Id[],
-): Concatenation | undefined {
-  const step = focus.onArrival ? frame.next : frame.last
+export function concatenationAt(focus: Focus, id: Id, after: readonly Id[]): Concatenation | undefined {
+  const step = focus.done
   const list = step && listIn(step)
   if (step === undefined || list === undefined || step.node !== id) return undefined
   const from = step.from as Id

@@ -30,19 +30,12 @@ export function decisionAt(frame: Frame<unknown>, id: Id): Decision | undefined 
 
 /**
  * What was found of each entry, the last one first: the search stops at the first yes.
- *
- * @param onArrival whether what the rows show as changed comes with the next message.
  */
-export function triedOf(
-  rows: readonly FingerRow[],
-  { tries }: Decision,
-  onArrival: boolean,
-): Map<number, Tried> {
+export function triedOf(rows: readonly FingerRow[], { tries }: Decision): Map<number, Tried> {
   const found = new Map<number, Tried>()
   let stopped = false
-  for (const { i, before, after } of rows.toSorted((a, b) => b.i - a.i)) {
+  for (const { i, after: finger } of rows.toSorted((a, b) => b.i - a.i)) {
     // What the last step changed had been changed when the table was searched.
-    const finger = onArrival ? before : after
     const tried: Tried | undefined = stopped || finger === undefined ? undefined : tries.get(finger)
     found.set(i, tried ?? 'untried')
     stopped ||= tried === 'yes'

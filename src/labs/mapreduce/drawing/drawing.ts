@@ -134,14 +134,14 @@ export function placeName(place: Place): string {
 
 /** The ends of the message of the event. Where a task acts by itself, the task. */
 function activePlaces(focus: Focus, picture: JobPicture): Set<string> {
-  const step = focus.onArrival ? focus.coming : focus.done
+  const step = focus.done
   const active = new Set<string>()
   if (step?.kind === 'message' && step.from !== null && step.node !== null) {
     const message = step.input as Parameters<typeof wayOf>[0]['message']
     const { from, to } = wayOf({ from: step.from, to: step.node, message }, picture)
-    // The receiver acts; the sender is active where its message is what one looks at.
+    // The receiver acts. In the shuffle the sending map task is highlighted too.
     active.add(placeName(to))
-    if (focus.onArrival || to.at === 'reduce') active.add(placeName(from))
+    if (to.at === 'reduce') active.add(placeName(from))
   } else if (step?.kind === 'timer') {
     const timer = step.input as { attempt?: unknown }
     if (typeof timer.attempt === 'string') {

@@ -1,7 +1,6 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
-import type { Focus } from '../../../scene/focus.ts'
 import { parseAttempt } from '../picture/attempts.ts'
 import type { Part } from './layout.ts'
 
@@ -12,9 +11,7 @@ const FURTHEST = 500
  * The part of the columns in which the event is: what a narrow stage shows. Where the event is about nodes
  * alone, such as a heartbeat, that of the last event that has a place among the columns.
  */
-export function partOf(frame: Frame<unknown>, { coming, onArrival }: Focus): Part {
-  const arriving = coming && onArrival ? partOfStep(coming) : undefined
-  if (arriving !== undefined) return arriving
+export function partOf(frame: Frame<unknown>): Part {
   for (let index = frame.cursor; index > 0 && index > frame.cursor - FURTHEST; index--) {
     const found = partOfStep(frame.recording.step(index) as Step<unknown>)
     if (found !== undefined) return found

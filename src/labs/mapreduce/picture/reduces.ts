@@ -137,7 +137,7 @@ function reducePicture(
   const id = main && attemptId('reduce', index, main.attempt)
   const attempt = main && reduceAttempt(world, main.worker, attemptId('reduce', index, main.attempt))
   const fresh = id === undefined ? [] : freshPieces(focus, id)
-  const rows = withRows ? rowsOf(attempt, fresh, focus.onArrival, wordsToCome(maps, index)) : []
+  const rows = withRows ? rowsOf(attempt, fresh, wordsToCome(maps, index)) : []
   return {
     index,
     standing: task.winner !== null ? 'done' : standingNow(main !== undefined, attempt),
@@ -181,9 +181,9 @@ function piecesOf(
   })
 }
 
-/** The pieces that the event brings to an attempt: those that arrive, or that the last step has added. */
+/** The pieces that the last step added to an attempt. */
 function freshPieces(focus: Focus, id: AttemptId): readonly Piece[] {
-  const step = focus.onArrival ? focus.coming : focus.done
+  const step = focus.done
   const before = piecesIn(step?.before, id)
   const after = piecesIn(step?.after, id)
   return before === after ? [] : after.slice(before.length)
@@ -216,14 +216,13 @@ function wordsToCome(maps: readonly MapPicture[], reducer: number): string[] {
 function rowsOf(
   attempt: ReduceAttempt | undefined,
   fresh: readonly Piece[],
-  onArrival: boolean,
   toCome: readonly string[],
 ): ReduceRow[] {
   if (attempt?.grouped != null) return sortedRows(attempt.grouped, attempt.output)
   const values = new Map<Bytes, Value[]>()
   const freshOf = new Map<Bytes, Value[]>()
   const pieces = attempt?.pieces ?? []
-  const before = onArrival ? pieces : pieces.slice(0, pieces.length - fresh.length)
+  const before = pieces.slice(0, pieces.length - fresh.length)
   for (const piece of before) for (const pair of pairsOf(piece)) append(values, pair)
   for (const piece of fresh) for (const pair of pairsOf(piece)) append(freshOf, pair)
   const words = new Set([...values.keys(), ...freshOf.keys()])

@@ -74,7 +74,7 @@ export function agentMarks(
 ): AgentMark[] {
   const world = frame as World<MesosState>
   const master = bookOf(world)
-  const change = focus.onArrival ? undefined : changeOf(focus, leaderOf(world), 'agents')
+  const change = changeOf(focus, leaderOf(world), 'agents')
   const before = (change?.before ?? master.agents) as MasterState['agents']
   const files = withFiles ? filesOf(world) : new Map<string, string>()
   const inFocus = new Set(focus.nodes)

@@ -5,7 +5,7 @@ import type { AgentState, Decision, FrameworkState, MasterState } from '../../..
 import { changeOf, type Focus } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
 import { Diff } from '../../../ui/Diff.tsx'
-import { Field, When } from '../../../ui/Inspector.tsx'
+import { Field } from '../../../ui/Inspector.tsx'
 import { InLayer } from '../../../ui/inLayer.ts'
 import { WORDS } from '../four/architectures.ts'
 import type { Identity } from '../identity.ts'
@@ -30,7 +30,7 @@ export function AgentFields({ name, state, focus }: { name: Address; state: Agen
         </span>
       </Field>
       <Field title="running" name="tasks">
-        <Changing before={before ?? ''} after={after ?? ''} focus={focus} />
+        <Changing before={before ?? ''} after={after ?? ''} />
       </Field>
     </>
   )
@@ -57,11 +57,7 @@ export function FrameworkFields({
   return (
     <>
       <Field title="tasks" name="tasks">
-        <Changing
-          before={words(change?.before ?? state.tasks)}
-          after={words(change?.after ?? state.tasks)}
-          focus={focus}
-        />
+        <Changing before={words(change?.before ?? state.tasks)} after={words(change?.after ?? state.tasks)} />
       </Field>
       <Field title="policy" name="policy">
         <Text>{state.suppressed ? 'offers suppressed' : POLICIES[state.policy]}</Text>
@@ -149,15 +145,12 @@ function EarlierOffer(offer: {
 const MOST = 17
 
 /** A value that the step changes, or does not. */
-function Changing({ before, after, focus }: { before: string; after: string; focus: Focus }) {
+function Changing({ before, after }: { before: string; after: string }) {
   if (before === after) return <Text>{after}</Text>
   return (
-    <>
-      <span className={styles.text} title={after}>
-        <Diff before={cut(before, MOST)} after={cut(after, MOST)} />
-      </span>
-      {before.length + after.length < MOST && <When focus={focus} />}
-    </>
+    <span className={styles.text} title={after}>
+      <Diff before={cut(before, MOST)} after={cut(after, MOST)} />
+    </span>
   )
 }
 

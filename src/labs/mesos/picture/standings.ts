@@ -5,7 +5,6 @@ import { changeOf, type Focus } from '../../../scene/focus.ts'
 
 /** How the frameworks stood before the last step; as they stand now where that did not change the master's book. */
 export function standingsBefore(master: MasterState, focus: Focus): Standing[] {
-  if (focus.onArrival) return turnOf(master)
   const changes = (field: string) =>
     master.masters.map((name) => changeOf(focus, name, field)).find((found) => found !== undefined)
   const before = <K extends 'agents' | 'frameworks'>(field: K) =>

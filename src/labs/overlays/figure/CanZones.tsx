@@ -26,7 +26,7 @@ export function CanZones({
   plan: CanPlan
   neighbours: boolean
 }) {
-  const { frame, subject, before, after, focus } = picture
+  const { frame, subject, before, after } = picture
   const live = tiles.filter(({ isDead }) => !isDead)
   const beside = neighbours ? neighbourIds(frame.state(subject) as CanState) : []
   const drawn = (zones: readonly Zone[]) =>
@@ -34,7 +34,7 @@ export function CanZones({
   const onTheirWay = (frame.messagesInFlight() as OverlayMessage[]).flatMap((one) =>
     one.kind === 'zone' ? one.zone : [],
   )
-  const given = drawn([...(focus.onArrival ? without(zonesOf(before), zonesOf(after)) : []), ...onTheirWay])
+  const given = drawn(onTheirWay)
   const gained = drawn(without(zonesOf(after), zonesOf(before)))
   return (
     <>

@@ -1,9 +1,8 @@
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import type { Peer } from '../../../protocols/overlays/peer.ts'
-import type { Focus } from '../../../scene/focus.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import pane from '../../../ui/Inspector.module.css'
-import { Field, Inspector, When } from '../../../ui/Inspector.tsx'
+import { Field, Inspector } from '../../../ui/Inspector.tsx'
 import { NodeId } from '../../../ui/NodeId.tsx'
 import { useNodeTone } from '../../../ui/useNodeTone.ts'
 import { NameList } from '../../dht/NameList.tsx'
@@ -51,7 +50,7 @@ export function OverlayInspector() {
       </Field>
       {rows.slice(0, MOST_LINES).map(([id, label]) => (
         <Field key={id} title={label} name={id} wraps>
-          <Contacts before={nodesOf(old, id)} after={nodesOf(now, id)} focus={focus} />
+          <Contacts before={nodesOf(old, id)} after={nodesOf(now, id)} />
         </Field>
       ))}
       {rows.length > MOST_LINES && (
@@ -67,7 +66,7 @@ export function OverlayInspector() {
 }
 
 /** The nodes of an entry; those that come or go are on the highlighter. */
-function Contacts({ before, after, focus }: { before: readonly Id[]; after: readonly Id[]; focus: Focus }) {
+function Contacts({ before, after }: { before: readonly Id[]; after: readonly Id[] }) {
   const toneOf = useNodeTone()
   const all = [...new Set([...after, ...before])]
   const stays = (id: Id) => before.includes(id) && after.includes(id)
@@ -92,7 +91,6 @@ function Contacts({ before, after, focus }: { before: readonly Id[]; after: read
         ),
       )}
       {shown.length < all.length && <span className={pane.none}>and {all.length - shown.length} more</span>}
-      {focus.onArrival && !all.every(stays) && <When focus={focus} />}
     </>
   )
 }

@@ -40,7 +40,7 @@ export function pictureOf(frame: Frame<Peer>, selected?: Address): Picture {
   const chosen = exists(selected) ? selected : undefined
   const subject = [chosen, actorOf(focus, quest, rules), ...focus.nodes, ids[0]].find(exists) as Id
   const state = frame.state(subject) as Peer
-  const event = focus.onArrival ? focus.coming : focus.done
+  const event = focus.done
   const own = event?.node === subject ? (event as Step<Peer>) : undefined
   const sought = [...(quest?.stations.toReversed() ?? []), ...(quest?.candidates ?? [])].map(({ id }) => id)
   return {

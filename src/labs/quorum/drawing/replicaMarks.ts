@@ -89,7 +89,7 @@ export function replicaMark(
   const standing = isDown || isOther ? undefined : standingOf(frame, shown.get, missed, name, copy)
   const age = ageOf(copy, latest)
   const isMissed = standing?.isMissed ?? false
-  const change = focus.onArrival || isOther ? undefined : changeOf(focus, name, 'copies')
+  const change = isOther ? undefined : changeOf(focus, name, 'copies')
   const old = key === undefined ? undefined : (change?.before as Record<string, Copy> | undefined)?.[key]
   const hint = hintMark(state?.hints ?? [], layout)
   const fitted = (value: string) =>

@@ -16,7 +16,7 @@ import { changeOf, type Focus, focusOf } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import pane from '../../../ui/Inspector.module.css'
-import { EmptyInspector, Field, Inspector, When } from '../../../ui/Inspector.tsx'
+import { EmptyInspector, Field, Inspector } from '../../../ui/Inspector.tsx'
 import { useSelectedNode } from '../../../ui/useSelectedNode.ts'
 import { ActionBar } from '../ActionBar.tsx'
 import { Answers } from '../figure/Answers.tsx'
@@ -90,10 +90,7 @@ function Replica({ name, state, focus }: { name: Name; state: ReplicaState; focu
         return (
           <Field key={key} title={`Key ${cut(key, 8)}`} name={`copy ${key}`}>
             {isChanged(key) ? (
-              <>
-                <Diff before={cut(valueText(before[key]), 10)} after={cut(valueText(copy), 14)} />
-                <When focus={focus} />
-              </>
+              <Diff before={cut(valueText(before[key]), 10)} after={cut(valueText(copy), 14)} />
             ) : (
               <>
                 <b>{cut(valueText(copy), 14)}</b>

@@ -2,7 +2,7 @@ import { configurationOf } from '../../../protocols/raft/log.ts'
 import type { Client, Server } from '../../../protocols/raft/state.ts'
 import { focusOf } from '../../../scene/focus.ts'
 import { Diff } from '../../../ui/Diff.tsx'
-import { Field, Inspector, When } from '../../../ui/Inspector.tsx'
+import { Field, Inspector } from '../../../ui/Inspector.tsx'
 import { useNodeTone } from '../../../ui/useNodeTone.ts'
 import { useSelectedNode } from '../../../ui/useSelectedNode.ts'
 import { nodeActions } from '../menus.ts'
@@ -21,7 +21,7 @@ export function StatePane() {
   const name = selected ?? (config.servers[0] as string)
   const seen = servers.find((one) => one.name === name)
   const focus = focusOf(frame)
-  const step = focus.onArrival ? focus.coming : focus.done
+  const step = focus.done
   const now = frame.state(name)
   const [before, after] = (step?.node === name ? [step.before ?? now, step.after ?? now] : [now, now]) as [
     Server,
@@ -34,7 +34,6 @@ export function StatePane() {
   const field = (title: string, key: string, read: (s: Server) => string | number) => (
     <Field title={title} name={key} wraps>
       {shown(read)}
-      {read(before) !== read(after) && <When focus={focus} />}
     </Field>
   )
   const followers = Object.keys(seen?.s.nextIndex ?? {}).filter((one) => one !== name)

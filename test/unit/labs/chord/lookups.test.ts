@@ -190,9 +190,7 @@ describe('why a finger was taken', () => {
     const frame = recording.frame(step)
     const decision = decisionAt(frame, id)
     const rows = fingerRows(id, frame.state(id) as ChordState, focusOf(frame), 7)
-    return (
-      decision && [decision.interval, ...[...triedOf(rows, decision, focusOf(frame).onArrival)].map(String)]
-    )
+    return decision && [decision.interval, ...[...triedOf(rows, decision)].map(String)]
   }
 
   test('C4: 80 stops at finger 6, the others are not tried', () => {

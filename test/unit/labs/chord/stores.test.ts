@@ -74,15 +74,15 @@ describe('C5 (CS162 slide 30): the answer to stabilize and what becomes of the l
   test('the pieces are the successor and its list, before the answer arrives and when it has', () => {
     for (const step of [16, 17]) {
       const frame = recording.frame(step)
-      expect(concatenationAt(frame, focusOf(frame), 8, [20, 32, 35])).toEqual({
+      expect(concatenationAt(focusOf(frame), 8, [20, 32, 35])).toEqual({
         own: [20],
         from: 20,
         list: [32, 35],
       })
-      expect(concatenationAt(frame, focusOf(frame), 20, [32, 35, 44])).toBeUndefined()
+      expect(concatenationAt(focusOf(frame), 20, [32, 35, 44])).toBeUndefined()
     }
     const other = recording.frame(18)
-    expect(concatenationAt(other, focusOf(other), 8, [20, 32, 35])).toBeUndefined()
+    expect(concatenationAt(focusOf(other), 8, [20, 32, 35])).toBeUndefined()
   })
 })
 

@@ -3,7 +3,6 @@ import { type Box, boxIn, layOut, NARROW } from '../../../../src/labs/mapreduce/
 import { partOf } from '../../../../src/labs/mapreduce/drawing/part.ts'
 import { placeChips } from '../../../../src/labs/mapreduce/drawing/strip.ts'
 import { gridOf, type TileState } from '../../../../src/labs/mapreduce/drawing/tiles.ts'
-import { focusOf } from '../../../../src/scene/focus.ts'
 import { pointAt } from '../../../../src/scene/geometry.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalOf, drawingAt, markOf, run, runOf } from './support.ts'
@@ -225,7 +224,7 @@ describe('the part that a narrow stage shows', () => {
   const recorded = runOf('mapreduce-word-count')
   const partAt = (cursor: number) => {
     const frame = recorded.recording.frame(cursor)
-    return partOf(frame, focusOf(frame))
+    return partOf(frame)
   }
 
   test('follows the event, and stays for heartbeats', () => {

@@ -141,7 +141,6 @@ describe.each([1, 200])('among %i nodes of 32 bits', (count) => {
           /NaN|Infinity|(width|height)="-/,
         )
         expect(pointedAt(plan, plan.marks.get(picture.subject).at)).toBe(picture.subject)
-        if (picture.focus.onArrival) expect(messages.at(-1).id).toBe(picture.focus.coming.messageId)
       }
     },
   )

@@ -15,12 +15,10 @@ export function blockOf(message: unknown): BlockId | undefined {
 const FURTHEST = 500
 
 /** The block that the event is about: that of what was just sent, of what arrived, or of the last event that had one. */
-export function blockInEvent(frame: Frame<unknown>, { done, coming, onArrival }: Focus): BlockId | undefined {
+export function blockInEvent(frame: Frame<unknown>, { done }: Focus): BlockId | undefined {
   const told = toldMessages(frame).map(({ message }) => blockOf(message))
-  const arrived = [onArrival ? coming : undefined, done].map((step) =>
-    step?.kind === 'message' ? blockOf(step.input) : undefined,
-  )
-  const found = [...told, ...arrived].find((block) => block !== undefined)
+  const arrived = done?.kind === 'message' ? blockOf(done.input) : undefined
+  const found = [...told, arrived].find((block) => block !== undefined)
   if (found !== undefined) return found
   for (let index = frame.cursor; index > 0 && index > frame.cursor - FURTHEST; index--) {
     const step = frame.recording.step(index)

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest'
+import { HOLDS, holdsUnless, undecided } from '../../../src/engine/explore/property.ts'
+import { formatInvariantStatus, invariantStatus } from '../../../src/scene/invariantStatus.ts'
+
+const safety = { kind: 'always' }
+const liveness = { kind: 'eventually' }
+
+test('only an invariant that must always hold can be violated', () => {
+  expect(invariantStatus(safety, HOLDS, {})).toBe('holds')
+  expect(invariantStatus(safety, holdsUnless([44]), {})).toBe('violated')
+  expect(invariantStatus(liveness, holdsUnless([44]), {})).toBe('pending')
+  expect(invariantStatus(safety, undecided('no reads yet'), {})).toBe('pending')
+})
+
+test('each status has its own words, and numbers have their noun', () => {
+  const cases = [
+    [safety, HOLDS],
+    [liveness, holdsUnless([44, 50])],
+    [safety, holdsUnless(['N1', 'N2', 'N3', 'N4', 'N5', 'N6'])],
+    [{ ...liveness, offenderNoun: 'key' }, holdsUnless([46])],
+    [safety, undecided('no reads yet')],
+  ]
+  expect(
+    cases.map(([property, verdict]) =>
+      formatInvariantStatus(property, verdict, invariantStatus(property, verdict, {})),
+    ),
+  ).toMatchInlineSnapshot()
+})
