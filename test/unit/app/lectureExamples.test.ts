@@ -43,10 +43,10 @@ test('dragging node 32 previews the keys that would move', () => {
   expect(backward).toMatchObject([28, 30].map((key) => ({ key, from: 32, to: 35 })))
   expect(forward).toContainEqual(expect.objectContaining({ key: 40, from: 44, to: 41 }))
   expect(plain(moveSentence(32, 26, backward))).toMatchInlineSnapshot(
-    `"Let go, and 32 joins as 26 and leaves its old place: keys 28 and 30 go from 32 to 35."`,
+    `"Release to move node 32 to identifier 26: keys 28 and 30 move from node 32 to node 35."`,
   )
   expect(plain(moveSentence(32, 41, forward))).toMatchInlineSnapshot(
-    `"Let go, and 32 joins as 41 and leaves its old place: keys 24, 28 and 30 go from 32 to 35, key 40 goes from 44 to 41."`,
+    `"Release to move node 32 to identifier 41: keys 24, 28 and 30 move from node 32 to node 35, and key 40 moves from node 44 to node 41."`,
   )
 })
 
@@ -62,7 +62,7 @@ test('each action on notify(50) is the next step, and has its own narration', ()
       "The message notify(50) from node 50 is dropped, so it never arrives.",
       "The message notify(50) from node 50 is duplicated, so it will arrive twice.",
       "The message notify(50) from node 50 is delayed.",
-      "58 changes its predecessor from 44 to 50. It hands keys 46, 48 to 50.",
+      "Node 58 changes its predecessor from 44 to 50, because 50 lies between 44 and 58. It transfers keys 46, 48 to the new owner, node 50.",
     ]
   `)
 })
@@ -81,10 +81,10 @@ test('before notify(50) arrives, the user is asked which pointer changes', async
   ]).toMatchInlineSnapshot(`
     [
       "58 receives notify(50) from 50. Which pointer changes?",
-      "58’s predecessor",
+      "Node 58’s predecessor",
       "“if pred = nil or n′ ∈ (pred, n)”: 50 ∈ (44, 58)? Yes.",
-      "50’s predecessor",
-      "It stays nil: only 58 runs, and a node changes no pointers but its own.",
+      "Node 50’s predecessor",
+      "This pointer stays nil, because only node 58 runs in this step, and a node can change only its own pointers.",
     ]
   `)
 })
@@ -94,7 +94,7 @@ test('the right answers to the questions of the lecture runs', async () => {
     (await questionAt(name, step)).question.right.label
   expect(await rightAnswer('mesos-two-frameworks', 21)).toBe('MPI')
   expect(await rightAnswer('mapreduce-word-count', 115)).toBe('r2')
-  expect(await rightAnswer('chord-join-50', 14)).toMatchInlineSnapshot(`"44’s successor"`)
+  expect(await rightAnswer('chord-join-50', 14)).toMatchInlineSnapshot(`"Node 44’s successor"`)
   expect(await rightAnswer('quorum-put-at-3-get-at-3', 28)).toMatchInlineSnapshot(`"Fresh"`)
 })
 
@@ -115,7 +115,7 @@ test('the causes and effects of notify(50)', () => {
     [
       "Sent notify(50)",
       "Changed predecessor (now 50)",
-      "Without step 11: 58 has the predecessor 44. It answers pred = 44 to 44.",
+      "Without step 11: Node 58 runs pred(). It replies to node 44 that its predecessor is node 44.",
     ]
   `)
 })

@@ -27,7 +27,7 @@ describe('what follows a verb', () => {
     const { options } = argumentsOf(['file', '--top', '--reducers', '2'], [])
     const faults = optionFaults(options, ['top', 'reducers'])
     expect(faults).toMatchObject([{ path: '--top' }])
-    expect(faults[0].text).toMatchInlineSnapshot(`"its value is missing"`)
+    expect(faults[0].text).toMatchInlineSnapshot(`"this option needs a value"`)
   })
 
   test('an unknown option names the meant one, or all', () => {
@@ -50,11 +50,11 @@ describe('what follows a verb', () => {
     ])
     expect(lines).toMatchInlineSnapshot(`
       [
-        "--reducer is no option. Did you mean --reducers?",
-        "--quite is no option. Did you mean --quiet?",
-        "--nonsense is no option. There are --reducers, --top, --quiet.",
-        "-x is no option. There are --reducers, --top, --quiet.",
-        "--quiet takes no value",
+        "--reducer unknown option. Did you mean --reducers?",
+        "--quite unknown option. Did you mean --quiet?",
+        "--nonsense unknown option. The options are --reducers, --top, --quiet.",
+        "-x unknown option. The options are --reducers, --top, --quiet.",
+        "--quiet this option does not take a value",
       ]
     `)
   })

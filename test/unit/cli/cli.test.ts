@@ -144,8 +144,8 @@ describe('the command line (SCENARIOS, Command line)', { timeout: 0 }, () => {
     expect([objects[0].sent[0].label, objects[10].says, objects[14].says]).toMatchInlineSnapshot(`
       [
         "join(50)",
-        "notify(50) from 50 is dropped. It never arrives.",
-        "58 changes its predecessor from 44 to 50.",
+        "The message notify(50) from node 50 is dropped, so it never arrives.",
+        "Node 58 changes its predecessor from 44 to 50, because 50 lies between 44 and 58.",
       ]
     `)
   })
@@ -184,7 +184,7 @@ describe('the command line (SCENARIOS, Command line)', { timeout: 0 }, () => {
     const { status, stdout, stderr } = cli(['run', '-'], JSON.stringify(document))
     expect([status, stderr]).toEqual([1, expect.stringMatching(/^Ideal: .*holds.*violated.*\n$/)])
     expect(stderr).toMatchInlineSnapshot(`
-      "Ideal: expected "holds", but it is "violated"
+      "Ideal: the scenario expects "holds", but the result is "violated"
       "
     `)
     expect(JSON.parse(stdout)).toMatchObject({ lab: 'chord', expect: [{ met: false }, { met: true }] })
@@ -225,11 +225,11 @@ describe('the command line (SCENARIOS, Command line)', { timeout: 0 }, () => {
     expect(notScenario).toMatchObject({ status: 2, stdout: '' })
     expect([notJson.stderr, missing.stderr, notScenario.stderr]).toMatchInlineSnapshot(`
       [
-        "this is not JSON: line 2, column 8: expected ":", got "\\""
+        "invalid JSON: line 2, column 8: expected ":", got "\\""
       ",
-        "no/such/file.json: there is no such file
+        "no/such/file.json: file not found
       ",
-        "this is JSON, but no scenario: that begins with "schema": "clusterscope/1"
+        "this JSON file is not a scenario; a scenario has the field "schema": "clusterscope/1"
       ",
       ]
     `)
@@ -249,11 +249,11 @@ describe('the command line (SCENARIOS, Command line)', { timeout: 0 }, () => {
     })
     expect(answers).toMatchInlineSnapshot(`
       [
-        "chord-jon-50: there is no such file. Did you mean chord-join-50?
+        "chord-jon-50: file not found. Did you mean chord-join-50?
       ",
-        "There is no verb "rn". Did you mean run?
+        "Unknown verb "rn". Did you mean run?
       ",
-        "There is no verb "constructor". There are run, trace, check, linearizable, wordcount, experiment, page.
+        "Unknown verb "constructor". The verbs are run, trace, check, linearizable, wordcount, experiment, page.
       ",
       ]
     `)
@@ -276,7 +276,7 @@ describe('the command line (SCENARIOS, Command line)', { timeout: 0 }, () => {
     closeSync(full)
     expect([status, stderr]).toEqual([4, expect.stringMatching(/^.*ENOSPC.*\n$/)])
     expect(stderr).toMatchInlineSnapshot(`
-      "Standard output cannot be written: ENOSPC: no space left on device, write
+      "Cannot write to standard output: ENOSPC: no space left on device, write
       "
     `)
   })

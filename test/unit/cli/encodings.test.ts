@@ -26,7 +26,7 @@ describe('what people save with other programs', { timeout: 0 }, () => {
     const { status, stderr, output } = cli(['run', '-'], document)
     expect([status, stderr]).toEqual([0, WINDOWS])
     expect(stderr).toMatchInlineSnapshot(`
-      "standard input: is not in UTF-8 and was read as Windows-1252; if letters are wrong, save it as UTF-8
+      "standard input: is not UTF-8, so it was read as Windows-1252. If some letters look wrong, save the file as UTF-8
       "
     `)
     expect(output.output[0].pairs).toEqual([
@@ -73,7 +73,7 @@ describe('what people save with other programs', { timeout: 0 }, () => {
     const { status, stderr } = cli(['wordcount', '-'], '\xFF\xD8\xFF\xE0\0\x10JFIF\0')
     expect([status, stderr]).toEqual([2, expect.stringMatching(/^.*JPEG.*\n$/)])
     expect(stderr).toMatchInlineSnapshot(`
-      "standard input: is a JPEG picture, not a text
+      "standard input: is a JPEG image, not a text file
       "
     `)
   })
@@ -83,7 +83,7 @@ describe('what people save with other programs', { timeout: 0 }, () => {
     expect([status, output]).toEqual([2, undefined])
     expect(stderr).toMatch(/^.*GBK.*\n$/)
     expect(stderr).toMatchInlineSnapshot(`
-      "standard input: is not in UTF-8 but in another encoding, such as GBK, Shift JIS or Windows-1251; save it as UTF-8
+      "standard input: uses an unsupported encoding, such as GBK, Shift JIS or Windows-1251. Save the file as UTF-8
       "
     `)
   })

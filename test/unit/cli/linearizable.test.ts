@@ -59,7 +59,7 @@ describe('linearizable FILE (SCENARIOS, Command line)', { timeout: 0 }, () => {
     expect(status).toBe(2)
     expect(stderr).toMatch(/^line 1: expect: /)
     expect(stderr).toMatchInlineSnapshot(`
-      "line 1: expect: expected null: only cas expects a value, got "0"
+      "line 1: expect: expected null, because only a cas operation has an expected value, got "0"
       "
     `)
   })
@@ -108,7 +108,7 @@ describe('linearizable FILE (SCENARIOS, Command line)', { timeout: 0 }, () => {
     expect(output).toEqual({ verdict: null, operations: 0, why: expect.any(String), witness: [] })
     expect(stderr).toContain(output.why)
     expect(stderr).toMatchInlineSnapshot(`
-      "Not decided: no operations
+      "Linearizability could not be decided: the history has no operations
       "
     `)
   })
@@ -132,11 +132,11 @@ describe('linearizable FILE (SCENARIOS, Command line)', { timeout: 0 }, () => {
     expect(errors).toMatchInlineSnapshot(`
       [
         "line 1: do: expected one of "put", "get", "cas", got "pot". Did you mean put?",
-        "line 3: return: expected at least 9, its call, got 1",
-        "line 4: this is not JSON: column 1: expected a value, got "x"",
+        "line 3: return: expected a time at or after the call time 9, got 1",
+        "line 4: invalid JSON: column 1: expected a value, got "x"",
         "line 5: expected an object, got [1]",
-        "line 6: value: expected text, a number, or true or false, got []",
-        "line 6: return: expected at least 9, its call, got 1",
+        "line 6: value: expected a string, a number, true or false, got []",
+        "line 6: return: expected a time at or after the call time 9, got 1",
       ]
     `)
   })

@@ -37,7 +37,7 @@ describe('one text in every encoding that programs save it in', () => {
     const { note } = decode(given)
     expect(note).toBeTypeOf('string')
     expect(note).toMatchInlineSnapshot(
-      `"is not in UTF-8 and was read as Windows-1252; if letters are wrong, save it as UTF-8"`,
+      `"is not UTF-8, so it was read as Windows-1252. If some letters look wrong, save the file as UTF-8"`,
     )
     expect(decode(given)).toEqual({ ok: true, text: TEXT, encoding: 'Windows-1252', note })
     expect(decodeToUtf8(given)).toEqual({ ok: true, bytes: utf8(TEXT), encoding: 'Windows-1252', note })
@@ -52,7 +52,9 @@ describe('one text in every encoding that programs save it in', () => {
     const { text, note } = decode(part.subarray(0, -1))
     expect(text).toBe('Über größere Wörter kostet es 5 \uFFFD')
     expect(note).toBeTypeOf('string')
-    expect(note).toMatchInlineSnapshot(`"is damaged: one character is not UTF-8 and read as �"`)
+    expect(note).toMatchInlineSnapshot(
+      `"is damaged: one character is not valid UTF-8 and will be shown as �"`,
+    )
   })
 })
 

@@ -52,7 +52,7 @@ test('damaged rows are reported by line, also after an error column', () => {
     [
       "expected a process, a type, a function and a value, such as 0 :ok :read [7 1]",
       "expected a process, a type, a function and a value, such as 0 :ok :read [7 1]",
-      "the text ends within a value",
+      "the input ends in the middle of a value",
       "expected one of read, write, cas, got "txn"",
     ]
   `)

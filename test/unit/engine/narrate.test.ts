@@ -95,10 +95,10 @@ describe('narration of steps that no role explains', () => {
     ).toMatchInlineSnapshot(`
       [
         "A says one to B.",
-        "B crashes. It stops answering.",
-        "one from A is lost: B is down.",
-        "B is back, with the state that it had.",
-        "C acts.",
+        "B crashes and stops responding.",
+        "one from A is lost, because B is down.",
+        "B recovers with the state that it had before the crash.",
+        "C starts the requested action.",
       ]
     `)
   })
@@ -114,12 +114,12 @@ describe('narration of steps that no role explains', () => {
       ),
     ).toMatchInlineSnapshot(`
       [
-        "The network splits into 2 groups.",
-        "The network is whole again.",
-        "A acts.",
-        "A timer of A goes off.",
-        "2.5 s pass.",
-        "A acts.",
+        "A network partition splits the nodes into 2 groups. Messages between the groups are lost.",
+        "The network partition heals, so all nodes can communicate again.",
+        "A starts the requested action.",
+        "A timer fires at A.",
+        "The simulated clock advances by 2.5 s.",
+        "A starts the requested action.",
         "B receives question.",
         "A receives answer.",
       ]
@@ -128,16 +128,20 @@ describe('narration of steps that no role explains', () => {
 
   test('interventions on a message', () => {
     const meddle = (action: Action) => narration(send, { message: 1, at_step: 1, ...action })[1]
-    expect(meddle({ do: 'drop' })).toMatchInlineSnapshot(`"one from A is dropped. It never arrives."`)
-    expect(meddle({ do: 'delay', ms: 3 })).toMatchInlineSnapshot(`"one from A is delayed."`)
-    expect(meddle({ do: 'duplicate' })).toMatchInlineSnapshot(`"one from A is doubled. It arrives twice."`)
+    expect(meddle({ do: 'drop' })).toMatchInlineSnapshot(
+      `"The message one from A is dropped, so it never arrives."`,
+    )
+    expect(meddle({ do: 'delay', ms: 3 })).toMatchInlineSnapshot(`"The message one from A is delayed."`)
+    expect(meddle({ do: 'duplicate' })).toMatchInlineSnapshot(
+      `"The message one from A is duplicated, so it will arrive twice."`,
+    )
     expect(meddle({ do: 'deliver' })).toMatchInlineSnapshot(`"B hears one."`)
   })
 
   test('an arrival that a partition stops says so', () => {
     expect(
       narration(send, { do: 'partition', groups: [['A'], ['B']], at_step: 1 }).at(-1),
-    ).toMatchInlineSnapshot(`"one from A is lost: the partition keeps it from B."`)
+    ).toMatchInlineSnapshot(`"one from A is lost, because a network partition separates it from B."`)
   })
 
   test('every narration ends with one full stop', () => {
@@ -167,8 +171,8 @@ describe('words for losses and lines', () => {
     const record = recorded(relay, relayScenario([send])).message(1)
     if (record === undefined) throw new Error('nothing was sent')
     expect(lossWords(record)).toBeUndefined()
-    expect(lossWords({ ...record, lost: 'network' })).toMatchInlineSnapshot(`"the network loses it"`)
-    expect(lossWords({ ...record, lost: 'dropped' })).toMatchInlineSnapshot(`"is dropped"`)
+    expect(lossWords({ ...record, lost: 'network' })).toMatchInlineSnapshot(`"lost in the network"`)
+    expect(lossWords({ ...record, lost: 'dropped' })).toMatchInlineSnapshot(`"dropped"`)
   })
 
   test('a line is found by its name, with its procedure', () => {

@@ -63,8 +63,8 @@ describe('one record an operation', () => {
     expect(verdicts[0].why).not.toBe(verdicts[1].why)
     expect(verdicts.map(({ why }) => why)).toMatchInlineSnapshot(`
       [
-        "no operations",
-        "no operation that happened",
+        "the history has no operations",
+        "every operation in the history failed without effect",
       ]
     `)
   })

@@ -474,9 +474,9 @@ test('a form shows errors as sentences without paths', () => {
   expect(sentences.join()).not.toContain('actions[3]')
   expect(sentences).toMatchInlineSnapshot(`
     [
-      "Node needs an identifier 0..63, not 99.",
-      "Name needs at most 24 characters, not "…".",
-      "Key needs text.",
+      "Node is invalid: expected an identifier 0..63, but got 99.",
+      "Name is invalid: expected at most 24 characters, but got "…".",
+      "Key is required. Enter text.",
       "15 is in the ring already. Choose another identifier.",
     ]
   `)

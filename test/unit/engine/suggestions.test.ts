@@ -28,11 +28,11 @@ test('a misspelled field and enum value each get a suggestion', () => {
     [
       [
         "config.read: expected one of "none", "asyncRepair", "blockingRepair", "writeBack", got "writeback". Did you mean writeBack?",
-        "config.timeout: is not a field that is known here. Did you mean timeout_ms?",
+        "config.timeout: unknown field. Did you mean timeout_ms?",
       ],
       [
-        "Read needs one of "none", "asyncRepair", "blockingRepair", "writeBack", not "writeback". Did you mean writeBack?",
-        "Timeout is not a field that is known here. Did you mean timeout_ms?",
+        "Read is invalid: expected one of "none", "asyncRepair", "blockingRepair", "writeBack", but got "writeback". Did you mean writeBack?",
+        "Timeout unknown field. Did you mean timeout_ms?",
       ],
     ]
   `)

@@ -144,8 +144,8 @@ test('the summary names changed values first, then the lines that are left out',
   expect(summary).toMatch(/77.*succ\.notify\(n\)/)
   expect([title, summary]).toMatchInlineSnapshot(`
     [
-      "seed 77 and without “succ.notify(n)” in “join(50)”",
-      "This is “join(50)”, but with seed 77 instead of 1, and without “succ.notify(n)”.",
+      "seed 77 and without “succ.notify(n)” in “Node 50 joins the ring”",
+      "This is “Node 50 joins the ring”, but with seed 77 instead of 1, and without “succ.notify(n)”.",
     ]
   `)
 })

@@ -24,5 +24,13 @@ test('each status has its own words, and numbers have their noun', () => {
     cases.map(([property, verdict]) =>
       formatInvariantStatus(property, verdict, invariantStatus(property, verdict, {})),
     ),
-  ).toMatchInlineSnapshot()
+  ).toMatchInlineSnapshot(`
+    [
+      "Holds",
+      "Temporarily false at nodes 44 and 50",
+      "Violated for N1, N2, N3, N4, and 2 more",
+      "Temporarily false for key 46",
+      "No reads yet",
+    ]
+  `)
 })

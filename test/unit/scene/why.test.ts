@@ -31,7 +31,7 @@ test('MPI is offered next because of what Hadoop was allocated', () => {
   const [, cause] = why(26)
   expect(recording.step(cause.step)).toMatchObject({ index: 18, from: 'Hadoop', input: { kind: 'accept' } })
   expect(plain(cause.sentence)).toMatchInlineSnapshot(
-    `"master allocates 6 CPU, 8 GB to Hadoop and takes 26 CPU, 32 GB back. It sends task 1 to S1, task 2 to S2."`,
+    `"The master allocates <6 CPU, 8 GB> to Hadoop and frees the remaining <26 CPU, 32 GB>. It sends task 1 to S1 and task 2 to S2."`,
   )
 })
 
@@ -44,7 +44,7 @@ test('a stale get names the write that was late, but not to who may have to pred
   expect(links).toMatchObject([{ step: 12 }])
   expect(plain(links[0].otherwise)).toContain('v2')
   expect(plain(links[0].otherwise)).toMatchInlineSnapshot(
-    `"If this message had arrived first: N5 has v2 under key k14. It answers v2 to reader."`,
+    `"If this message had arrived first: Replica N5 reads the value v2 for key k14. It responds to the reader with v2."`,
   )
   expect(missed(34)).toEqual([])
 })
@@ -53,14 +53,16 @@ test('a lost update goes back to the read', () => {
   const { recording, why } = asking('threads-counter')
   const read = why(16).at(-1)
   expect(recording.step(read.step)).toMatchObject({ index: 8, node: 'B', input: { before: 0, value: 0 } })
-  expect(plain(read.sentence)).toMatchInlineSnapshot(`"B reads counter and finds 0."`)
+  expect(plain(read.sentence)).toMatchInlineSnapshot(`"Thread B reads 0 from the shared variable “counter”."`)
 })
 
 test('a read goes back to the write of another thread, though memory answers as routine', () => {
   const { recording, why } = asking('threads-counter-lock')
   const [, cause] = why(22)
   expect(recording.step(cause.step)).toMatchObject({ index: 15, node: 'A', input: { before: 0, value: 1 } })
-  expect(plain(cause.sentence)).toMatchInlineSnapshot(`"A writes 1 over the 0 in counter."`)
+  expect(plain(cause.sentence)).toMatchInlineSnapshot(
+    `"Thread A writes 1 to the shared variable “counter”, which was 0."`,
+  )
 })
 
 test.each([

@@ -49,8 +49,8 @@ test('an edited run says what was changed; with its first values the scenario is
   }
   expect(words()).toMatchInlineSnapshot(`
     [
-      "W = 3 in “A stale read”",
-      "This is “A stale read”, but with W = 3 instead of 1.",
+      "W = 3 in “A stale read with W + R ≤ N”",
+      "This is “A stale read with W + R ≤ N”, but with W = 3 instead of 1.",
     ]
   `)
   // What the built-in run is expected to show need not hold for this one.
@@ -114,7 +114,7 @@ test('an edited scenario that comes back by a link knows what it was made of', a
   setW(4)
   expect(words()[0]).toContain(parameterText('W'))
   expect(words()[0]).toContain(original.title)
-  expect(words()[0]).toMatchInlineSnapshot(`"W = 4 in “A stale read”"`)
+  expect(words()[0]).toMatchInlineSnapshot(`"W = 4 in “A stale read with W + R ≤ N”"`)
   setW(1)
   expect(opened()?.source).toEqual({ builtIn: 'quorum-stale-read' })
 })
@@ -128,7 +128,7 @@ test('what was done by hand is no part of the built-in scenario', async () => {
   expect(opened()?.source).toEqual({ builtIn: undefined })
   expect(words()[0]).toContain(original.title)
   expect(words()[0]).not.toBe(original.title)
-  expect(words()[0]).toMatchInlineSnapshot(`"“A stale read” with your actions"`)
+  expect(words()[0]).toMatchInlineSnapshot(`"“A stale read with W + R ≤ N” with your actions"`)
 })
 
 test('the title of a scenario of the user’s own stays; its summary spoke of other values', async () => {

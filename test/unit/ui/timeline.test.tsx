@@ -103,7 +103,7 @@ describe('the scrubber', () => {
     const text = scrubber().getAttribute('aria-valuetext')
     expect(numbersIn(text).slice(0, 2)).toEqual([8, 16])
     expect(text).toMatchInlineSnapshot(
-      `"Step 8 of 16: 50 runs stabilize(). It asks its successor 58 for its predecessor."`,
+      `"Step 8 of 16: Node 50 runs stabilize(). It asks its successor, node 58, for node 58’s predecessor."`,
     )
   })
 
@@ -252,7 +252,7 @@ describe('the presenter’s bar', () => {
     render(<PresenterBar />)
     expect(region()).toHaveTextContent(shortWords(opened().recording.step(9), opened().protocol))
     expect(region()).toHaveTextContent(milestoneAt(11).label)
-    expect(region().textContent).toMatchInlineSnapshot(`"58 has the predecessor 44Next: 58 adopts 50"`)
+    expect(region().textContent).toMatchInlineSnapshot(`"Node 58 runs pred()Next: 58.pred = 50"`)
     await user.click(timeline.stepForward())
     expect(cursor()).toBe(11)
   })

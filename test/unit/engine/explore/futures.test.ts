@@ -23,12 +23,12 @@ test('four messages, 24 orders: in half of them the get is answered by nobody wh
   const finds = (future) => future.finds[future.order.indexOf(read.id)]
   expect(new Set(old.map(finds))).toMatchInlineSnapshot(`
     Set {
-      "N3 has no copy of key x",
+      "Replica N3 has no value for key x",
     }
   `)
   expect(new Set(found.filter((one) => !old.includes(one)).map(finds))).toMatchInlineSnapshot(`
     Set {
-      "N3 has 1 under key x",
+      "Replica N3 reads the value 1 for key x",
     }
   `)
   expect(new Set(found.map(finds)).size).toBe(2)

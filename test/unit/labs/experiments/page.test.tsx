@@ -223,7 +223,7 @@ describe('a sweep', () => {
     expect(shownChart().curves[0].points).toEqual([[2, 1]])
     expect(chart).toHaveAccessibleName(shownChartDescription())
     expect(shownChartDescription()).toMatchInlineSnapshot(
-      `"Heads against tosses: heads over tosses. heads: 1 at 2, 1 at 2. heads, Bernoulli 1713: 1 at 2, 4 at 8."`,
+      `"Heads against tosses: heads versus tosses. heads: from 1 at 2 to 1 at 2. heads, Bernoulli 1713: from 1 at 2 to 4 at 8."`,
     )
     expect(screen.getByText(/--sweep 1/)).toBeInTheDocument()
   })
