@@ -31,7 +31,8 @@ export function focusOf(frame: Frame<unknown>): Focus {
       nodes.add(value)
   }
   add(done?.node)
-  add(done?.from)
+  // A step that only forwards or answers a message is about its receivers, not about its sender.
+  if (changes.length > 0 || done?.sent.length === 0) add(done?.from)
   for (const change of changes) {
     add(change.before)
     add(change.after)

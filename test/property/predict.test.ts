@@ -113,7 +113,7 @@ test.each([
   ['quorum-stale-read', 19, 'stale', 1, /v1\W*$/],
   ['mesos-two-frameworks', 26, 'offered', 1, /MPI/],
   ['mesos-two-frameworks', 16, 'agent', 0, /2 CPU, 4 GB/],
-  ['mapreduce-word-count', 116, 'reducer', 2, /r2/],
+  ['mapreduce-word-count', 116, 'reducer', 2, /\b2\b/],
 ])('the series of %s asks before step %i for: %s', (name, step, kind, right, facts) => {
   const { trace, series } = quizOf(publicScenario(name))
   const question = series().find((one) => one.step === step) as Question

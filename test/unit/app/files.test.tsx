@@ -111,7 +111,7 @@ describe('the page keeps what it has, and says what is wrong, when a file', () =
     const notice = await keeps(new File([JSON.stringify(document)], 'a.json'))
     expect(notice?.lines).toEqual([
       expect.stringMatching(/^seed: /),
-      expect.stringMatching(/^actions\[0\]\.node: .*0\.\.63.*99/),
+      expect.stringMatching(/^actions\[0\]\.node: .*\b0\b.*\b63.*99/),
     ])
     expect(notice?.lines).toMatchInlineSnapshot(`
       [

@@ -82,7 +82,7 @@ describe('the command line (SCENARIOS, Command line)', { timeout: 0 }, () => {
     const wrong = cli(['check', '-', '--property', 'FreshRead', '--losses', 'many'], JSON.stringify(document))
     expect([wrong.status, wrong.stdout]).toEqual([2, ''])
     expect(wrong.stderr).toMatch(/^FreshRead: .*FreshReads/m)
-    expect(wrong.stderr).toMatch(/^--losses: .*0\.\.255.*many/m)
+    expect(wrong.stderr).toMatch(/^--losses: .*\b0\b.*\b255.*many/m)
     expect(wrong.stderr).toMatchInlineSnapshot(`
       "FreshRead: is no property of this lab. Did you mean FreshReads?
       --losses: expected an integer 0..255, got many
@@ -199,9 +199,9 @@ describe('the command line (SCENARIOS, Command line)', { timeout: 0 }, () => {
       const { status, stdout, stderr } = cli([verb, '-'], JSON.stringify(document))
       expect([status, stdout]).toEqual([2, ''])
       expect(stderr.split('\n')).toEqual([
-        expect.stringMatching(/^seed: .*0\.\.9007199254740991.*"x"/),
+        expect.stringMatching(/^seed: .*\b0\b.*\b9007199254740991.*"x"/),
         expect.stringMatching(/^config\.nods: /),
-        expect.stringMatching(/^actions\[0\]\.node: .*0\.\.63.*99/),
+        expect.stringMatching(/^actions\[0\]\.node: .*\b0\b.*\b63.*99/),
         '',
       ])
       expect(stderr).toMatchSnapshot(verb)

@@ -38,7 +38,7 @@ describe.each(['run', 'trace'])('%s', { timeout: 0, tags: ['slow'] }, (verb) => 
     ]
     const { status, warnings } = cli([verb], { ...JSON.parse(readFileSync(file, 'utf8')), actions })
     expect(status).toBe(0)
-    expect(warnings).toEqual([expect.stringContaining('[0]'), expect.stringContaining('9999')])
+    expect(warnings).toEqual([expect.stringMatching(/^\S+ 1 \(/), expect.stringContaining('9999')])
   })
 })
 

@@ -55,7 +55,9 @@ test('runs of two labs meet at the marks that both have', () => {
   const marks = ['put(1)', 'of one alone', 'get']
   const runs = [
     run('quorum-leader-lost'),
-    run('chord-join-50', (actions) => actions.map((action, i) => ({ ...action, mark: marks[i] ?? 'later' }))),
+    run('chord-join-50', (actions) =>
+      actions.map((action, i) => ({ ...action, mark: marks[i] ?? 'later', mark_id: undefined })),
+    ),
   ] as const
   const { actions, alignment } = pair(runs)
   const met = actions.map(({ position }) =>

@@ -110,7 +110,7 @@ describe('a link that carries its scenario', () => {
     const wrong = { ...join50, actions: [{ do: 'join', node: 99, via: 15 }] }
     const found = problemOf(linkOf(wrong))
     expect(found.kind).toBe('invalid')
-    expect(found.lines[0]).toMatch(/^actions\[0\]\.node: .*0\.\.63.*99/)
+    expect(found.lines[0]).toMatch(/^actions\[0\]\.node: .*\b0\b.*\b63.*99/)
     expect(found.lines).toMatchInlineSnapshot(`
       [
         "actions[0].node: expected an identifier 0..63, got 99",
@@ -258,7 +258,7 @@ describe('the branches of a link', () => {
     expect(await placeWith([crash(58, 5)])).toMatchObject({ hasStrays: false })
     expect(await placeWith([crash(99, 5)])).toMatchObject({
       kind: 'invalid',
-      lines: [expect.stringMatching(/^actions\[3\]\.node: .*0\.\.63.*99/), expect.any(String)],
+      lines: [expect.stringMatching(/^actions\[3\]\.node: .*\b0\b.*\b63.*99/), expect.any(String)],
     })
     const unknown = { parent: 0, action: { do: 'explode', at_step: 1 } }
     expect(await placeWith([unknown])).toMatchObject({ kind: 'invalid' })

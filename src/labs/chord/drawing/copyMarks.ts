@@ -56,12 +56,15 @@ function marksAt(
   const change = changeOf(focus, id, 'keys')
   const before = (change?.before ?? state.keys) as ChordState['keys']
   const after = (change?.after ?? state.keys) as ChordState['keys']
+  const moved = changeOf(focus, id, 'predecessor')
+  const oldPredecessor = moved === undefined ? state.predecessor : (moved.before as Id | null)
   const keys = [...new Set([...Object.keys(before), ...Object.keys(after)])]
   const marks = keys.flatMap((text): Omit<CopyMark, 'at' | 'side'>[] => {
     const tone = text in before ? (text in after ? 'plain' : 'gone') : 'come'
     const key = Number(text)
     if (tone === 'plain' && !isShown(key)) return []
-    const owns = state.predecessor === null || inHalfOpen(key, state.predecessor, id)
+    const predecessor = tone === 'gone' ? oldPredecessor : state.predecessor
+    const owns = predecessor === null || inHalfOpen(key, predecessor, id)
     return [{ node: id, key, kind: owns ? 'own' : 'copy', tone }]
   })
   const side = pointOf(layout, id).x < layout.centre.x ? 'left' : 'right'

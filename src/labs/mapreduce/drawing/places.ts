@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { nthBlock } from '../../../protocols/mapreduce/hdfs/words.ts'
+import { nthBlock } from '../../../protocols/mapreduce/hdfs/nthBlock.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { parseAttempt } from '../picture/attempts.ts'

@@ -1,4 +1,4 @@
-import { nthBlock } from '../../../protocols/mapreduce/hdfs/words.ts'
+import { nthBlock } from '../../../protocols/mapreduce/hdfs/nthBlock.ts'
 import { TwinTable, TwinTables } from '../../../ui/TwinTable.tsx'
 import type { BlockPicture, HdfsPicture } from './picture/picture.ts'
 

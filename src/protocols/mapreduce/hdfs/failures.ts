@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { MAX_TRIES } from '../constants.ts'
-import { nthBlock } from './words.ts'
+import { nthBlock } from './nthBlock.ts'
 
 /** The reason why a file operation failed. */
 export type HdfsFailure =

@@ -2,7 +2,7 @@ import { node, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { Stuck } from '../../../engine/run/protocol.ts'
 import { counted, listed } from '../words.ts'
 import type { Cluster } from '../world.ts'
-import { nthBlock } from './words.ts'
+import { nthBlock } from './nthBlock.ts'
 
 /** Blocks whose copies are all on datanodes that are down, and who has to come back so that they can be read again. */
 export function lostBlocks({ namenode, workers }: Cluster): Stuck[] {

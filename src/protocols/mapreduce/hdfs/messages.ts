@@ -1,8 +1,8 @@
 import type { Address, OperationId, TimerId } from '../../../engine/kernel/role.ts'
 import { listed } from '../words.ts'
 import type { HdfsFailure } from './failures.ts'
+import { nthBlock } from './nthBlock.ts'
 import type { BlockId, BlockInfo, BlockPart } from './state.ts'
-import { nthBlock } from './words.ts'
 
 /** Messages of the file system. Only `write` and `data` carry data, and neither touches the namenode (H2). */
 export type HdfsMessage =

@@ -8,13 +8,14 @@ import { forgetBalancing, rebalance, watchMoves } from './balancer.ts'
 import { formatHdfsFailure, type HdfsFailure } from './failures.ts'
 import { findPrimary, grantLease, leaseTicks, returned } from './leases.ts'
 import type { HdfsMessage } from './messages.ts'
+import { nthBlock } from './nthBlock.ts'
 import { placesFor } from './placement.ts'
 import { formatPlacementReason } from './reasonTexts.ts'
 import { known, liveOf } from './replicas.ts'
 import { reported } from './reports.ts'
 import type { NamenodeState } from './state.ts'
 import { findLacking, isMaintaining, received, repair, wantedIn } from './upkeep.ts'
-import { asObject, nthBlock } from './words.ts'
+import { asObject } from './words.ts'
 import {
   acknowledgedBlocks,
   deleteOpenFile,

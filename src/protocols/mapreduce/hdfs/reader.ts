@@ -3,8 +3,9 @@ import { MAX_TRIES, type MapReduceContext, type Settings } from '../settings.ts'
 import { NAMENODE } from '../state.ts'
 import type { HdfsFailure } from './failures.ts'
 import type { HdfsMessage } from './messages.ts'
+import { nthBlock } from './nthBlock.ts'
 import type { BlockId, FileRead, StoredBlock } from './state.ts'
-import { asObject, asSubject, nthBlock } from './words.ts'
+import { asObject, asSubject } from './words.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 

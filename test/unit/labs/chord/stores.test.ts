@@ -71,16 +71,14 @@ describe('keys beside the nodes that store them', () => {
 describe('C5 (CS162 slide 30): the answer to stabilize and what becomes of the list', () => {
   const recording = recordedChord(publicScenario('chord-replicas-15'))
 
-  test('the pieces are the successor and its list, before the answer arrives and when it has', () => {
-    for (const step of [16, 17]) {
-      const frame = recording.frame(step)
-      expect(concatenationAt(focusOf(frame), 8, [20, 32, 35])).toEqual({
-        own: [20],
-        from: 20,
-        list: [32, 35],
-      })
-      expect(concatenationAt(focusOf(frame), 20, [32, 35, 44])).toBeUndefined()
-    }
+  test('the pieces are the successor and its list, when the answer has arrived', () => {
+    const frame = recording.frame(17)
+    expect(concatenationAt(focusOf(frame), 8, [20, 32, 35])).toEqual({
+      own: [20],
+      from: 20,
+      list: [32, 35],
+    })
+    expect(concatenationAt(focusOf(frame), 20, [32, 35, 44])).toBeUndefined()
     const other = recording.frame(18)
     expect(concatenationAt(focusOf(other), 8, [20, 32, 35])).toBeUndefined()
   })
