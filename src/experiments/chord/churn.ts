@@ -50,11 +50,11 @@ export const churn: Experiment = {
   name: 'chord/churn',
   title: 'Lookups under churn',
   summary:
-    'Nodes join and leave at the same rate while every node stabilizes periodically. There is one lookup per second, and a hop takes 50 to 600 ms.',
+    'Churn means that nodes keep joining and leaving, here at equal rates. Every node stabilizes periodically. One lookup starts per second, and a hop takes 50 to 600 ms.',
   figures: {
     meanPath: 'Mean number of hops per answered lookup.',
-    meanTimeouts: 'Mean number of timeouts (dead nodes contacted) per lookup.',
-    failedPer10000: 'Lookups with no answer or a wrong answer, per 10,000.',
+    meanTimeouts: 'Mean number of timeouts per lookup. A timeout occurs when a lookup contacts a dead node.',
+    failedPer10000: 'Number of lookups, out of 10,000, that got no answer or a wrong answer.',
     nodes: 'Number of live nodes at the end.',
   },
   parameters: [
@@ -63,7 +63,7 @@ export const churn: Experiment = {
     {
       kind: 'number',
       name: 'rate',
-      meaning: 'Joins per second. Nodes leave voluntarily at the same rate.',
+      meaning: 'Number of nodes that join per second. Nodes leave voluntarily at the same rate.',
       default: 0.05,
       min: 0,
       max: 10,

@@ -18,11 +18,11 @@ export const keysMoved: Experiment = {
   name: 'chord/keys-moved',
   title: 'Keys moved when a node joins',
   summary:
-    'Compares the fraction of keys that move when a node is added, under (key mod M) + 1 and under consistent hashing.',
+    'Measures how many keys move when a node is added. It compares modulo hashing, (key mod M) + 1 for M nodes, with consistent hashing.',
   figures: {
-    modulo: 'Mean fraction of keys that move under (key mod M) + 1.',
-    consistent: 'Mean fraction of keys that move under consistent hashing.',
-    theory: 'The new node’s fair share of the keys, 1 / (N + 1).',
+    modulo: 'Mean fraction of keys that move with modulo hashing.',
+    consistent: 'Mean fraction of keys that move with consistent hashing.',
+    theory: 'The fraction of keys that the new node should get: 1 / (N + 1), if N nodes existed before.',
   },
   parameters: [
     count('nodes', 'Number of nodes before the new node joins.', 100, 100_000),
@@ -57,7 +57,7 @@ export const keysMoved: Experiment = {
         },
         {
           name: SERIES.fairShare,
-          source: 'a new node takes its fair share',
+          source: 'the new node takes an equal share of the keys',
           points: SIZES.map((nodes) => [nodes, 1 / (nodes + 1)]),
         },
       ],
@@ -96,7 +96,7 @@ export const keysMoved: Experiment = {
       reference: [
         {
           name: SERIES.fairShare,
-          source: 'a new node takes its fair share',
+          source: 'the new node takes an equal share of the keys',
           points: [
             [1, 1 / (nodes + 1)],
             [rings, 1 / (nodes + 1)],

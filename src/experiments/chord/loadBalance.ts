@@ -31,9 +31,9 @@ export const loadBalance: Experiment = {
     'Measures how evenly keys are spread over the machines, with one or more virtual nodes per machine.',
   figures: {
     mean: 'Mean number of keys per machine.',
-    p1: '1st percentile of keys per machine, relative to the mean.',
-    p99: '99th percentile of keys per machine, relative to the mean.',
-    max: 'Keys on the most loaded machine, relative to the mean.',
+    p1: '1st percentile of the number of keys per machine, divided by the mean.',
+    p99: '99th percentile of the number of keys per machine, divided by the mean.',
+    max: 'Number of keys on the fullest machine, divided by the mean.',
     empty: 'Fraction of machines that store no keys.',
   },
   parameters: [

@@ -20,14 +20,19 @@ export const pathLength: Experiment = {
     'Counts the hops per lookup with finger tables in rings of N nodes. The last hop, to the key’s owner, is not counted.',
   figures: {
     mean: 'Mean number of hops per lookup.',
-    theory: 'The mean that theory predicts, ½ log₂ N.',
+    theory: 'The mean number of hops that theory predicts for N nodes: ½ log₂ N.',
     p1: '1st percentile of hops per lookup.',
     p99: '99th percentile of hops per lookup.',
     rings: 'Number of random rings measured.',
   },
   parameters: [
     count('nodes', 'Number of nodes in the ring.', 1024, 100_000),
-    count('lookups', 'Number of lookups, each for a random key from a random node.', 20_000, 1_000_000),
+    count(
+      'lookups',
+      'Number of lookups. Each starts at a random node and looks for a random key.',
+      20_000,
+      1_000_000,
+    ),
     { ...count('bits', 'Number of bits in an identifier.', 32, 32, 3) },
     SEED,
   ],

@@ -110,7 +110,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     {
       id: 'variants',
       title: 'Three versions of Chord compared',
-      hint: 'One scenario under the slides, the paper and Zave’s correction',
+      hint: 'Run one scenario with the protocol from the slides, the paper and Zave',
       load: async () => (await import('./compare/VariantsPage.tsx')).VariantsPage,
     },
     experiments('Measure path length, load balance, failures and churn'),

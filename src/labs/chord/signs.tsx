@@ -47,7 +47,8 @@ export const chordSigns: readonly Sign[] = [
       </>
     ),
     name: 'Numbers',
-    means: 'The hops of two compared lookups: solid with fingers, dashed with successors only.',
+    means:
+      'The numbers count the hops of two lookups. The solid path uses fingers, and the dashed path uses only successors.',
   },
   {
     drawing: (

@@ -15,7 +15,7 @@ export function NameList() {
     <Field
       title="Hashed names"
       name="names"
-      hint="Every named node and key in this scenario, with its identifier (the leading bits of the name’s SHA-1 hash)"
+      hint="The nodes and keys that have names, with their identifiers. An identifier is the first bits of the SHA-1 hash of the name."
     >
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a list that scrolls must be reached by keyboard */}
       <ul tabIndex={0} className={styles.names} aria-label="Names">

@@ -45,7 +45,10 @@ const interval = choice(
 
 const maintenance = choice(
   [
-    about('Nodes run maintenance only when an action tells them to.', v.literal('manual')),
+    about(
+      'Nodes run maintenance, such as stabilize(), only when an action in the scenario starts it.',
+      v.literal('manual'),
+    ),
     fields({
       stabilize_ms: v.optional(about('The interval at which each node runs stabilize().', interval)),
       fixFingers_ms: v.optional(about('The interval at which each node refreshes one finger.', interval)),
@@ -73,7 +76,7 @@ export const chordConfigSchema = fields({
   names,
   state: v.optional(
     about(
-      'Initial pointers for individual nodes, to start from an incorrect ring.',
+      'Sets the initial pointers of individual nodes. Use it to start with a ring whose pointers are wrong.',
       v.record(keyText, nodeState),
     ),
   ),
@@ -105,7 +108,7 @@ export const chordConfigSchema = fields({
   ),
   mode: v.optional(
     about(
-      'In a recursive lookup, each node forwards the request. In an iterative lookup, the first node contacts every hop itself.',
+      'In a recursive lookup, each node forwards the request. In an iterative lookup, the starting node contacts each node on the path itself.',
       v.picklist(['recursive', 'iterative']),
     ),
     'recursive',
@@ -122,7 +125,7 @@ const ownActions = [
   action('create', 'A new node creates a ring with itself as the only member.', { node }),
   action(
     'stabilize',
-    'The node asks its successor for that node’s predecessor, updates its own successor if needed, and notifies it.',
+    'The node asks its successor, “Who is your predecessor?” If the answer is a closer node, that node becomes the successor. The node then notifies its successor.',
     {
       node: nodeOrAll,
     },
@@ -130,16 +133,24 @@ const ownActions = [
   action('reconcile', 'The node rebuilds its successor list from its successor’s list.', { node: nodeOrAll }),
   action('update', 'The node removes dead nodes from the front of its successor list.', { node: nodeOrAll }),
   action('fixFingers', 'The node refreshes its finger table, one entry at a time.', { node: nodeOrAll }),
-  action('checkPredecessor', 'The node pings its predecessor and sets it to nil if there is no reply.', {
-    node: nodeOrAll,
-  }),
+  action(
+    'checkPredecessor',
+    'The node pings its predecessor. If there is no reply, the node sets its predecessor pointer to nil.',
+    {
+      node: nodeOrAll,
+    },
+  ),
   action('leave', 'The node transfers its keys to its successor and leaves the ring permanently.', {
     node: nodeOrAll,
   }),
   failPart,
-  action('maintain', 'Every live node runs all its maintenance procedures, in identifier order.', {
-    rounds: about('The number of maintenance rounds.', integer(1, MAX_ROUNDS)),
-  }),
+  action(
+    'maintain',
+    'Every live node runs stabilize() and its other maintenance procedures. The nodes take turns in identifier order.',
+    {
+      rounds: about('The number of maintenance rounds.', integer(1, MAX_ROUNDS)),
+    },
+  ),
   action('lookup', 'Finds the node that is responsible for a key.', {
     from,
     key,

@@ -71,7 +71,7 @@ export function correctedMaintenance(
     ctx.send(successor, { kind: 'askPredecessor', request })
     ctx.explain?.({
       line: 'sfs.query',
-      sends: say`asks its successor, node ${node(successor)}, for that node’s predecessor and successor list`,
+      sends: say`asks its successor, node ${node(successor)}, to send its predecessor and its successor list`,
     })
   }
 
@@ -87,7 +87,7 @@ export function correctedMaintenance(
     ctx.explain?.({
       line: 'sfp.query',
       says: say`It learns that node ${node(x)} is closer`,
-      sends: say`asks node ${node(x)} for that node’s list before switching`,
+      sends: say`first asks node ${node(x)} for a successor list`,
     })
   }
 
@@ -149,7 +149,7 @@ export function correctedMaintenance(
     n.deferred = [...(n.deferred ?? []).map((one) => ({ ...one })), deferred]
     ctx.explain?.({
       line: 'defer.wait',
-      says: say`Node ${node(ctx.self)} postpones its reply to node ${node(question.from)} until its own request is answered`,
+      says: say`Node ${node(ctx.self)} is waiting for a reply itself, so it will answer node ${node(question.from)} later`,
     })
     if (question.request === undefined) return
     ctx.send(question.from, { kind: 'wait', request: question.request })
@@ -185,7 +185,7 @@ export function correctedMaintenance(
     if (closer) return rules.adoptPredecessor(n, candidate, ctx)
     if (old === candidate || old === ctx.self || !looksForDead) {
       ctx.announce?.({
-        says: say`Node ${node(ctx.self)} keeps node ${node(old)} as its predecessor, because the notify message names no closer node`,
+        says: say`Node ${node(ctx.self)} keeps node ${node(old)} as its predecessor, because the notify message did not come from a closer node`,
         ...routine,
       })
       return
@@ -193,7 +193,7 @@ export function correctedMaintenance(
     rules.ping(n, old, { for: 'rectify', candidate }, ctx)
     ctx.explain?.({
       line: 'rectify.query',
-      says: say`Node ${node(ctx.self)} would accept node ${node(candidate)} as its predecessor only if the closer node ${node(old)} is dead`,
+      says: say`Node ${node(ctx.self)} will accept node ${node(candidate)} as its predecessor only if the current one, node ${node(old)}, is dead`,
       sends: say`pings node ${node(old)} to find out`,
     })
   }

@@ -47,7 +47,7 @@ export function fingerFixing(
         fingerIndex: i,
         value: `find_successor(${ctx.self} + 2^${i} = ${start})`,
         // On the whole table, entries that needed no message have been named already.
-        says: say`${pass || first === 0 ? 'It' : say`Node ${node(ctx.self)}`} looks up finger ${i}, which starts at identifier ${start}`,
+        says: say`${pass || first === 0 ? 'It' : say`Node ${node(ctx.self)}`} looks up identifier ${start} to find finger ${i}`,
       }),
     )
     const query: Query = {

@@ -262,7 +262,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     endPatience(n, operation, ctx)
     ctx.reply(operation, { owner: null, path: [idOf(ctx)], value: null } satisfies Answer)
     ctx.announce?.({
-      says: say`Node ${node(ctx.self)} times out waiting for the result. A node may have crashed while it held the request`,
+      says: say`Node ${node(ctx.self)} gets no result before the timeout. Another node may have crashed before it could forward the request`,
       milestone: milestones.lookupTimeout(),
     })
   }
@@ -336,7 +336,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
 
   function late(from: Id, ctx: ChordContext): void {
     ctx.announce?.({
-      says: say`Node ${node(ctx.self)} ignores the reply from node ${node(from)}, because it is no longer waiting for it`,
+      says: say`Node ${node(ctx.self)} ignores the reply from node ${node(from)}, because the reply arrived too late`,
       routine: true,
     })
   }

@@ -133,7 +133,7 @@ export function maintenance(settings: ChordSettings) {
         old === candidate
           ? 'the notify message came from that same node'
           : onlyWhereNil
-            ? 'the changed code replaces only a nil predecessor'
+            ? 'the edited code sets a predecessor only if there is none'
             : `node ${candidate} is not closer`
       ctx.announce?.({
         says: say`Node ${node(ctx.self)} keeps node ${node(old as Id)} as its predecessor, because ${reason}`,
@@ -174,7 +174,7 @@ export function maintenance(settings: ChordSettings) {
     })
     ctx.explain?.({
       line: 'reconcile.ask',
-      sends: say`asks node ${node(successor)} for that node’s successor list`,
+      sends: say`asks node ${node(successor)} to send its successor list`,
     })
   }
 

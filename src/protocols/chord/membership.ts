@@ -143,7 +143,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
       ctx.announce?.({
         line: 'join.list',
         says: say`Node ${node(ctx.self)} learns that its successor is node ${node(successor)}`,
-        sends: say`asks node ${node(successor)} for that node’s successor list`,
+        sends: say`asks node ${node(successor)} to send its successor list`,
         milestone: milestones.findSuccessor(idOf(ctx), successor),
       })
       return false

@@ -27,7 +27,7 @@ export function periodicMaintenance({ periods }: ChordSettings) {
         ctx.setTimer(TIMERS[kind], fromMilliseconds(1 + ctx.choose(Math.ceil(period_ms))), 'background')
       }
       ctx.announce?.({
-        says: say`Node ${node(ctx.self)} starts the timers for its periodic maintenance`,
+        says: say`Node ${node(ctx.self)} starts the timers that make it check its pointers at regular intervals`,
         routine: true,
       })
     },

@@ -180,7 +180,8 @@ const properties: readonly ChordProperty[] = [
   {
     name: 'AtLeastOneRing',
     label: 'At least one ring exists',
-    meaning: 'Following each node’s first live successor leads some node back to itself (Zave 2017).',
+    meaning:
+      'If you follow each node’s first live successor, at least one path returns to the node where it started (Zave 2017).',
     kind: 'always',
     check: ofNodes(({ ring, live }) => (ring.length > 0 ? HOLDS : { holds: false, where: live })),
     follow: inMotion(({ ring }) => ring.cycles > 0),
@@ -196,7 +197,8 @@ const properties: readonly ChordProperty[] = [
   {
     name: 'OrderedRing',
     label: 'The ring is in identifier order',
-    meaning: 'No ring member lies between another member and that member’s first live successor (Zave 2017).',
+    meaning:
+      'On the ring, the pointer from a node to its first live successor never skips another ring member (Zave 2017).',
     kind: 'always',
     check: ofNodes((view) => holdsUnless(disordered(view))),
     follow: inMotion(({ ring }) => ring.isOrdered(true)),
@@ -204,7 +206,7 @@ const properties: readonly ChordProperty[] = [
   {
     name: 'ConnectedAppendages',
     label: 'Every joined node can reach the ring',
-    meaning: 'Following successor pointers from any node that has joined leads to the ring (Zave 2017).',
+    meaning: 'From any node that has joined, the successor pointers lead to the ring (Zave 2017).',
     kind: 'always',
     check: ofNodes((view) => holdsUnless(lostAppendages(view))),
     // A way that leads to no ring ends at a node without a live successor.
@@ -214,7 +216,7 @@ const properties: readonly ChordProperty[] = [
     name: 'ValidSuccessorList',
     label: 'Successor lists skip no live node',
     meaning:
-      'No successor pointer skips a ring member, and no successor list skips a live node that the preceding node knows (Zave 2012).',
+      'No successor pointer skips a ring member. Also, if a live node is in one node’s successor list, the next node’s list does not skip it (Zave 2012).',
     kind: 'always',
     check: ofNodes((view) => holdsUnless(skippingLists(view))),
     follow: inMotion(({ ring, skipsKnownNodes }) => ring.isOrdered(false) && !skipsKnownNodes),
@@ -231,7 +233,7 @@ const properties: readonly ChordProperty[] = [
     name: 'SufficientPrincipals',
     label: 'At least r + 1 nodes are never skipped',
     meaning:
-      'With successor lists of length r > 1, at least r + 1 members are skipped by no list (Zave 2017, “principals”). Zave’s proof assumes that the ring starts with that many nodes.',
+      'At least r + 1 nodes are not skipped by any successor list, where r > 1 is the length of a list. Zave (2017) calls these nodes “principals”. Her proof assumes that the ring starts with that many nodes.',
     kind: 'eventually',
     alwaysIn: (config) => beginsWithBase(config as ChordConfig),
     check: ofNodes(baseOf),
@@ -241,7 +243,7 @@ const properties: readonly ChordProperty[] = [
     name: 'EveryKeyFound',
     offenderNoun: 'key',
     label: 'Every key can be found',
-    meaning: 'Every stored key is on the node where a lookup for that key ends.',
+    meaning: 'A lookup for any stored key ends at a node that has the key.',
     kind: 'eventually',
     check: keysFound,
     follow: ({ hasKeys, missesKeys }) => (!hasKeys ? NO_KEYS : missesKeys ? { holds: false } : HOLDS),
@@ -276,7 +278,8 @@ const properties: readonly ChordProperty[] = [
   {
     name: 'FingersCorrect',
     label: 'All fingers are correct',
-    meaning: 'Finger i of every live node n is the first live node at or after n + 2^i (Stoica et al. 2003).',
+    meaning:
+      'For every live node n, finger i points to the first live node at or after identifier n + 2^i (Stoica et al. 2003).',
     kind: 'eventually',
     restored: onFingersRestored,
     lost: onFingersLost,

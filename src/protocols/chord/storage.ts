@@ -136,8 +136,8 @@ export function releaseCopies(n: ChordState, keys: readonly Id[], from: Id, ctx:
     line: 'replicate.release',
     says:
       dropped.length > 0
-        ? say`Node ${node(ctx.self)} ${change(`deletes its replica of ${words}`)}, because closer successors of node ${node(from)} now hold the replicas`
-        : say`Node ${node(ctx.self)} is told by node ${node(from)} to delete surplus replicas, but it has none to delete`,
+        ? say`Node ${node(ctx.self)} ${change(`deletes its replica of ${words}`)}, because the owner, node ${node(from)}, now keeps its replicas on other nodes`
+        : say`Node ${node(ctx.self)} receives a request from node ${node(from)} to delete extra replicas, but it has none`,
     ...(dropped.length > 0 ? {} : { routine: true }),
   })
 }

@@ -134,13 +134,13 @@ function whatIsWrong(
     const { successor } = states.get(id) as ChordState
     if (successor === next) continue
     return world.status(successor as Id) === 'up'
-      ? say`Node ${node(id)} does not point to its correct successor, node ${node(next)}, yet`
+      ? say`Node ${node(id)} does not yet point to its correct successor, node ${node(next)}`
       : say`Node ${node(id)} still points to node ${node(successor as Id)}, which is down`
   }
   for (const [i, id] of live.entries()) {
     const before = live[(i - 1 + live.length) % live.length] as Id
     if (live.length > 1 && states.get(id)?.predecessor !== before)
-      return say`Node ${node(id)} does not point to its correct predecessor, node ${node(before)}, yet`
+      return say`Node ${node(id)} does not yet point to its correct predecessor, node ${node(before)}`
   }
   return say`Node ${node(wrong[0] as Id)}’s successor list is still out of date`
 }

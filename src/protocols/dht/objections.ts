@@ -26,7 +26,7 @@ export function objections<S>(
     if (action.do === 'recover' && live)
       return [{ path: '', text: `Node ${found} cannot recover, because it has not crashed.` }]
     if (!isNew && action.do !== 'recover' && !live)
-      return [{ path: '', text: `Node ${found} is not running at this step.` }]
+      return [{ path: '', text: `Node ${found} is not running at this step. Choose a live node.` }]
     return []
   })
 }

@@ -24,7 +24,7 @@ export const id = choice(
   [
     idNumber,
     about(
-      'A number such as "0x2c" or "0b101", or a name. A name’s identifier is the leading bits of its SHA-1 hash.',
+      'A number such as "0x2c" or "0b101", or a name. A name is hashed with SHA-1, and the first bits of the hash become the identifier.',
       name,
     ),
   ],

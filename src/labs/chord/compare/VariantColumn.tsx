@@ -92,7 +92,7 @@ export function VariantColumn({
         <p className={styles.rings}>
           <span
             className={styles.members}
-            title={goingOn || 'The rings formed by following each node’s first live successor'}
+            title={goingOn || 'The rings that you get if you follow each node’s first live successor'}
           >
             <b>{ringsWords(frame)}</b> {ringMembers(frame)}
           </span>

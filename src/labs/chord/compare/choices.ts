@@ -21,7 +21,7 @@ export const CHOICES: readonly Choice[] = [
   {
     name: 'chord-join-50',
     title: 'Node 50 joins the ring',
-    hint: 'The messages that each version sends for one join',
+    hint: 'Which messages does each version send for one join?',
   },
   {
     name: 'chord-lost-notify',

@@ -14,14 +14,14 @@ export function characterOf(variant: Variant, successors: number): string {
   switch (variant) {
     case 'lecture':
       return successors > 1
-        ? 'The reply to stabilize() includes a successor list, from which the node rebuilds its own list.'
+        ? 'During stabilize(), a node receives its successor’s list and uses it to rebuild its own successor list.'
         : 'Each node keeps one successor and uses no timeouts.'
     case 'paper':
       return successors > 1
-        ? 'As Zave reads the paper: stabilize() updates only the first successor, and reconcile() updates the rest.'
+        ? 'This is Zave’s model of the paper. stabilize() updates only the first entry of the successor list, and reconcile() updates the rest.'
         : 'Each node keeps one successor and uses timeouts to detect crashes.'
     case 'corrected':
-      return 'Successor lists are always full, and a node contacts a new successor before it points to that node.'
+      return 'A successor list never has an empty entry. A node checks that a new successor is alive before using it.'
   }
 }
 

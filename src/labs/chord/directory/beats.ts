@@ -10,7 +10,7 @@ export const directoryBeats: PageBeats = {
     {
       rest: 'keys/32/1/14/0/+50-15',
       claim:
-        'With 8 nodes, *modulo hashing* puts key 14 on node (14 mod 8) + 1 = 7. Consistent hashing puts it on the next node, 15.',
+        '*Modulo hashing* (left) divides a key by the number of nodes and uses the remainder. Consistent hashing (right) uses a ring.',
       check: [
         { path: 'nodes', equals: 8 },
         { path: 'keys', equals: 32 },
@@ -28,12 +28,12 @@ export const directoryBeats: PageBeats = {
         { path: 'ring.moved', equals: 4 },
       ],
       notes:
-        'Changing M changes the remainder of almost every key. On the ring, the new node takes keys only from its successor.',
+        'When the number of nodes changes, the remainder of almost every key changes. On the ring, the new node takes keys only from its successor.',
     },
     {
       rest: 'keys/32/1/14/2/+50-15',
       claim:
-        'Node 15 leaves. Modulo hashing again moves 27 keys; consistent hashing moves *only the 2 keys of node 15*.',
+        'One node leaves. Modulo hashing again moves 27 keys, but consistent hashing moves *only that node’s 2 keys*.',
       check: [
         { path: 'modulo.moved', equals: 27 },
         { path: 'ring.moved', equals: 2 },
@@ -42,7 +42,7 @@ export const directoryBeats: PageBeats = {
     {
       rest: 'keys/64/1/14/1/+50-15',
       claim:
-        'More keys do not help: with 64 keys, a join moves 56 under modulo hashing and *6 under consistent hashing*.',
+        'Now there are 64 keys, and a node joins. Modulo hashing moves 56 keys, but *consistent hashing moves only 6*.',
       check: [
         { path: 'keys', equals: 64 },
         { path: 'modulo.moved', equals: 56 },
@@ -61,15 +61,15 @@ export const directoryBeats: PageBeats = {
     {
       rest: 'queries/8/directory/crashed',
       claim:
-        'The directory crashes, and no query is answered although all nodes are up. It is a *single point of failure*.',
+        'The directory is a *single point of failure*: when it crashes, no query is answered, although all nodes are up.',
       check: [{ path: 'directory.answered', equals: 0 }],
       notes:
-        'The lookup service must therefore be distributed. Ask how few other nodes each node needs to know.',
+        'The lookup service must therefore be distributed. Ask the class how many other nodes each node needs to know.',
     },
     {
       rest: 'queries/8/fingers/none',
       claim:
-        'With finger tables, each of M = 256 nodes keeps 8.6 entries and a lookup takes 4.8 hops on average: *both are O(log M)*.',
+        'With finger tables, an average query takes only 4.8 hops among 256 nodes. For M nodes, it takes *O(log M) hops*.',
       check: [
         { path: 'directory.entries', equals: 256 },
         { path: 'successors.steps', equals: 127 },
@@ -78,7 +78,7 @@ export const directoryBeats: PageBeats = {
       ],
       question: 'How do these numbers change with twice as many nodes?',
       notes:
-        'Doubling M adds one entry and half a hop. There is no hot spot: the busiest node handles 8% of the queries. With successors only, a lookup takes 127 hops.',
+        'On average, a node has 8.6 routing entries. Twice as many nodes add one entry and half a hop. There is no hot spot: the busiest node handles 8% of the queries. With successors only, a query takes 127 hops.',
     },
   ],
   draw: async (...of) => (await import('./drawSmall.tsx')).drawSmall(...of),

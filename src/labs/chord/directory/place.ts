@@ -149,7 +149,9 @@ function readChanges(script: string, faults: string[]): readonly Change[] {
   for (const word of words) {
     const change: Change = { do: word.startsWith('+') ? 'add' : 'remove', id: Number(word.slice(1)) }
     if (!isPossible(nodes, change)) {
-      faults.push(`The change ${word} in the link is not possible, so it and all later changes were skipped.`)
+      faults.push(
+        `The join or leave “${word}” in the link is not possible. It was skipped, and so were all later changes.`,
+      )
       break
     }
     nodes = changed(nodes, change)

@@ -59,5 +59,5 @@ export function queriesSentence({ design, trouble }: QueriesPlace, now: Measured
   if (design === 'successors') {
     return say`Each node knows only its next two successors. A query takes ${change(`${steps} hops`)} on average, so each node handles ${percent(now.load.mean)} of all queries.`
   }
-  return say`With finger tables, a node knows ${figure(now.entries.mean)} others and a query takes ${change(`${steps} hops`)} on average. The busiest node handles ${percent(now.load.max)} of the queries.`
+  return say`With finger tables, an average node knows ${figure(now.entries.mean)} others, and an average query takes ${change(`${steps} hops`)}. The busiest node handles ${percent(now.load.max)} of the queries.`
 }

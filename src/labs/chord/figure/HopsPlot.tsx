@@ -69,9 +69,9 @@ export function HopsPlot({
       <svg
         viewBox={`0 0 ${width} ${HEIGHT}`}
         role="img"
-        aria-label={`Mean for this ring (N = ${n}): ${words}, ${whole}`}
+        aria-label={`In this ring of ${n} nodes, an average lookup takes ${words} (${whole}).`}
       >
-        <title>{`Mean for N = ${n}: ${words}, ${whole}`}</title>
+        <title>{`In this ring of ${n} nodes, an average lookup takes ${words} (${whole}).`}</title>
         <path
           className={styles.axis}
           d={`M${left} ${MARGIN.top}V${HEIGHT - MARGIN.bottom}H${width - MARGIN.right}`}

@@ -53,7 +53,7 @@ function Share({
             {'; '}
             <a
               href={experimentAddress(scenario, members, down)}
-              title="Open an experiment that measures lookups on many such rings, with finger tables and timeouts"
+              title="Open an experiment that measures lookups in many rings with crashed nodes, using finger tables and timeouts"
             >
               run the experiment
             </a>
