@@ -21,13 +21,13 @@ const MOST: Readonly<Bounds> = {
 }
 
 const MEANINGS: Readonly<Record<keyof Bounds, string>> = {
-  depth: 'maximum number of transitions in a trace',
+  depth: 'maximum number of steps (transitions) in each run that is checked',
   states: 'maximum number of states to check',
   memory: 'memory limit of the search in MB, capped by the Node.js heap size',
   losses: 'maximum number of lost messages',
   duplicates: 'maximum number of duplicated messages',
   crashes: 'maximum number of node crashes',
-  rounds: 'maximum number of periodic timeouts, summed over all nodes',
+  rounds: 'maximum number of times that periodic timers fire, counted over all nodes',
 }
 
 export const checkOptions: Readonly<Record<string, Option>> = {

@@ -9,7 +9,9 @@ import { Progress } from './progress.ts'
 
 /** What every experiment takes beside its own parameters. */
 const SWEEP: Readonly<Record<string, Option>> = {
-  sweep: { means: 'run the parameter sweep with this number and print one result per line' },
+  sweep: {
+    means: 'the number of the parameter sweep (a series of runs) to perform; prints one result per line',
+  },
 }
 
 /**

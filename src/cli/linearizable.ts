@@ -18,7 +18,7 @@ const BOUND = 2_000_000
 export const linearizableOptions = {
   initial: {
     default: 'null',
-    means: 'the value of a key before its first write: 0 is a number, a is a string, null is NIL',
+    means: 'the value of a key before its first write, such as 0 (a number), a (a string) or null (no value)',
   },
 } satisfies Record<string, Option>
 

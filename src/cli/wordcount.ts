@@ -30,7 +30,8 @@ export const wordcountOptions = {
   },
   words: {
     default: 'as-they-stand',
-    means: 'as-they-stand splits the text at whitespace; plain also ignores case and punctuation',
+    means:
+      'how to find words: "as-they-stand" splits the text at whitespace; "plain" also ignores case and punctuation',
   },
   'split-bytes': { default: String(BLOCK_BYTES), means: 'size of each map task’s input split, in bytes' },
 } satisfies Record<string, Option>
@@ -85,7 +86,9 @@ function readWhole(file: number, target: Uint8Array, position: number): void {
   for (let done = 0; done < target.length; ) {
     const read = readSync(file, target, done, target.length - done, position + done)
     if (read === 0)
-      throw new InputError([{ path: 'FILE', text: 'the file was truncated while it was being read' }])
+      throw new InputError([
+        { path: 'FILE', text: 'the file became shorter while it was being read; run the command again' },
+      ])
     done += read
   }
 }

@@ -55,7 +55,8 @@ export function pairEvents(records: readonly Placed[], faults: LineFault[]): Pla
         )
       open.set(process, { place: found.length, event })
       found.push(operationOf(event, undefined, moment, null))
-    } else if (called === undefined) wrong(`process ${process} completes an operation that it never invoked`)
+    } else if (called === undefined)
+      wrong(`process ${process} completes an operation, but no earlier line starts (invokes) that operation`)
     else {
       open.delete(process)
       const before = found[called.place] as PlacedOperation

@@ -38,7 +38,11 @@ export function judgeHistory(
   )
   const found = witness.map((index) => judged[index] as PlacedOperation)
   if (verdict !== null) return { verdict, witness: found }
-  return { verdict, witness: found, why: `one key needs more than ${bound} search states` }
+  return {
+    verdict,
+    witness: found,
+    why: `checking one of the keys needs more than ${bound} search states, which is the limit`,
+  }
 }
 
 /** For the checker every register begins with `null`. */

@@ -17,7 +17,7 @@ export function formatNoViolation(explored: Explored): string {
   if (outcome !== 'holds') {
     const reason = limit === undefined ? 'the search is not finished' : LIMIT_REASONS[limit]
     const finding = temporarilyFalse
-      ? 'The invariant can become false, but whether it can stay false is unknown'
+      ? 'The invariant can become false, and it is not known whether it always becomes true again'
       : 'The result is unknown'
     return `${finding}: ${reason} (${formatCount(states, 'state')} checked).`
   }

@@ -75,7 +75,7 @@ export function counterexampleOf<S, M, T, C>(
   return {
     ...scenario,
     title: `${scenario.title}: counterexample to “${found?.label}”`.slice(0, 120),
-    summary: `This is the shortest trace of “${scenario.title}” that violates “${found?.label}”. The model checker tried every order of ${question.settles ? 'whole operations' : 'events'}.`,
+    summary: `This is the shortest run of “${scenario.title}” that violates the invariant “${found?.label}”. The model checker tried every order of ${question.settles ? 'whole operations' : 'events'}.`,
     expect: [{ property: property as string, outcome: 'violated' }],
   }
 }
@@ -112,21 +112,21 @@ export function rulesOf<S, M, T, C>({
       : [
           `These actions may happen at any time and any number of times: ${(isSameData(may, usual) && mayInWords) || may.map(inWords).join(', ')}.`,
         ]),
-    'A request times out only when no message in flight could still bring its reply.',
+    'A request times out only when its reply can no longer arrive.',
     rounds === 0
-      ? 'Periodic timers never fire.'
+      ? 'Periodic timers, which start regular work such as heartbeats, never fire.'
       : `Periodic timers fire only when no message is in flight, and at most ${rounds === 1 ? 'once' : `${rounds} times`} in total.`,
     faults.length === 0
       ? 'No message is lost and no node crashes, unless the scenario says so.'
       : `At most ${faults.join(', ')}. Messages in flight to a crashed node are lost.`,
-    ...(settles === true ? ['An action that never finishes is abandoned.'] : []),
-    'Equivalent states are merged. For example, a late reply to a completed operation does not create a new state.',
+    ...(settles === true ? ['If an action cannot finish, the search continues without waiting for it.'] : []),
+    'Equivalent states are counted as one. For example, a late reply to a completed operation does not create a new state.',
     ...(alike.length > 1
       ? [
-          `Nodes ${alike.join(', ')} are interchangeable, so states that differ only in their names are merged.`,
+          `Nodes ${alike.join(', ')} are interchangeable. Two states count as one if they differ only by swapping these nodes.`,
         ]
       : []),
-    `A random choice with more than ${MOST_CHOICES} outcomes, such as a message delay, is sampled once instead of enumerated.`,
+    `If a random choice has more than ${MOST_CHOICES} possible outcomes, as a message delay does, only one outcome is tried.`,
     ...rules,
   ]
 }

@@ -31,7 +31,7 @@ export function statedBoundsOf<S, M, T, C>(question: Omit<Question<S, M, T, C>, 
     ...(losses + duplicates === 0
       ? ['no lost or duplicated messages']
       : [atMost(losses, 'lost message'), atMost(duplicates, 'duplicated message')]),
-    ...(areTimersStopped ? [] : [atMost(rounds, 'periodic timeout')]),
+    ...(areTimersStopped ? [] : [atMost(rounds, 'periodic timer event')]),
     ...(settles ? [`one ${move} at a time`] : []),
     ...restrictions,
   ]

@@ -63,7 +63,7 @@ function whatHappened<S>(step: Step<S>, names: Names): Sentence {
     case 'timer':
       return say`A timer fires at ${named(at)}.`
     case 'command':
-      return say`${subject(at)} starts the requested action.`
+      return say`${subject(at)} starts an action of the scenario.`
     case 'crash':
       return say`${subject(at)} crashes and stops responding.`
     case 'recover':
@@ -148,6 +148,6 @@ function narratePartition(partition: NetworkPartition): Sentence {
   }
   const list = links.flatMap((link, i) => (i === 0 ? link : [', ', ...link]))
   if (links.length === 0)
-    return say`The groups of the partition overlap, so all of their nodes stay connected.`
+    return say`The groups of the network partition overlap, so the nodes in these groups can still communicate.`
   return links.length === 1 ? say`The link ${list} goes down.` : say`The links ${list} go down.`
 }

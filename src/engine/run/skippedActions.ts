@@ -14,8 +14,8 @@ export function formatSkippedActions(skipped: readonly SkippedAction[], max: num
   const lines = skipped.slice(0, max).map(({ action, index, step }) => {
     const reason =
       step === undefined
-        ? 'the run ended before the action was due'
-        : `its node or message was not available after step ${step}`
+        ? 'the run ended before the action’s start time'
+        : `the node or message that it needs was not available after step ${step}`
     return `${formatAction(action, index)} was skipped: ${reason}.`
   })
   return skipped.length > max

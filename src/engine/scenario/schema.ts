@@ -37,9 +37,15 @@ const exponential = {
 const pareto = {
   kind: v.literal('pareto'),
   xm: about('The minimum delay in milliseconds.', positive),
-  alpha: about('The shape parameter. A smaller value gives a heavier tail.', positive),
+  alpha: about(
+    'The shape of the distribution. A smaller value makes very long delays more likely.',
+    positive,
+  ),
 }
-const weight = about('The weight of this distribution, relative to the others in the mixture.', positive)
+const weight = about(
+  'How often this distribution is chosen, relative to the other distributions in the mixture.',
+  positive,
+)
 const parts = v.pipe(
   v.array(
     v.variant('kind', [
@@ -87,7 +93,7 @@ const name = v.pipe(v.string(), v.maxLength(300, 'at most 300 characters'))
 export const actionFields = {
   at_ms: v.optional(
     about(
-      'The simulated time of the action. By default, an action starts when the previous one has finished. With at_step, the clock advances to this time.',
+      'The simulated time at which the action starts. By default, it starts when the previous action has finished. If at_step is also given, the clock advances to this time.',
       atLeast(0),
     ),
   ),
@@ -99,7 +105,7 @@ export const actionFields = {
   ),
   at_event: v.optional(
     about(
-      'The name of the event at at_step, such as "notify 50>58 #2". If step numbers have changed, the name takes precedence.',
+      'The name of the event that the action follows, such as "notify 50>58 #2". If this name and at_step disagree, the name is used.',
       name,
     ),
   ),
@@ -110,7 +116,10 @@ export const actionFields = {
     ),
   ),
   mark_id: v.optional(
-    about('The id by which key steps refer to that milestone. The default is its label.', name),
+    about(
+      'The id that key steps use to refer to this action’s milestone. By default, the id is the milestone’s label.',
+      name,
+    ),
   ),
 }
 
@@ -129,7 +138,7 @@ export function commonActions<A extends Schema, B extends Schema = A>(address: A
   )
   const message_name = v.optional(
     about(
-      'The name of the message: its kind, sender, receiver and occurrence. If message ids have changed, the name takes precedence.',
+      'The name of the message, made of its kind, sender, receiver and a running number. If the name and the message id disagree, the name is used.',
       name,
     ),
   )
@@ -140,7 +149,7 @@ export function commonActions<A extends Schema, B extends Schema = A>(address: A
     action('crash', 'Crashes a node. Its timers are canceled, and it stays down until it recovers.', {
       node,
     }),
-    action('fail', 'An alias of crash.', { node }),
+    action('fail', 'Crashes a node. This is another name for the action "crash".', { node }),
     action('fire', 'Fires one of the node’s timers immediately.', {
       node,
       timer: about(
@@ -187,7 +196,7 @@ const checks = (meaning: string) =>
             text(200),
           ),
           equals: about(
-            'The expected value. Numbers are compared to as many decimal places as are given.',
+            'The expected value. A number is compared only up to the last decimal place that you write.',
             v.union(
               [v.null(), v.boolean(), v.number(), text(LIMITS.text), v.array(v.unknown())],
               'a value or a list of values',
@@ -206,7 +215,9 @@ const beat = fields({
     name,
   ),
   claim: about('The headline of the key step. *…* highlights a phrase, and […] draws a node.', text(200)),
-  check: checks('Conditions that verify the headline. If one fails, the headline is not shown.'),
+  check: checks(
+    'Conditions that the run must meet for the headline to be true. If a condition is not met, the headline is not shown.',
+  ),
   question: v.optional(about('A question that the lecturer can ask the class at this key step.', text(200))),
   notes: v.optional(about('Speaker notes, which the audience does not see.', text(LIMITS.text))),
 })
@@ -273,7 +284,7 @@ function challengeFields<Step extends Schema>(step: Step) {
     ),
     solution: v.optional(
       about(
-        'A shortest solution: the actions that reach the goal, each with its at_step.',
+        'One of the shortest solutions: a list of actions that reach the goal. Each action gives its step in at_step.',
         v.pipe(v.array(step), v.minLength(1, 'at least one action'), v.maxLength(20, 'at most 20 actions')),
       ),
     ),
@@ -303,7 +314,7 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
   const expectation = fields({
     property: about('The name of one of the lab’s invariants.', text(60)),
     outcome: about(
-      'The expected verdict at the end of the run. An invariant with nothing to check matches both holds and undecided.',
+      'The expected status of the invariant at the end of the run. If the invariant has nothing to check, both "holds" and "undecided" are accepted.',
       v.picklist(['holds', 'violated', 'undecided']),
     ),
   })
@@ -318,7 +329,7 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     ),
     basedOn: v.optional(
       about(
-        'The name of the built-in scenario that this scenario was edited from.',
+        'If this scenario is an edited copy of a built-in scenario, the name of the original.',
         v.pipe(v.string(), v.regex(BUILT_IN, 'the name of a built-in scenario')),
       ),
     ),
@@ -340,7 +351,7 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     ),
     instead: v.optional(
       about(
-        'Pseudocode lines to replace: maps the id of a line to the name of its variant.',
+        'The pseudocode lines to replace. Each key is the id of a line, and its value names the variant to run instead.',
         v.record(text(60), text(60)),
       ),
     ),
@@ -358,7 +369,7 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     ),
     choices: v.optional(
       about(
-        'Fixed outcomes for the nodes’ first random choices, in order, each numbered from 0. Later choices come from the seed.',
+        'Fixes the outcomes of the first random choices that nodes make. Each entry selects one outcome, counted from 0. Later choices depend on the seed.',
         v.pipe(
           v.array(integer(0, 1_000_000)),
           v.maxLength(LIMITS.actions, `at most ${LIMITS.actions} choices`),
@@ -367,7 +378,7 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     ),
     expect: v.optional(
       about(
-        'The expected verdicts at the end of the run. The command line exits with status 1 if one differs.',
+        'The expected status of invariants at the end of the run. If a result differs, the command exits with code 1.',
         v.pipe(v.array(expectation), v.maxLength(100, 'at most 100 expectations')),
       ),
       [],

@@ -18,12 +18,23 @@ export const requests: Experiment = {
     'Measures the latency of requests that wait for k shards, the cache hit rate, and how evenly the load is spread over the shards.',
   parameters: [
     count('k', 'Fan-out: the number of shards that each request reads.', 100, MOST.shards),
-    count('shards', 'The total number of shards. It is raised to k if k is larger.', 8, MOST.shards),
+    count(
+      'shards',
+      'The total number of shards. If k is larger than this number, k shards are used.',
+      8,
+      MOST.shards,
+    ),
     count('replicas', 'The number of replicas of each shard.', 2, MOST.replicas),
-    count('cache', 'The number of keys that each replica can cache, out of 100 keys.', 100, 100, 0),
+    count(
+      'cache',
+      'The number of keys that each replica can cache. There are 100 keys in total.',
+      100,
+      100,
+      0,
+    ),
     amount(
       'skew',
-      'Popularity skew: key i is requested with a probability proportional to 1 / i^skew.',
+      'How strongly requests favor popular keys. Key i is requested with a probability proportional to 1 / i^skew, so 0 makes all keys equally popular.',
       1,
       4,
     ),
@@ -34,17 +45,24 @@ export const requests: Experiment = {
       0,
       100,
     ),
-    count('requests', 'The number of requests, sent at 50 per second.', 5000, 200_000),
+    count(
+      'requests',
+      'The total number of requests. They are sent at a rate of 50 per second.',
+      5000,
+      200_000,
+    ),
     SEED,
   ],
   figures: {
     slowShare: `The fraction of requests that take ${SLOW_ms} ms or more.`,
-    formula: 'The same fraction as predicted by 1 − (1 − slow)^k, which ignores cache misses and hedging.',
+    formula:
+      'The predicted fraction of slow requests, 1 − (1 − slow)^k. The formula ignores cache misses and hedging.',
     p50_ms: 'The median request latency.',
     p99_ms: 'The 99th percentile of the request latency.',
     hitRate: 'The fraction of cache lookups that are hits.',
     busiestShard: 'The fraction of all cache lookups that go to the busiest shard.',
-    extraLoad: 'The extra cache lookups caused by hedging and retries, per original lookup.',
+    extraLoad:
+      'The number of extra cache lookups caused by hedging and retries, divided by the number of original lookups.',
     incomplete: 'The fraction of pages that are returned with a part missing.',
   },
   published: [

@@ -14,7 +14,8 @@ export const tiersSigns: readonly Sign[] = [
   {
     drawing: [bar('unused', 4, 56), bar('again', 18, 30)],
     name: 'Hedged request or retry',
-    means: 'A green dashed bar is a second attempt. A dotted bar is a reply that was not used.',
+    means:
+      'A green dashed bar is a second request for the same data. A dotted bar is a reply that was not used.',
   },
   {
     drawing: [bar('room', 11, 56), bar('cached', 11, 36)],
@@ -26,6 +27,6 @@ export const tiersSigns: readonly Sign[] = [
       <circle key={x} className={x > 40 ? styles.longest : styles.dot} cx={x} cy={16} r={2.5} />
     )),
     name: 'Load test',
-    means: 'Each dot is 1% of the requests, placed at their latency.',
+    means: 'Each dot stands for 1% of the requests. Its position shows how long those requests took.',
   },
 ]

@@ -31,14 +31,14 @@ export const tiersConfigSchema = fields({
   cacheSize: v.optional(about('The number of keys that each replica can cache.', integer(0, MOST.keys)), 100),
   warm: v.optional(
     about(
-      'Whether the caches start filled with their most popular keys. If false, they start empty.',
+      'If true, each cache starts with its most popular keys. If false, the caches start empty.',
       v.boolean(),
     ),
     true,
   ),
   skew: v.optional(
     about(
-      'Popularity skew in the load test: key i is requested with a probability proportional to 1 / i^skew.',
+      'How strongly the load test favors popular keys. Key i is requested with a probability proportional to 1 / i^skew, so 0 makes all keys equally popular.',
       atLeast(0, 4),
     ),
     1,
@@ -53,7 +53,7 @@ export const tiersConfigSchema = fields({
   ),
   updates: v.optional(
     about(
-      'Whether an update waits for all replicas before it is confirmed, or reaches them in the background.',
+      'When an update is confirmed to the user: after all replicas have it ("wait"), or before they have it ("background").',
       v.picklist(['wait', 'background']),
     ),
     'wait',

@@ -40,22 +40,32 @@ export function copyOf({ cacheSize }: TiersConfig, code: Code): TiersRole<CopySt
       }
     },
     onCommand(copy, command, ctx) {
-      if (command.do === 'clear') return forget(copy, 'is cleared and now has', ctx)
+      if (command.do === 'clear')
+        return forget(
+          copy,
+          ctx,
+          say`Replica ${node(ctx.self)} is cleared, so ${change('its cache is now empty')}`,
+        )
       copy.isStalled = true
       ctx.announce?.({
         says: say`Replica ${node(ctx.self)} is busy with other work, so ${change('its next reply will be slow')}`,
         milestone: milestones.stall(ctx.self),
       })
     },
-    onRecover: (copy, ctx) => forget(copy, 'recovers with', ctx),
+    onRecover: (copy, ctx) =>
+      forget(
+        copy,
+        ctx,
+        say`Replica ${node(ctx.self)} recovers from its crash with ${change('an empty cache')}`,
+      ),
   }
 }
 
-function forget(copy: CopyState, verb: string, ctx: TiersContext): void {
+function forget(copy: CopyState, ctx: TiersContext, says: ReturnType<typeof say>): void {
   copy.cache = []
   copy.versions = {}
   ctx.announce?.({
-    says: say`Replica ${node(ctx.self)} ${verb} ${change('an empty cache')}`,
+    says,
     milestone: milestones.clearCache(ctx.self),
   })
 }

@@ -43,7 +43,7 @@ export const balancer: TiersRole<BalancerState> = {
       ctx.explain?.({
         line: 'balance.pass',
         value: web,
-        says: say`Load balancer ${node(ctx.self)} forwards ${call(label(message))} to web server ${node(web)}, the next in round-robin order`,
+        says: say`Load balancer ${node(ctx.self)} uses the web servers in turn, so it forwards ${call(label(message))} to web server ${node(web)}`,
       })
     } else if ('user' in message) {
       ctx.send(message.user, message)

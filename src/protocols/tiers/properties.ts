@@ -39,7 +39,7 @@ export const tiersProperties: PropertySuite<TiersState> = propertySuite(
     {
       name: 'AllAnswered',
       label: 'Every request gets a reply',
-      meaning: 'Every read and update that a user has sent has received a reply.',
+      meaning: 'Users have received a reply to every read and every update that they sent.',
       kind: 'eventually',
       check: nobody((one) => one.returned_us === undefined),
     },
@@ -47,7 +47,7 @@ export const tiersProperties: PropertySuite<TiersState> = propertySuite(
       name: 'AnswersComplete',
       label: 'Replies are complete',
       meaning:
-        'No page is returned with a part missing, and no update fails because an acknowledgment is missing.',
+        'Every page is returned with all of its parts, and every update gets the acknowledgments that it needs.',
       kind: 'always',
       isViolationPermanent: true,
       check: nobody((one) => (answerOf(one)?.missing ?? 0) > 0),

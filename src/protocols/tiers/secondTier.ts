@@ -27,7 +27,7 @@ export const index: TiersRole<IndexState> = {
       state.versions = { ...message.versions }
       ctx.announce?.({
         line: 'rebuild.publish',
-        says: say`The ${node(INDEX)} ${change('switches to the new version')} that the background job has built`,
+        says: say`The ${node(INDEX)} ${change('switches to its new version')}, which the background job has built`,
         milestone: milestones.publishIndex(),
       })
     } else if (message.kind === 'row') {

@@ -51,7 +51,7 @@ export function webOf(config: TiersConfig, code: Code): TiersRole<WebState> {
       const isRequest = open.do === 'request'
       if (timer.do === 'hedge') {
         ctx.announce?.({
-          says: say`After ${config.hedge_ms} ms, web server ${lacking(open, ctx)}, so it hedges`,
+          says: say`After ${config.hedge_ms} ms, web server ${lacking(open, ctx)}, so it makes a hedged request`,
           milestone: milestones.hedge(ctx.self),
         })
         askCopies(open, 'answer.hedge', config, ctx)
@@ -84,7 +84,7 @@ function fanOut(open: Open, config: TiersConfig, ctx: TiersContext): void {
   ctx.announce?.({
     says:
       open.missing.length > 1
-        ? say`Web server ${node(ctx.self)} fans out the request to ${open.missing.length} shards in parallel`
+        ? say`Web server ${node(ctx.self)} reads the page from ${open.missing.length} shards in parallel`
         : say`Web server ${node(ctx.self)} finds that page ${open.key} belongs to shard ${open.missing[0] as number}`,
     milestone:
       open.missing.length > 1

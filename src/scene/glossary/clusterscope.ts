@@ -9,7 +9,7 @@ export const clusterscopeTerms: Glossary = {
   'key step':
     'A step at which a lecture stops, with a headline that explains it. Scenario files call key steps beats.',
   'background event':
-    'A periodic step that changes nothing of interest, such as a routine heartbeat. Stepping skips it.',
+    'A routine step that changes nothing important, such as a regular heartbeat. It is skipped when you step through a run.',
   seed: 'The number that determines all random choices in a run.',
   fingerprint: 'A hash of all steps of a run. Two runs with the same fingerprint behaved identically.',
   milestone: 'A labeled step on the timeline, such as the end of a join.',
@@ -19,15 +19,15 @@ export const clusterscopeTerms: Glossary = {
   listing: 'The pseudocode of a protocol, shown beside the figure.',
   'protocol role': 'The code that one kind of node runs, such as a client, a replica or a master.',
   challenge: 'A scenario with a goal that you must reach in as few moves as possible.',
-  move: 'One action of yours in a challenge, such as dropping a message or crashing a node.',
+  move: 'One action that you take in a challenge, such as dropping a message or crashing a node.',
   invariant:
     'A condition on the state of the whole system. Clusterscope checks each invariant after every step.',
   'temporarily false':
     'The status of an invariant that is allowed to be false while the protocol is still working, for example during a join.',
   violated: 'The status of an invariant that is false although it must always be true.',
   'model checker':
-    'A tool that tries every possible order of events, within stated bounds, to find a violation of an invariant.',
+    'A tool that tries every possible order of events to find a violation of an invariant. Limits, such as a maximum number of crashes, keep the search finite.',
   'reachable state':
-    'A combination of node states and messages in flight that some order of events can produce.',
+    'A state that the system can get into through some order of events. It includes the states of all nodes and the messages in flight.',
   counterexample: 'A run that violates an invariant.',
 }

@@ -5,7 +5,7 @@ export const commonTerms: Glossary = {
   timeout:
     'The time that a node waits for a reply before it retries or assumes a failure. A timeout cannot tell a crashed node from a slow one.',
   heartbeat:
-    'A periodic message that shows that its sender is alive. Missed heartbeats make the receiver suspect a crash.',
+    'A message that a node sends regularly to show that it is alive. If the heartbeats stop, the receiver suspects a crash.',
   'network partition':
     'A failure that splits the nodes into groups. All nodes keep running, but messages between the groups are lost.',
   'acknowledgment|ack': 'A reply that confirms that a request has been processed.',
@@ -14,5 +14,5 @@ export const commonTerms: Glossary = {
   leader: 'The one replica that accepts writes and decides their order.',
   barrier: 'A point that no thread or task may pass until all of them have reached it.',
   'data locality':
-    'Running a task on a machine that already stores its input, so that the input need not cross the network.',
+    'Running a task on a machine that already stores its input, so that the input does not have to be sent over the network.',
 }

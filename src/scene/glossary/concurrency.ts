@@ -10,7 +10,7 @@ export const concurrencyTerms: Glossary = {
   'lock|mutex': 'An object that only one thread can hold at a time. Other threads wait until it is released.',
   semaphore: 'A counter of permits. A thread that needs a permit waits while the counter is zero.',
   'condition variable':
-    'A queue in which a thread releases its lock and sleeps until it is signaled. The thread must then check its condition again.',
+    'An object that lets a thread release its lock and sleep until another thread signals it. After waking up, the thread must check its condition again.',
   deadlock: 'A state in which threads wait for each other in a cycle, so that none can continue.',
   livelock: 'A state in which threads keep reacting to each other, but none makes progress.',
   'lost update':

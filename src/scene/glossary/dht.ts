@@ -4,7 +4,7 @@ export const dhtTerms: Glossary = {
   'DHT|distributed hash table':
     'A distributed hash table: a key-value store in which any node can find the node responsible for a key in a few hops.',
   identifier:
-    'A number that names a node or a key, usually the hash of its name. Nodes and keys share one identifier space.',
+    'The number that identifies a node or a key, usually the hash of its name. Nodes and keys use the same range of numbers.',
   'lookup|looks up': 'The search for the node that is responsible for a key.',
   hop: 'One transfer of a request from one node to the next. The cost of a lookup is counted in hops.',
   'responsible node|responsible|owner': 'The node that should store a key according to the rule of the DHT.',

@@ -12,7 +12,7 @@ export const hdfsTerms: Glossary = {
   pipeline:
     'The chain of datanodes that a new block passes through. Each datanode stores the block and forwards it to the next.',
   lease:
-    'An exclusive right that expires unless it is renewed, such as the right to write a file or to order the appends to a block.',
+    'A permission that only one node holds at a time, such as the permission to write a file. It expires unless the node renews it.',
   'record append':
-    'A write that adds a record to the end of a file at least once, at an offset that the file system chooses.',
+    'A write that adds a record to the end of a file. The file system chooses the exact position, and a retry may add the record more than once.',
 }

@@ -7,15 +7,15 @@ export const mesosTerms: Glossary = {
     'A machine that reports its resources to the Mesos master and runs tasks. The slides call it a slave.',
   executor: 'A framework’s process on an agent. It runs that framework’s tasks there.',
   'resource offer|offer':
-    'A list of free resources that the master proposes to one framework. They count toward that framework’s share until it replies.',
+    'A list of free resources that the master proposes to one framework. Until the framework replies, these resources count as part of its share.',
   'allocation module':
-    'The pluggable part of the Mesos master that chooses which framework receives the next offer.',
+    'The replaceable part of the Mesos master that chooses which framework receives the next offer.',
   'dominant share':
-    'The largest fraction of any one resource, such as CPU or memory, that a framework holds.',
+    'The largest of a framework’s shares of the cluster’s resources. With 20% of the CPUs and 50% of the memory, its dominant share is 50%.',
   'DRF|dominant resource fairness':
     'Dominant resource fairness: the policy that offers resources to the framework with the smallest dominant share.',
   'static partitioning':
-    'Giving each framework its own fixed set of machines, which the others cannot use even when they are idle.',
+    'Giving each framework its own fixed set of machines. Other frameworks cannot use these machines, even when the machines are idle.',
   'two-level scheduler':
     'A design in which the master decides how many resources each framework gets, and each framework decides which tasks to run on them.',
   utilization: 'The fraction of the cluster’s resources that is in use.',
@@ -28,7 +28,8 @@ export const mesosTerms: Glossary = {
   revive: 'To ask the master for offers again. Reviving also clears the framework’s filters.',
   rescind: 'To withdraw an offer that the framework has not yet answered.',
   role: 'In Mesos, a group of frameworks that share one allocation.',
-  quota: 'The resources guaranteed to a role before the rest of the cluster is shared.',
+  quota:
+    'The amount of resources that is guaranteed to a role. Only the remaining resources are divided by fair sharing.',
   weight:
-    'A factor that scales a fair share. Twice the weight entitles a role or framework to twice the resources.',
+    'A number that sets the size of a fair share. A role or framework with twice the weight should get twice the resources.',
 }

@@ -7,18 +7,18 @@ export const otherDhtTerms: Glossary = {
   torus:
     'A space whose opposite edges are joined, so that a path that leaves on the right re-enters on the left.',
   prefix:
-    'The leading digits of an identifier. Pastry and Tapestry match at least one more digit of the key with most hops.',
+    'The first digits of an identifier. In Pastry and Tapestry, each hop usually goes to a node that shares a longer prefix with the key.',
   'leaf set':
     'In Pastry, the nodes whose identifiers are closest to a node’s own, on both sides. The leaf set decides the last hop.',
   'routing table':
-    'In Pastry and Tapestry, a table with one node for each length of shared prefix and each possible next digit.',
-  root: 'In Tapestry, the node at which all routes to an identifier end.',
+    'In Pastry and Tapestry, the table in which a node looks up the next hop. Each row is for one length of shared prefix, and each column is for one value of the next digit.',
+  root: 'In Tapestry, the node that is responsible for an identifier. Every lookup for that identifier ends at this node.',
   'surrogate routing|surrogate':
     'Tapestry’s rule for a missing digit: if no node has the required digit, the route continues with the next digit that exists.',
   'k-bucket|bucket':
-    'In Kademlia, a list of up to k contacts whose distances from the node have the same highest bit. Buckets in the nearest subtree may hold more.',
+    'In Kademlia, a list of up to k contacts in one range of distances, such as 4 to 7 or 8 to 15. Buckets in the nearest subtree may hold more than k contacts.',
   'nearest subtree':
-    'In Kademlia, the smallest subtree around a node that has at least k nodes. The node keeps all of them as contacts.',
+    'In Kademlia, the smallest subtree that surrounds a node and contains at least k nodes. The node keeps all nodes of this subtree as contacts.',
   contact: 'In Kademlia, another node that a node knows and can query.',
   'XOR distance|XOR':
     'Kademlia’s distance between two identifiers: their bitwise exclusive or, read as a number.',

@@ -13,13 +13,14 @@ export const quorumTerms: Glossary = {
   'write-back|write back|writes back':
     'A read stores its result on a write quorum before it returns, so that no later read returns an older value.',
   'sloppy quorum':
-    'A quorum in which fallback nodes substitute for unreachable replicas. Read and write quorums then need not overlap.',
+    'A quorum in which other nodes take the place of unreachable replicas. A read quorum and a write quorum may then have no node in common.',
   'hinted handoff|hint':
-    'A fallback node keeps a write, called a hint, and delivers it when the intended replica is reachable again.',
+    'A fallback node stores a write for an unreachable replica, and delivers it when that replica is reachable again. The stored write is called a hint.',
   'fallback node': 'In a sloppy quorum, a node that accepts a write in place of an unreachable replica.',
   'last write wins':
-    'A conflict rule that keeps the value with the highest timestamp. Clock skew can make it discard the newer write.',
-  sibling: 'One of several concurrent values of a key. All siblings are kept until a client merges them.',
+    'A conflict rule that keeps the value with the highest timestamp. If the clocks of the nodes differ, the rule can discard the newer write.',
+  sibling:
+    'One of several values that were written to the same key concurrently. All siblings are kept until a client merges them.',
   'vector clock':
     'A version with one counter per writer. It shows whether one write happened before another or the two are concurrent.',
   'anti-entropy': 'A background process in which replicas compare their data and exchange the differences.',
@@ -27,7 +28,8 @@ export const quorumTerms: Glossary = {
     'A tree of hashes over the stored keys. If two replicas have the same hash for a subtree, they can skip all keys in it.',
   'linearizable|linearizability':
     'A history is linearizable if each operation appears to take effect at one instant between its call and its return.',
-  'eventual consistency': 'The guarantee that all replicas converge to the same value once writes stop.',
+  'eventual consistency':
+    'The guarantee that all replicas end up with the same value if no new writes are made.',
   'CAP|CAP theorem':
     'During a network partition, a system must give up either consistency (reads see the latest write) or availability (every request succeeds).',
 }

@@ -11,13 +11,13 @@ export const delugeBeats: PageBeats = {
     {
       rest: at({ show: 'growth', year: 2015 }),
       claim:
-        'The *data deluge*: in five years, data grows 10×, while Moore’s law gives only 5.7× as many transistors.',
+        'The *data deluge*: in five years, data grows 10×, but the number of transistors on a chip (Moore’s law) grows only 5.7×.',
       check: [
         { path: 'data_times', equals: 10 },
         { path: 'moore_times', equals: 5.7 },
       ],
       notes:
-        'The tenfold growth is IDC’s forecast for 2006 to 2011. All curves are projections at a constant rate, not measurements.',
+        'The market research firm IDC forecast this tenfold growth for 2006 to 2011. All curves assume a constant growth rate; they are not measurements.',
     },
     {
       rest: at({ show: 'size', year: 2016, machines: 1 }),
@@ -29,7 +29,7 @@ export const delugeBeats: PageBeats = {
     {
       rest: at({ machines: 1 }),
       claim:
-        'Read speed grows even more slowly. From 2020, one machine needs *more than a day* to scan the data once.',
+        'Disk read speed grows even more slowly than capacity. From 2020 on, one machine needs *more than a day* to read all the data.',
       check: [{ path: 'day_year', equals: 2020 }],
       question: 'How long would 100 machines need?',
     },

@@ -13,12 +13,12 @@ export function sentenceOf(place: Place): string {
   const first = firstYearShort(place, show === 'size' ? 'toHold' : 'toRead', 1)
   if (show === 'size') {
     const moment = first
-      ? `The data first outgrows one machine in *${first}*`
-      : `One machine is enough through ${LAST_YEAR}`
+      ? `The data becomes too large for one machine in *${first}*`
+      : `One machine is still enough in ${LAST_YEAR}`
     return `In ${year}, the data size is ${bytesText(data_bytes)} and one machine stores ${bytesText(disk_bytes)}. ${moment}.`
   }
   const moment = first
-    ? `The scan first takes more than a day in *${first}*`
-    : `The scan takes at most a day through ${LAST_YEAR}`
+    ? `From *${first}* on, a scan takes more than a day`
+    : `Even in ${LAST_YEAR}, a scan takes at most a day`
   return `In ${year}, one machine needs ${timeText(alone_s)} to scan ${bytesText(data_bytes)} of data. ${moment}.`
 }

@@ -49,7 +49,7 @@ function Load({
       </dl>
       <p>
         The busiest shard received <b>{percentText(most / asked)}</b> of {numberText(asked)} reads.
-        {refused > 0 && ` The index dropped ${numberText(refused)} lookups.`}
+        {refused > 0 && ` The index dropped ${numberText(refused)} lookups because its queue was full.`}
       </p>
       <div className={styles.bars} role="img" aria-label={`Reads per shard: ${load.join(', ')}`}>
         {load.map((one, i) => (

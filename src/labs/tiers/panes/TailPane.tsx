@@ -43,7 +43,7 @@ export function TailPane() {
       </TwinTable>
       <p>
         {missed > 0
-          ? `The prediction 1 − (1 − p)^k ignores cache misses. Here ${percentText(missed)} of the reads miss, which adds latency.`
+          ? `The prediction 1 − (1 − p)^k ignores cache misses. Here ${percentText(missed)} of the reads are cache misses, which add latency.`
           : 'The prediction 1 − (1 − p)^k ignores crashes and cache misses.'}
       </p>
       <Playing whose="published" crowds={examples} label="Measure k = 100 and 2,000" />

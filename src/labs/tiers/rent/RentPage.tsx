@@ -37,7 +37,7 @@ export function RentPage({ rest, keep }: PageProps) {
     load: loadSentence(load, costs),
     even: `${breakEvenText(costs)}. ${usageText(costs)}`,
     layers:
-      'A hypervisor divides one physical machine into virtual machines. A cloud provider can then manage some or all of the layers.',
+      'A hypervisor divides one physical machine into virtual machines. A cloud provider can manage some or all of the layers for you.',
   }
   const figure = (room: Size) => {
     if (show === 'layers') return <Layers />

@@ -12,7 +12,7 @@ export const rentBeats: PageBeats = {
     {
       rest: at({}),
       claim:
-        'The peak load is ten times the average. If you buy machines for the peak, they are *idle 90% of the time*.',
+        'The peak load is ten times the average load. If you buy enough machines for the peak, they are *idle 90% of the time*.',
       check: [
         { path: 'peak', equals: 100 },
         { path: 'mean', equals: 10 },
@@ -20,31 +20,31 @@ export const rentBeats: PageBeats = {
       ],
       question: 'What happens if you buy fewer machines?',
       notes:
-        'The loads and prices are examples. Owning is a capital expense and renting an operating expense. A rented hour costs 2.5 times as much as an owned hour, but renting is still cheaper here.',
+        'The loads and prices are examples. You pay for owned machines in advance, and for rented machines as you use them. A rented hour costs 2.5 times as much as an owned hour, but renting is still cheaper here.',
     },
     {
       rest: at({ owned: 24 }),
       claim:
-        'Owned machines have no *elasticity*: 24 machines cannot scale up for the peak, so 32% of the requests are rejected.',
+        'Owned machines have no *elasticity*: you cannot add more for the peak. With 24 machines, 32% of the requests are rejected.',
       check: [{ path: 'turnedAway', equals: 0.32 }],
     },
     {
       rest: at({ show: 'even' }),
       claim:
-        '*Utility computing* is pay as you go. At $0.10 per hour to rent and $0.04 to own, owning wins only above 40% utilization.',
+        '*Utility computing* means pay as you go. At these prices, owning a machine is cheaper only if it is busy more than 40% of the time.',
       check: [{ path: 'breakEven', equals: 0.4 }],
-      question: 'What kind of load keeps its machines that busy?',
+      question: 'For which kinds of load are the machines busy more than 40% of the time?',
     },
     {
       rest: at({ load: LOADS.shop }),
       claim:
-        'For a gift shop’s seasonal load, the cheapest plan is to *own 20 machines* and rent more on demand.',
+        'A gift shop’s load changes with the season. The cheapest plan is to *own 20 machines* and rent more on demand.',
       check: [{ path: 'cheapest.owned', equals: 20 }],
     },
     {
       rest: at({ load: LOADS.steady }),
       claim:
-        'A steady load keeps its machines at 93% utilization, far above the break-even point, so *owning is cheaper*.',
+        'With a steady load, the machines are busy 93% of the time. This is far above 40%, so *owning is cheaper* than renting.',
       check: [
         { path: 'use', equals: 0.93 },
         { path: 'owningIsCheaper', equals: true },
@@ -53,7 +53,7 @@ export const rentBeats: PageBeats = {
     {
       rest: at({ show: 'layers' }),
       claim:
-        '*Virtualization*: a hypervisor runs several virtual machines. From IaaS to PaaS to SaaS, the provider manages more of the layers.',
+        '*Virtualization*: a hypervisor runs virtual machines. The provider manages some layers in IaaS, more in PaaS, and all in SaaS.',
       check: [{ path: 'yours', equals: [3, 4, 2, 1, 0] }],
     },
   ],

@@ -11,7 +11,7 @@ export const stacksBeats: PageBeats = {
     {
       rest: 'part=processing',
       claim:
-        'A big data stack has *three layers*: the processing layer runs on the resource management layer and the storage layer.',
+        'A big data stack has *three layers*. The processing layer is on top of the resource management layer and the storage layer.',
       check: [{ path: 'base', equals: ['resources', 'storage'] }],
     },
     {
@@ -27,21 +27,22 @@ export const stacksBeats: PageBeats = {
     {
       rest: 'part=mr&without=mr',
       claim:
-        'Without HadoopMR, only *Hive and Pig* stop working, because Storm, Impala and Giraph have their own execution engines.',
+        'Without HadoopMR, only *Hive and Pig* stop working. Storm, Impala and Giraph run their tasks without it.',
       check: [{ path: 'stopped', equals: ['hive', 'pig'] }],
       question: 'Which components stop working without Spark Core?',
       notes:
-        'In this diagram Giraph runs directly on Yarn. In practice it is often started as a map-only MapReduce job.',
+        'In this diagram Giraph runs directly on Yarn. In practice it is often started as a MapReduce job that has only map tasks.',
     },
     {
       rest: 'part=spark&without=spark',
-      claim: 'BDAS uses a single execution engine, so without Spark Core *8 components* stop working.',
+      claim:
+        'In BDAS, Spark Core runs the tasks of the other processing components. Without it, *8 components* stop working.',
       check: [{ path: 'stopped.length', equals: 8 }],
     },
     {
       rest: 'part=mesos',
       claim:
-        '*Mesos* is the resource manager of BDAS, as Yarn is for Hadoop: it shares the cluster’s machines among frameworks.',
+        '*Mesos* is the resource manager of BDAS, like Yarn in Hadoop. It divides the cluster’s machines among the frameworks.',
       check: [{ path: 'counterparts', equals: ['yarn'] }],
     },
   ],

@@ -36,7 +36,7 @@ const YARN: Box = {
   id: 'yarn',
   name: 'Yarn',
   job: 'resources',
-  does: 'allocates containers of CPU and memory to the applications that request them',
+  does: 'gives CPU and memory to the applications that request them',
 }
 const HDFS: Box = {
   id: 'hdfs',
@@ -113,7 +113,7 @@ export const PARTS: readonly Part[] = [
       id: 'giraph',
       name: 'Giraph',
       job: 'graphs',
-      does: 'processes graphs in rounds, in which the vertices send messages to each other',
+      does: 'processes graphs in rounds; in each round, the vertices send messages to each other',
       needs: ON_HADOOP,
     },
   ),
@@ -132,7 +132,7 @@ export const PARTS: readonly Part[] = [
     {
       id: 'clean',
       name: 'Sample Clean',
-      does: 'cleans a sample of a dirty data set and uses it to estimate query results for the whole set',
+      does: 'corrects the errors in a small sample of the data, and uses the sample to estimate query results',
       needs: [['sql']],
     },
     {
@@ -164,7 +164,7 @@ export const PARTS: readonly Part[] = [
     {
       id: 'mllib',
       name: 'MLlib',
-      does: 'trains machine learning models on a cluster, for regression, clustering and recommendation',
+      does: 'trains machine learning models on many machines, for example to make recommendations',
       needs: ON_SPARK,
     },
     {
@@ -177,7 +177,7 @@ export const PARTS: readonly Part[] = [
       id: 'spark',
       name: 'Spark Core',
       job: 'engine',
-      does: 'runs graphs of tasks, caches results in memory and recomputes lost results',
+      does: 'runs the tasks of a job, keeps their results in memory, and computes a result again if it is lost',
       needs: [
         ['mesos', 'bdas-yarn'],
         ['tachyon', ...STORES],
@@ -191,7 +191,7 @@ export const PARTS: readonly Part[] = [
       id: 'mesos',
       name: 'Mesos',
       job: 'resources',
-      does: 'offers free resources to frameworks, which decide what to run on them',
+      does: 'offers free resources to frameworks, and each framework decides which tasks to run',
       way: TO_MESOS,
     },
     { ...YARN, id: 'bdas-yarn', isThirdParty: true },
@@ -208,7 +208,7 @@ export const PARTS: readonly Part[] = [
     {
       id: 'tachyon',
       name: 'Tachyon',
-      does: 'caches files in the cluster’s memory, on top of a persistent store',
+      does: 'keeps files from a disk-based storage system in the cluster’s memory, so that they can be read faster',
       needs: [STORES],
     },
     { ...HDFS, id: 'bdas-hdfs', isThirdParty: true },
