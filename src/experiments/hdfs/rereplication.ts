@@ -47,7 +47,7 @@ export const rereplication: Experiment = {
       value: PUBLISHED_s,
       source: SOURCE,
       when: { nodes: 226, blocks: 15_000, block_mb: 40, clone_mb_s: 6.25, concurrent: 91 },
-      note: 'The paper gives only the maximum speed of a transfer. Its measured total was 440 MB/s, below the 569 MB/s that this limit allows.',
+      note: 'The paper gives only the speed limit of each transfer. With this limit, all transfers together could reach 569 MB/s, but the paper measured only 440 MB/s.',
     },
   ],
   charts: [

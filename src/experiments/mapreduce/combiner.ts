@@ -26,8 +26,8 @@ export const combiner: Experiment = {
       default: 'texts/declaration.txt',
       options: ['texts/declaration.txt', 'texts/sonnets.txt'],
     },
-    count('splits', 'Number of input splits. Each has one map task.', 4, 1000),
-    count('reducers', 'Number of reducers. Each fetches from every map task.', 3, 100),
+    count('splits', 'Number of input splits. One map task processes each split.', 4, 1000),
+    count('reducers', 'Number of reducers. Each reducer fetches data from every map task.', 3, 100),
   ],
   figures: {
     bytesWith: 'Bytes shuffled with a combiner.',

@@ -12,7 +12,7 @@ export const failures = sortExperiment(
         parameter: 'killed',
         values: [0, KILLED, 10, 20, 40],
         figures: [{ figure: 'makespan_s', name: 'Simulated' }],
-        x: { label: 'Crashed workers among 44', scale: 'linear' },
+        x: { label: 'Crashed workers (out of 44)', scale: 'linear' },
         y: { label: 'Job time (s)', scale: 'linear', from: 0 },
         reference: [
           {

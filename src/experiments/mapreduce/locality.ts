@@ -55,7 +55,7 @@ export const locality: Experiment = {
   },
   charts: [
     {
-      title: 'Map tasks that read over the network, as the job progresses',
+      title: 'Map tasks that read their block over the network',
       x: { label: 'Map tasks started', scale: 'linear', from: 0 },
       y: { label: 'Non-local map tasks', scale: 'linear', from: 0 },
       kind: 'line',

@@ -7,7 +7,7 @@ export const scaleOut = sortExperiment(
   {
     name: 'mapreduce/scale-out',
     title: 'Scale out',
-    summary: 'How the time for one job falls as workers are added.',
+    summary: 'How much faster a job finishes when it runs on more workers.',
     sweeps: [
       {
         title: 'Job time vs. number of workers',

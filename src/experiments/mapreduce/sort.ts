@@ -19,7 +19,13 @@ const PARAMETERS: readonly Parameter[] = [
   count('reducers', 'Number of reducers. Each takes 230 s after the map phase.', 100, 100),
   count('workers', 'Number of workers. Each runs one map task and one reducer at a time.', 44, 200, 2),
   count('slow', 'Number of stragglers: workers that take 4.7 times as long as the others.', 1, 200, 0),
-  count('killed', 'Number of workers that crash. Each restarts immediately, without its tasks.', 0, 200, 0),
+  count(
+    'killed',
+    'Number of workers that crash. A crashed worker loses its tasks and restarts immediately.',
+    0,
+    200,
+    0,
+  ),
   count('killedAt_s', 'Time of the crashes, in seconds after the job starts.', 180, 10_000),
   {
     kind: 'switch',
@@ -65,7 +71,7 @@ export function sortExperiment(
       value,
       source: SOURCE,
       when: { maps: 375, reducers: 100, workers: 44, ...when },
-      note: 'This simulation is 1/40 the size of the paper’s job. Its task durations come from figure 3 of the paper.',
+      note: 'The simulated job is 40 times smaller than the job in the paper. The task durations come from figure 3 of the paper.',
     })),
     charts: [
       {

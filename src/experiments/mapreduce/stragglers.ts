@@ -12,7 +12,7 @@ export const stragglers = sortExperiment({
     parameter: 'slow',
     values: SLOW,
     figures: [{ figure: 'makespan_s', name: 'Simulated' }],
-    x: { label: 'Stragglers among 44 workers', scale: 'linear' },
+    x: { label: 'Stragglers (out of 44 workers)', scale: 'linear' },
     y: { label: 'Job time (s)', scale: 'linear', from: 0 },
     reference: [{ name: 'MapReduce paper', source: SOURCE, points: [[1, speculative ? 891 : 1283]] }],
     fixed: { speculative },

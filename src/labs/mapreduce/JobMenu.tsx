@@ -11,17 +11,17 @@ const PARTITIONERS: readonly { value: Partitioner; words: string; hint: string }
   {
     value: 'hash',
     words: 'String hash',
-    hint: 'Java’s String.hashCode modulo the number of reducers. This spreads the keys evenly.',
+    hint: 'The reducer is the key’s hash (Java’s String.hashCode) modulo the number of reducers.',
   },
   {
     value: 'text',
     words: 'Hadoop Text hash',
-    hint: 'The hash of the key’s bytes modulo the number of reducers, as Hadoop does for Text keys.',
+    hint: 'The reducer is the hash of the key’s bytes modulo the number of reducers, as in Hadoop.',
   },
   {
     value: 'firstLetter',
     words: 'First letter',
-    hint: 'Each reducer gets a range of a to z, ignoring case. All other keys go to reducer 0.',
+    hint: 'Each reducer gets one part of the alphabet. Keys that do not start with a to z go to reducer 0.',
   },
 ]
 
@@ -84,7 +84,7 @@ export function JobMenu() {
         />
         <Stepper
           label="Heartbeat interval (s)"
-          title="The time between the master’s pings to each worker"
+          title="How often the master pings each worker to check that it is alive"
           value={config.heartbeat_s}
           min={1}
           max={60}

@@ -62,7 +62,7 @@ function Mappers({ scenario }: { scenario: Scenario }) {
       title={
         fixed
           ? 'The number of map tasks: one for each list of pairs'
-          : `The number of map tasks: one for each input split of up to ${bytes.toLocaleString('en')} bytes. Each task needs at least one line.`
+          : `The number of map tasks. Each task reads one input split of up to ${bytes.toLocaleString('en')} bytes. There cannot be more tasks than lines of text.`
       }
       value={mappers}
       min={fewer === undefined ? mappers : 1}

@@ -91,7 +91,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     {
       id: 'scan',
       title: 'Sequential vs. random access',
-      hint: 'Why a full scan can beat disk seeks',
+      hint: 'Why reading a whole file can be faster than seeking',
       load: async () => (await import('./scan/ScanPage.tsx')).ScanPage,
       loadBeats: async () => (await import('./scan/beats.ts')).scanBeats,
     },

@@ -12,7 +12,9 @@ export function nodeActions(node: string, world: World<MapReduceState>, { hasJob
   if (state === undefined) return []
   if (world.status(node) !== 'up') {
     const hint =
-      state.role === 'worker' ? 'Restart with its HDFS blocks but without its tasks' : 'Restart this node'
+      state.role === 'worker'
+        ? 'Restart this worker. It keeps its HDFS blocks but loses its tasks.'
+        : 'Restart this node'
     return [{ label: 'Recover', hint, run: () => perform({ do: 'recover', node }) }]
   }
   const crash: MenuItem = {
@@ -25,12 +27,12 @@ export function nodeActions(node: string, world: World<MapReduceState>, { hasJob
     state.slow > 1
       ? {
           label: 'Normal speed',
-          hint: 'New work takes the normal time again',
+          hint: 'From now on, this worker runs new work at normal speed',
           run: () => perform({ do: 'slow', node, factor: 1 }),
         }
       : {
           label: 'Slow down',
-          hint: `New work takes ${SLOWER} times as long`,
+          hint: `From now on, this worker takes ${SLOWER} times as long for new work`,
           run: () => perform({ do: 'slow', node, factor: SLOWER }),
         }
   return [slow, crash]

@@ -12,7 +12,7 @@ export const mapReduceSigns: readonly Sign[] = [
     ),
     name: 'Solid, stripes, dots',
     means:
-      'Each pattern marks one reducer (r0, r1, …) and its partition in the output of every map task (m0, m1, …)',
+      'Each reducer (r0, r1, …) has its own pattern. The same pattern marks the map output that goes to this reducer',
   },
   {
     drawing: (
@@ -39,7 +39,7 @@ export const mapReduceSigns: readonly Sign[] = [
       </>
     ),
     name: 'Curves',
-    means: 'The shuffle: solid if the reducer has fetched this partition, dashed if it has not',
+    means: 'Data moving in the shuffle. A curve is dashed until the reducer has fetched the data',
   },
   {
     drawing: (
@@ -55,6 +55,6 @@ export const mapReduceSigns: readonly Sign[] = [
       </>
     ),
     name: 'Page icons',
-    means: 'Replicas of an HDFS block; green and dashed while the replica is being written',
+    means: 'Replicas of an HDFS block. A replica is green and dashed while it is being written',
   },
 ]

@@ -62,5 +62,5 @@ function reasonOf(word: string, reducer: number, { partitioner, reducers }: JobS
       : `it starts with ${word[0]} and this reducer gets the letters ${lettersOf(reducer, reducers)}`
   }
   const hash = (partitioner === 'hash' ? stringHash(word) : textHash(key)) & 0x7fffffff
-  return `its hash is ${hash} and ${hash} mod ${reducers} reducers = ${reducer}`
+  return `its hash is ${hash}, there are ${reducers} reducers, and ${hash} mod ${reducers} = ${reducer}`
 }

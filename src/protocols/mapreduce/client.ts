@@ -88,7 +88,7 @@ function runAgain(c: ClientState, settings: Settings, ctx: MapReduceContext): vo
   if (c.phase === 'idle') return run(c, settings, ctx)
   c.tries = 0
   if (c.phase === 'waiting') {
-    ctx.explain?.({ says: say`The ${node(ctx.self)} has not heard how its job ended` })
+    ctx.explain?.({ says: say`The ${node(ctx.self)} does not know whether its job has succeeded` })
     return submit(c, settings, ctx)
   }
   if (c.phase !== 'failed') {

@@ -148,7 +148,7 @@ const worker = fields({
   rack: v.optional(about('The rack that contains the worker.', name), 'rack1'),
   slots: v.optional(
     about(
-      'The number of map tasks that the worker can run at once. It can also run this many reduce tasks.',
+      'The number of map tasks that the worker can run at once. The same limit applies separately to reduce tasks.',
       integer(1, LIMITS.slots),
     ),
     2,
@@ -197,7 +197,7 @@ export const mapReduceConfigSchema = fields({
   job: v.optional(about('The job to run: word count, or your own functions.', job), 'wordcount'),
   words: v.optional(
     about(
-      'How word count splits text into words. asTheyStand: split at whitespace, so "It" and "it," are different words. plain: ignore case and punctuation. plain also splits languages that are written without spaces; that result can depend on the browser or Node.js version.',
+      'How the word count divides text into words. With "asTheyStand", it divides at whitespace, so "It" and "it," are different words. With "plain", it ignores case and punctuation. "plain" also finds words in languages without spaces, but these words can differ between browsers and Node.js versions.',
       v.picklist(['asTheyStand', 'plain']),
     ),
   ),
@@ -211,7 +211,7 @@ export const mapReduceConfigSchema = fields({
   ),
   partitioner: v.optional(
     about(
-      'How keys are assigned to reducers. hash: by Java’s String.hashCode. text: by Hadoop’s Text.hashCode. firstLetter: by equal ranges of a to z, ignoring case; all other keys go to reducer 0.',
+      'How keys are assigned to reducers. "hash" uses Java’s String.hashCode, and "text" uses Hadoop’s Text.hashCode. "firstLetter" gives each reducer an equal part of the alphabet; keys that do not start with a to z go to reducer 0.',
       v.picklist(['hash', 'text', 'firstLetter']),
     ),
     'hash',
@@ -222,7 +222,10 @@ export const mapReduceConfigSchema = fields({
     about('The replication factor: the number of datanodes that store each block.', integer(1, 10)),
     3,
   ),
-  workers: about('The worker machines. Each runs a tasktracker and a datanode.', workers),
+  workers: about(
+    'The worker machines. Each worker runs tasks (as a tasktracker) and stores blocks (as a datanode).',
+    workers,
+  ),
   slowstart: v.optional(
     about(
       'The fraction of map tasks that must finish before the reducers start to fetch. With 1, they wait for all map tasks.',
@@ -237,7 +240,7 @@ export const mapReduceConfigSchema = fields({
   heartbeat_s: v.optional(about('The interval between heartbeats, in seconds.', atLeast(0.1, 1000)), 3),
   timeout_s: v.optional(
     about(
-      'The time without a reply, in seconds, after which a request fails or a node is marked dead.',
+      'How long a node waits for a reply, in seconds. After this time, the request fails or the silent node is marked dead.',
       atLeast(0.1, 10_000),
     ),
     10,
@@ -262,7 +265,7 @@ const ownActions = [
   action('submit', 'The client writes the input to HDFS and submits the job.', {}),
   action(
     'resubmit',
-    'The client runs a failed job again, or asks the master how the job ended. If the client was down at the submit action, it submits the job now.',
+    'The client runs a failed job again. If it does not know the job’s result, it asks the master. If it could not submit the job earlier because it was down, it submits the job now.',
     {},
   ),
   action('slow', 'Changes the speed of a worker. Work that has already started is not affected.', {
@@ -275,14 +278,18 @@ const ownActions = [
     offset: v.optional(about('The offset of the first byte to read.', integer(0, LIMITS.bytes * 10)), 0),
     length: about('The number of bytes to read.', integer(1, LIMITS.bytes * 10)),
   }),
-  action('write', 'Writes a new HDFS file. Its contents are generated: each line states its own position.', {
-    client: user,
-    file: about('The name of the file.', fileName),
-    bytes: about('The size of the file, in bytes.', integer(1, LIMITS.bytes)),
-  }),
+  action(
+    'write',
+    'Writes a new HDFS file. The simulator fills the file with lines that show their own byte offset.',
+    {
+      client: user,
+      file: about('The name of the file.', fileName),
+      bytes: about('The size of the file, in bytes.', integer(1, LIMITS.bytes)),
+    },
+  ),
   action(
     'append',
-    'Appends a record to a file, at least once. The record can fill at most a quarter of a block. Only for scenarios without a job.',
+    'Appends a record to a file. After a retry, the file may contain the record more than once. A record can be at most a quarter of the block size. This action works only in scenarios without a job.',
     {
       client: user,
       file: anyFile,
@@ -291,7 +298,7 @@ const ownActions = [
   ),
   action(
     'rebalance',
-    'Runs the balancer, which moves blocks until all disks are about equally full. Only for scenarios without a job.',
+    'Runs the balancer, which moves blocks until all disks are about equally full. This action works only in scenarios without a job.',
     {},
   ),
   action(

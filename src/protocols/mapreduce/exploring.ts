@@ -38,11 +38,11 @@ export function exploring({ config }: Scenario): Exploring<MapReduceState, MapRe
     essence: (state) => essence(state, settings),
     allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'worker',
     rules: [
-      'Only workers can crash. Heartbeats and failure detection run as often as needed.',
+      'In this check, only workers can crash. There is no limit on the number of heartbeats.',
       ...(settings.hdfsAlone
         ? []
         : [
-            'The model checker does not start re-replication, so it does not check that lost replicas are re-created.',
+            'The model checker does not run re-replication, so it does not check that lost replicas are replaced.',
           ]),
     ],
   }

@@ -179,8 +179,8 @@ export function closeJob(job: Job, ctx: MapReduceContext): void {
     ...(isLate ? { routine: true } : {}),
     says:
       job.why === null
-        ? say`The ${node(ctx.self)} closes the finished job. The shuffle moved ${counted(SHUFFLED_BYTES, 'byte')}, and the output has ${counted(REDUCE_OUTPUT_RECORDS, 'key')}`
-        : say`The ${node(ctx.self)} closes the failed job: ${formatFailureCode(job.why)}`,
+        ? say`The ${node(ctx.self)} has finished the job. The shuffle moved ${counted(SHUFFLED_BYTES, 'byte')}, and the output has ${counted(REDUCE_OUTPUT_RECORDS, 'key')}`
+        : say`The ${node(ctx.self)} has ended the job, which failed: ${formatFailureCode(job.why)}`,
   })
 }
 

@@ -25,7 +25,7 @@ const HDFS: readonly Procedure[] = [
     ['complete', 'namenode.complete(file)'],
   ]),
   procedure('allocate', 'namenode.addBlock(file)', [
-    ['refuse', 'if the file is taken: refuse'],
+    ['refuse', 'if the file name is in use: refuse'],
     ['lease', 'create file or renew its lease'],
     ['choose', 'pipeline = choose datanodes'],
     ['return', 'return block ID, pipeline'],
@@ -83,7 +83,7 @@ const APPEND: readonly Procedure[] = [
   ]),
   procedure('lease', 'namenode.lease(block)', [
     ['grant', 'grant the lease for 60 s'],
-    ['back', 'end it early when it is returned'],
+    ['back', 'end the lease if it is returned'],
   ]),
   procedure('apply', 'secondary.write(offset)', [['put', 'write the record at offset']]),
 ]
@@ -91,8 +91,8 @@ const APPEND: readonly Procedure[] = [
 /** Hadoop's balancer. */
 const BALANCE: readonly Procedure[] = [
   procedure('balance', 'namenode.rebalance()', [
-    ['pair', 'pair full and empty datanodes'],
-    ['racks', 'keep each block’s rack count'],
+    ['pair', 'match full with empty datanodes'],
+    ['racks', 'keep each block in as many racks'],
     ['copy', 'source.copy(block, target)'],
     ['delete', 'then source.delete(block)'],
     ['end', 'repeat until disk use is even'],
@@ -148,7 +148,7 @@ export const LISTING: readonly Procedure[] = [
   ]),
   procedure('map', 'worker.map(m, split)', [
     ['read', '(3) lines = read(split)'],
-    ['finish', 'if last line is split: read its rest'],
+    ['finish', 'if last line continues: read the rest'],
     ['map', 'for each word: emit(word, 1)'],
     ['combine', 'combine the values of each key'],
     ['write', '(4) write R partitions to local disk'],

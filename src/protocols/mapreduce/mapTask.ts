@@ -67,7 +67,7 @@ export function mapGoesOn(w: WorkerState, a: MapAttempt, settings: Settings, ctx
       line: 'map.finish',
       value: 'the line continues',
       outcome: true,
-      says: say`It must read on to finish the last line`,
+      says: say`It needs the next block to finish the last line`,
     })
     const blockEnd = (Math.floor(end / settings.blockBytes) + 1) * settings.blockBytes
     readOn(a.read, Math.min(end + BUFFER_BYTES, blockEnd, split.fileBytes), settings, ctx)

@@ -59,7 +59,7 @@ export function ownFault(end: World<MapReduceState>): Stuck | undefined {
 const unheard = (isDown: boolean): Stuck => ({
   says: isDown
     ? say`The job has not started, because the ${node(CLIENT)} is down`
-    : say`The job has not started, because the ${node(CLIENT)} was down when it was due to submit the job`,
+    : say`The job has not started, because the ${node(CLIENT)} was down when it should have submitted the job`,
   remedy: {
     label: isDown ? 'Recover the client and run the job' : 'Run the job',
     actions: [...(isDown ? [{ do: 'recover', node: CLIENT }] : []), { do: 'resubmit' }],

@@ -259,7 +259,7 @@ function kill(w: WorkerState, id: AttemptId, ctx: MapReduceContext): void {
   if (map !== undefined) killMap(map, ctx)
   if (reduce !== undefined) killReduce(reduce, ctx)
   ctx.explain?.({
-    says: say`Worker ${node(ctx.self)} ${change(`kills its attempt at ${formatTask(id)}`)}, because the master no longer needs it`,
+    says: say`Worker ${node(ctx.self)} ${change(`stops running ${formatTask(id)}`)}, because the master no longer needs this attempt`,
   })
 }
 

@@ -116,7 +116,7 @@ function Block({
           <Field
             title="Primary"
             name="primary"
-            hint="While it holds the lease, the primary decides the order of appends to this block"
+            hint="The primary is the replica that holds the lease. It decides the order of appends to this block."
           >
             <NodeId address={primary} />
           </Field>

@@ -27,7 +27,7 @@ export function BlockWhy({
       <p className={styles.why}>
         {lack.live === 0
           ? 'No live datanode has a replica. The block is unavailable until a datanode that stores it recovers.'
-          : 'This block is in the re-replication queue. It waits for a free source and a target with enough space.'}
+          : 'This block is waiting for a new replica. One datanode must be free to send the block, and another must have space for it.'}
       </p>
     )
   }

@@ -22,7 +22,7 @@ export function menuOf(id: string, world: World<MapReduceState>, { files }: Hdfs
     },
     {
       label: `Delete ${name}`,
-      hint: 'Removes the file now; garbage collection deletes its blocks later',
+      hint: 'Removes the file name now. Garbage collection deletes the blocks later.',
       run: () => perform({ do: 'delete', client: CLIENT, file: name }),
     },
   ]

@@ -108,7 +108,7 @@ function noteOf({ with: combined, without, combiner, fetched }: ShuffledBytes): 
   const number = (value: number) => value.toLocaleString('en')
   const counted = combiner ? combined : without
   if (fetched < counted.bytes && fetched > 0) {
-    return `${number(fetched)} B fetched so far, from ${number(counted.pairs)} ${combiner ? 'combined pairs' : 'pairs'}.`
+    return `Fetched so far: ${number(fetched)} B. The map output has ${number(counted.pairs)} ${combiner ? 'combined pairs' : 'pairs'}.`
   }
   return combiner
     ? `The combiner shrinks ${number(without.pairs)} pairs to ${number(combined.pairs)}.`

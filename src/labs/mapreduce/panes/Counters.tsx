@@ -15,12 +15,12 @@ const MEANINGS: Readonly<Record<string, string>> = {
   REDUCE_OUTPUT_RECORDS: 'Pairs written by reducers',
   REDUCE_SHUFFLE_BYTES: 'Bytes fetched by reducers, including length fields and checksums',
   SHUFFLED_BYTES: 'Bytes fetched by reducers, keys and values only',
-  DATA_LOCAL_MAPS: 'Map attempts started on a node that stores their split',
-  RACK_LOCAL_MAPS: 'Map attempts started on another node in their split’s rack',
-  NUM_FAILED_MAPS: 'Map attempts that failed',
-  NUM_FAILED_REDUCES: 'Reduce attempts that failed',
-  NUM_KILLED_MAPS: 'Map attempts that were killed or lost with their worker',
-  NUM_KILLED_REDUCES: 'Reduce attempts that were killed or lost with their worker',
+  DATA_LOCAL_MAPS: 'Map task attempts that ran on a node that stores their input',
+  RACK_LOCAL_MAPS: 'Map task attempts whose input was on another node in the same rack',
+  NUM_FAILED_MAPS: 'Map task attempts that failed',
+  NUM_FAILED_REDUCES: 'Reduce task attempts that failed',
+  NUM_KILLED_MAPS: 'Map task attempts that the master stopped or whose worker crashed',
+  NUM_KILLED_REDUCES: 'Reduce task attempts that the master stopped or whose worker crashed',
 }
 
 /** The counters of the job, each with what it counts. */

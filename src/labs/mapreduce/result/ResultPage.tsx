@@ -95,7 +95,7 @@ function Asking({ brought, picker, children }: Wanted) {
         why={
           state === 'asks'
             ? 'This file is too large to simulate step by step. You can count all its words at once, or step through its first lines.'
-            : 'You canceled the count.'
+            : 'You canceled the word count.'
         }
       >
         <Button weight="solid" onClick={() => setState('counts')}>

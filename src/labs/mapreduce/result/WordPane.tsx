@@ -135,7 +135,7 @@ function Forms({
         )}
       </dl>
       {forms.length === 0 && (
-        <p>The word is written in only one way (count: {count.toLocaleString('en')}).</p>
+        <p>All occurrences of this word ({count.toLocaleString('en')}) are spelled the same way.</p>
       )}
     </section>
   )

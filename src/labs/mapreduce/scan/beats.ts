@@ -46,7 +46,7 @@ export const scanBeats: PageBeats = {
         'A solid-state drive seeks much faster, but the sequential scan still wins if more than *0.13%* of the records change.',
       check: [{ path: 'turning_percent', equals: 0.13 }],
       notes:
-        'This drive seeks in 0.1 ms and transfers 500 MB/s. Seeks are 100 times as fast as on the hard disk, but transfers only 5 times as fast.',
+        'This drive needs 0.1 ms for a seek and transfers 500 MB/s. Compared with the hard disk, it seeks 100 times as fast but transfers data only 5 times as fast.',
     },
   ],
   draw: async (rest, size) =>

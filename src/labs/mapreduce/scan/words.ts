@@ -11,6 +11,6 @@ export function comparison(update: Update): readonly string[] {
   return [
     `Updating ${numberText(update.percent)}% of the records by random access takes ${timeText(seeking)}.`,
     `A sequential scan of all records takes ${timeText(scanning)}: ${wins}.`,
-    `The scan is faster above ${roundedText(turningPoint(update))}%.`,
+    `The scan is faster if more than ${roundedText(turningPoint(update))}% change.`,
   ]
 }

@@ -11,7 +11,7 @@ export interface CombinerFault {
 }
 
 const REASON =
-  'A combiner must not change the result. For example, an average of averages ignores how many values each one covers: emit the sum and the count instead.'
+  'A combiner must not change the result. For example, an average of averages is wrong when the groups have different sizes. To compute an average, emit the sum and the count instead.'
 
 /** Undefined where the combiner has changed nothing, or the job is not done. */
 export function combinerFault({ client, master, namenode, workers }: Cluster): CombinerFault | undefined {

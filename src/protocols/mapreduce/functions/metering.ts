@@ -155,7 +155,7 @@ const IMMEDIATES = [
 function immediateCount(opcode: number): number {
   for (const { from, to, count } of IMMEDIATES) if (from <= opcode && opcode <= to) return count
   // An unknown instruction could loop or call without being counted.
-  throw new Error(`The WebAssembly instruction 0x${opcode.toString(16)} cannot be metered`)
+  throw new Error(`The sandbox cannot count the cost of the WebAssembly instruction 0x${opcode.toString(16)}`)
 }
 
 type Chunk = ArrayLike<number>
@@ -226,7 +226,7 @@ export function addMeters(wasm: Uint8Array): Uint8Array<ArrayBuffer> {
     } else if (id === SECTION.function) {
       resultOfFunction = section.list(() => resultOfType[section.number()] as number)
     } else if (id === SECTION.global) {
-      if (content[0] !== 1) throw new Error('The WebAssembly module must have exactly one global')
+      if (content[0] !== 1) throw new Error('The WebAssembly module must have exactly one global variable')
       content = appendToList(section, NEW_GLOBALS)
     } else if (id === SECTION.export) {
       const entries = EXPORTED_GLOBALS.map((name) =>

@@ -22,7 +22,7 @@ export function store(
   if (relay?.at === at && relay.route.join() === route.join()) {
     ctx.announce?.({
       routine: true,
-      says: say`Datanode ${node(ctx.self)} ignores the duplicate, because it is already forwarding ${block}`,
+      says: say`Datanode ${node(ctx.self)} ignores this duplicate message, because it is already forwarding ${block}`,
     })
     return
   }
@@ -125,7 +125,7 @@ export function copy(
   ctx.explain?.({
     line: 'copy.send',
     value: `${block}: ${stored.data.length} B`,
-    says: say`Datanode ${node(ctx.self)} reads its replica of ${block}, as the ${node(NAMENODE)} instructed`,
+    says: say`Datanode ${node(ctx.self)} reads ${block} from its disk, because the ${node(NAMENODE)} asked for a new replica`,
     sends: say`sends ${call(`${block}: ${stored.data.length} B`)} to ${node(to)}`,
   })
 }

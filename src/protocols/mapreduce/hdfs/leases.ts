@@ -76,7 +76,7 @@ export function findPrimary(
       line: 'findPrimary.wait',
       value: `${holder} is unavailable`,
       outcome: true,
-      says: say`The ${node(ctx.self)} must wait until the lease of ${node(holder)} on ${info.id} expires`,
+      says: say`The ${node(ctx.self)} must wait until the lease on ${info.id}, held by ${node(holder)}, expires`,
       sends: say`tells ${asObject(from)} to retry in ${Math.round(left_us / 1e6)} s`,
     })
     return answer(info, [], left_us)

@@ -265,7 +265,7 @@ function startMaintenance(n: NamenodeState, settings: Settings, ctx: MapReduceCo
   }
   startClock(n, settings, ctx)
   ctx.explain?.({
-    says: say`The ${node(ctx.self)} ${change('checks the block reports')} of the datanodes for lost replicas and unfinished files`,
+    says: say`The ${node(ctx.self)} ${change('checks the datanodes’ block lists')} to find lost replicas and unfinished files`,
   })
 }
 
@@ -326,7 +326,7 @@ function watch(n: NamenodeState, settings: Settings, ctx: MapReduceContext): voi
     if (orders + abandoned > 0) return
     ctx.announce?.({
       routine: true,
-      says: say`The ${node(ctx.self)} checks the heartbeats: no further datanode has timed out`,
+      says: say`The ${node(ctx.self)} checks the heartbeats and detects no new failure`,
     })
     return
   }

@@ -88,7 +88,7 @@ function askLease(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
     line: 'order.lease',
     value: block,
     says: isOld
-      ? say`Datanode ${node(ctx.self)} holds an outdated lease on ${block}, because the set of replicas has changed`
+      ? say`Datanode ${node(ctx.self)} cannot use its old lease on ${block}, because the set of replicas has changed`
       : say`Datanode ${node(ctx.self)} needs a lease on ${block} to act as its primary`,
     sends: say`asks the ${node(NAMENODE)} for ${isOld ? 'a new lease' : 'the lease'}`,
   })

@@ -25,7 +25,7 @@ export function formatPlacementReason(reason: PlacementReason): string {
 export const SURPLUS_TEXTS: Readonly<Record<SurplusReason, string>> = {
   overdue: 'whose heartbeat is overdue',
   leastFreeSpace: 'which has the least free space',
-  tie: 'chosen by a tie-break',
+  tie: 'one of several equally good choices',
 }
 
 export function formatMoveReason({ from, to, reason }: Move): string {

@@ -112,7 +112,7 @@ export function repair(n: NamenodeState, settings: Settings, ctx: MapReduceConte
     ctx.explain?.({
       line: 'repair.copy',
       value: `${lack.block} to ${to}`,
-      sends: say`re-replicates ${lack.block} (${lack.live} of ${lack.wanted} replicas) from ${node(from)} to ${node(to)}`,
+      sends: say`re-replicates ${lack.block} (${lack.live} of ${lack.wanted} replicas left) from ${node(from)} to ${node(to)}`,
     })
   }
   for (const { block, primary } of revoked) ctx.send(primary, { kind: 'revoke', block })

@@ -70,9 +70,9 @@ export function sentenceOf(reason: PlacementReason): string {
     case 'writer':
       return 'The writer runs on this datanode.'
     case 'fallback':
-      return 'No datanode satisfies the rack rule, and this one has free space.'
+      return 'No datanode is available in the preferred rack, and this datanode has free space.'
     case 'roundRobin':
-      return 'Datanodes are chosen in round-robin order, and this one is next.'
+      return 'The datanodes take turns (round robin), and this datanode is next.'
     case 'sameRack':
       return `It is in the same rack as ${reason.node}, so the transfer stays inside that rack.`
     case 'otherRack':
