@@ -27,16 +27,17 @@ export const allocatorScale: Experiment = {
   name: 'mesos/allocator-scale',
   title: 'Scalability of the allocator',
   summary:
-    'Measures how long the master takes to allocate all agents, and how many comparisons between frameworks it needs per agent.',
+    'Measures how long the master takes to offer all agents to frameworks. Also counts how often the master compares two frameworks to decide which one gets an agent.',
   parameters: [
     count('agents', 'Number of agents to allocate in one round.', 2000, 50_000),
-    count('frameworks', 'Number of frameworks used for the summary figures.', 200, 1000),
-    { ...SEED, meaning: 'Random seed for the agent sizes in the timed allocation round.' },
+    count('frameworks', 'Number of frameworks. This setting affects the summary numbers.', 200, 1000),
+    { ...SEED, meaning: 'Random seed that determines the sizes of the agents.' },
   ],
   figures: {
     round_ms: 'Time for one allocation round on this computer, in milliseconds. It varies from run to run.',
-    comparisons: 'Comparisons between frameworks per agent, when the master keeps the frameworks sorted.',
-    scan: 'Comparisons per agent if the master scanned all frameworks for each agent.',
+    comparisons:
+      'Number of times the master compares two frameworks to allocate one agent, if it keeps the frameworks in a sorted list.',
+    scan: 'Number of times the master would compare two frameworks to allocate one agent, if it checked every framework each time.',
     fewest: 'Smallest number of agents that any framework receives.',
     most: 'Largest number of agents that any framework receives.',
   },

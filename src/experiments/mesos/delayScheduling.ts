@@ -25,7 +25,7 @@ export const delayScheduling: Experiment = {
   name: 'mesos/delay-scheduling',
   title: 'Delay scheduling',
   summary:
-    'Measures data locality, the fraction of tasks that run on an agent that stores their input, as jobs wait longer for such an agent.',
+    'Measures how data locality improves when jobs wait longer. Data locality is the fraction of tasks that run on an agent that stores their input.',
   parameters: [
     {
       kind: 'choice',
@@ -59,7 +59,7 @@ export const delayScheduling: Experiment = {
     {
       kind: 'number',
       name: 'load',
-      meaning: 'Arriving work as a fraction of the cluster’s capacity.',
+      meaning: 'How much work arrives, as a fraction of the work that the cluster can handle.',
       default: 0.85,
       min: 0.05,
       max: 2,
@@ -69,7 +69,7 @@ export const delayScheduling: Experiment = {
   figures: {
     local: 'Fraction of tasks that ran on an agent that stores their input.',
     meanJob_s:
-      'Average time from a job’s arrival to its completion, in seconds. Remote reads take no extra time here, so this shows only the cost of waiting.',
+      'Average time from a job’s arrival to its completion, in seconds. In this simulation, reading input over the network takes no extra time, so the result shows only the cost of waiting.',
   },
   published: [{ figure: 'local', value: 0.18, source: SOURCE, when: { scheduler: 'static' } }],
   charts: [JOB_TIMES],

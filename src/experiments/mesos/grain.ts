@@ -14,7 +14,7 @@ export const grain: Experiment = {
   name: 'mesos/grain',
   title: 'Coarse-grained vs. fine-grained sharing',
   summary:
-    'Splits large jobs into a few long tasks or many short tasks. Measures how long another framework’s small jobs wait and how much work is lost in crashes.',
+    'Splits large jobs into either a few long tasks or many short tasks. Measures how long the small jobs of a second framework must wait, and how much work is lost when agents crash.',
   parameters: [
     {
       kind: 'number',
@@ -36,7 +36,7 @@ export const grain: Experiment = {
     count('agents', 'Number of agents. Each agent runs four tasks at a time.', 20, 500),
     count(
       'crashes',
-      'Number of agent crashes, one at a time. Each agent recovers after one minute.',
+      'Number of times that an agent crashes during the run. Each crashed agent recovers after one minute.',
       10,
       100,
       0,

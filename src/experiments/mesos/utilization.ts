@@ -11,11 +11,12 @@ export const utilization: Experiment = {
   summary:
     'Runs the same workload under four scheduler architectures and compares cluster utilization and task waiting time.',
   parameters: [
-    count('nodes', 'Number of machines. The workload grows in proportion.', 8, 100, 4),
+    count('nodes', 'Number of machines. A larger cluster gets proportionally more tasks.', 8, 100, 4),
     {
       kind: 'choice',
       name: 'scheduler',
-      meaning: 'The architecture used for the summary figures. The chart shows all four.',
+      meaning:
+        'The scheduler architecture that the summary numbers describe. The chart always shows all four architectures.',
       default: 'mesos',
       options: ARCHITECTURES,
     },
@@ -30,11 +31,11 @@ export const utilization: Experiment = {
     SEED,
   ],
   figures: {
-    utilization: 'Fraction of machine time spent running tasks, until the last task finishes.',
+    utilization: 'Fraction of the time that the machines are busy, measured until the last task finishes.',
     meanWait_s: 'Average time from a task’s arrival to its start, in seconds.',
     makespan_s: 'Time from the arrival of the first task to the end of the last task, in seconds.',
     decisions:
-      'Number of scheduling decisions: global plans, jobs placed in a partition, answered offers, or commits.',
+      'Number of scheduling decisions. One decision is one plan (global scheduler), one placed job (static partitioning), one answered offer (Mesos) or one commit (shared state).',
     conflicts: 'Number of task placements that failed because another framework had taken the machine.',
   },
   charts: [

@@ -82,7 +82,7 @@ function Interval({ config, onChange }: { config: MesosConfig; onChange(seconds:
   return (
     <Stepper
       label="Interval (s)"
-      title="Seconds between periodic allocation rounds"
+      title="How often the master offers free resources to the frameworks, in seconds"
       value={seconds}
       min={1}
       max={60}

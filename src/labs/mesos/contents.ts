@@ -74,7 +74,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     {
       id: 'sharing',
       title: 'Sharing 100 nodes',
-      hint: 'Hadoop starves; fix it with filters, suppression or a quota',
+      hint: 'Hadoop gets too few machines; try three ways to fix this',
       load: async () => (await import('./sharing/SharingPage.tsx')).SharingPage,
       loadBeats: async () => (await import('./sharing/beats.ts')).sharingBeats,
     },

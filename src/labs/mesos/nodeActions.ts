@@ -52,9 +52,10 @@ const RECOVER_HINTS: Readonly<Record<MesosState['role'], string>> = {
 }
 
 function crashHint({ role }: MesosState): string {
-  if (role === 'agent') return 'The agent’s tasks are lost; the master detects the crash from missed reports'
+  if (role === 'agent')
+    return 'The agent’s tasks are lost. The master notices the crash when the agent’s reports stop'
   return role === 'framework'
-    ? 'The framework’s tasks keep running; the master later rescinds its offers'
+    ? 'The framework’s tasks keep running. The master later withdraws its offers to this framework'
     : 'Tasks keep running, but no offers are made without a leading master'
 }
 

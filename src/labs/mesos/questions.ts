@@ -19,7 +19,7 @@ const askOffered: Asker = (step, trace) => {
       return {
         ...nodeChoice(name, name === offer.to),
         detail: `holds ${usable(held) ? words(held) : 'nothing'}`,
-        ...(suppressed && { whyNot: `${name} has suppressed offers, so the master skips it.` }),
+        ...(suppressed && { whyNot: `${name} has asked not to receive offers, so the master skips it.` }),
       }
     }),
   }

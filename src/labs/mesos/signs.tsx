@@ -20,7 +20,7 @@ export const mesosSigns: readonly Sign[] = [
     ),
     name: 'Bars',
     means:
-      'An agent’s CPU and memory, to scale. Tasks fill a bar from the bottom, offered resources are dashed, and the rest is free.',
+      'The two bars show an agent’s CPUs and memory. Tasks fill a bar from the bottom. A dashed part is offered to a framework, and an empty part is free.',
   },
   {
     drawing: (
@@ -43,6 +43,6 @@ export const mesosSigns: readonly Sign[] = [
       </>
     ),
     name: 'Fill patterns',
-    means: 'Each framework and its tasks share one pattern',
+    means: 'Each framework has its own pattern, which also marks its tasks',
   },
 ]

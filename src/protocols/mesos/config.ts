@@ -60,7 +60,7 @@ const resources = { cpus, mem_gb, ...rare }
 const weight = about('Weight for fair sharing. A weight of 2 gives twice the share.', atLeast(0.001, 1000))
 const seconds = (min: number) => atLeast(min, MESOS_LIMITS.seconds)
 const ROLE_WORDS =
-  'a role name of at most 24 characters (a letter, then letters, digits, spaces, "_", "." or "-"), with "/" before each nested role, or "*"'
+  '"*" or a role name of at most 24 characters. A name starts with a letter and may contain letters, digits, spaces, "_", "." and "-". Use "/" to nest roles'
 const role = about(
   'The role: a group of frameworks that can be given a weight and a quota. "a/b" is a role nested in "a".',
   v.pipe(
@@ -138,7 +138,7 @@ const task = fields({
   prefers: v.optional(about('The agents that store the task’s input.', prefers), []),
   count: v.optional(
     about(
-      'Number of identical tasks to create. They are numbered consecutively, starting from the name.',
+      'Number of identical tasks to create. For example, a count of 3 with the name "task 1" creates task 1, task 2 and task 3.',
       integer(1, MESOS_LIMITS.tasks),
     ),
     1,
@@ -147,7 +147,7 @@ const task = fields({
 
 const tasks = v.pipe(v.array(task), v.maxLength(MESOS_LIMITS.tasks, `at most ${MESOS_LIMITS.tasks} tasks`))
 const refuse_s = about(
-  'Filter duration: for this many seconds, the master does not offer declined resources to the same framework again.',
+  'After a framework declines resources, the master waits this many seconds before it offers them to that framework again.',
   seconds(0),
 )
 
@@ -177,14 +177,14 @@ const framework = fields({
   refuse_s: v.optional(refuse_s, 5),
   suppresses: v.optional(
     about(
-      'Whether the framework suppresses offers while it has no waiting tasks. If false, it keeps receiving and declining offers.',
+      'If true, the framework asks the master to stop sending offers while it has no waiting tasks. If false, it keeps receiving and declining offers.',
       v.boolean('true or false'),
     ),
     true,
   ),
   tasksPerOffer: v.optional(
     about(
-      'Maximum number of tasks launched per offer. The rest of the offer is declined without a filter.',
+      'Maximum number of tasks that the framework launches per offer. It declines the rest of the offer, and the master may offer those resources to it again at once.',
       integer(1, MESOS_LIMITS.tasks),
     ),
   ),
@@ -216,13 +216,16 @@ export const mesosConfigSchema = fields({
   ),
   allocation_interval_s: v.optional(
     about(
-      'Seconds between periodic allocation rounds. A framework that registers or revives offers triggers an extra round immediately.',
+      'Seconds between allocation rounds, in which the master offers free resources. An extra round runs when a framework registers or asks for offers again.',
       seconds(0.1),
     ),
     1,
   ),
   offer_timeout_s: v.optional(
-    about('Seconds after which the master rescinds an unanswered offer.', seconds(0.001)),
+    about(
+      'Seconds after which the master withdraws an offer that the framework has not answered.',
+      seconds(0.001),
+    ),
   ),
   report_interval_s: v.optional(
     about(
@@ -233,7 +236,7 @@ export const mesosConfigSchema = fields({
   ),
   quota: v.optional(
     about(
-      'Resources guaranteed to roles, regardless of the demand from other roles.',
+      'Quotas: resources that are reserved for a role (a group of frameworks), even if other roles want them.',
       v.pipe(
         v.array(fields(quotaFields)),
         v.maxLength(MESOS_LIMITS.frameworks, `at most ${MESOS_LIMITS.frameworks} roles`),
@@ -246,7 +249,7 @@ export const mesosConfigSchema = fields({
   ),
   scheduler: v.optional(
     about(
-      'The scheduler architecture. mesos: two-level scheduling with resource offers. static: each framework has its own partition of the agents. global: the master knows all tasks in advance and places them. sharedState: all frameworks see all free resources, and the first commit wins.',
+      'The scheduler architecture. mesos: the master offers resources, and the frameworks place their tasks. static: each framework has its own partition of the agents. global: the master knows all tasks in advance and places them. sharedState: all frameworks see all free resources, and the first framework to claim a resource gets it.',
       v.picklist(['mesos', 'static', 'global', 'sharedState']),
     ),
     'mesos',
@@ -288,7 +291,7 @@ const ownActions = [
   }),
   action(
     'accept',
-    'Accepts a framework’s open offers: launches tasks and declines the remaining resources.',
+    'Accepts the offers that a framework has not answered yet. The framework launches the given tasks and declines the remaining resources.',
     {
       framework: frameworkName,
       launches: about(
@@ -298,28 +301,40 @@ const ownActions = [
       refuse_s: refuse,
     },
   ),
-  action('decline', 'Declines a framework’s open offers, either completely or only for some agents.', {
-    framework: frameworkName,
-    agents: v.optional(
-      about(
-        'The agents whose resources are declined. If omitted, all offered resources are declined.',
-        v.pipe(
-          v.array(nodeName),
-          v.minLength(1, 'at least one agent'),
-          v.maxLength(MESOS_LIMITS.agents, `at most ${MESOS_LIMITS.agents} agents`),
+  action(
+    'decline',
+    'Declines the offers that a framework has not answered yet, either completely or only for some agents.',
+    {
+      framework: frameworkName,
+      agents: v.optional(
+        about(
+          'The agents whose resources are declined. If omitted, all offered resources are declined.',
+          v.pipe(
+            v.array(nodeName),
+            v.minLength(1, 'at least one agent'),
+            v.maxLength(MESOS_LIMITS.agents, `at most ${MESOS_LIMITS.agents} agents`),
+          ),
         ),
       ),
-    ),
-    refuse_s: refuse,
-  }),
-  action('revive', 'Resumes offers to a framework and clears its filters.', { framework: frameworkName }),
-  action('suppress', 'Stops offers to a framework until it revives them.', { framework: frameworkName }),
+      refuse_s: refuse,
+    },
+  ),
+  action(
+    'revive',
+    'Makes the master send offers to a framework again, including resources that the framework declined earlier.',
+    { framework: frameworkName },
+  ),
+  action(
+    'suppress',
+    'Makes the master stop sending offers to a framework until the framework asks for them again.',
+    { framework: frameworkName },
+  ),
   action('configure', 'Changes how a framework answers future offers.', {
     framework: frameworkName,
     refuse_s: refuse,
     suppresses: v.optional(
       about(
-        'Whether the framework suppresses offers while it has no waiting tasks.',
+        'If true, the framework asks the master to stop sending offers while it has no waiting tasks.',
         v.boolean('true or false'),
       ),
     ),

@@ -36,7 +36,7 @@ export function exploring(
     allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'agent',
     rules: [
       'Only agents can crash; masters and frameworks cannot.',
-      'Agent reports and the master’s failure checks repeat as often as needed. Messages that only confirm something are delivered immediately.',
+      'Agents can send reports, and the master can check for failed agents, any number of times. Acknowledgments and other confirmations are delivered immediately.',
     ],
   }
 }

@@ -13,7 +13,7 @@ export function mesosListing(config: MesosConfig): readonly Procedure[] {
       signature: 'master.decline(f, resources)',
       lines: [
         { id: 'decline.back', indent: 1, text: 'mark the resources as free' },
-        { id: 'decline.filter', indent: 1, text: 'filter: don’t re-offer to f yet' },
+        { id: 'decline.filter', indent: 1, text: 'don’t offer them to f for a while' },
       ],
     },
     {
@@ -97,7 +97,7 @@ export function mesosListing(config: MesosConfig): readonly Procedure[] {
       signature: 'master.detectFailures()',
       lines: [
         { id: 'watch.if', indent: 1, text: 'if an agent misses 5 reports' },
-        { id: 'watch.drop', indent: 2, text: 'mark it dead, its tasks lost' },
+        { id: 'watch.drop', indent: 2, text: 'mark it dead and its tasks lost' },
         { id: 'watch.away', indent: 1, text: 'if f misses 3 heartbeats: no offers' },
       ],
     },

@@ -18,7 +18,7 @@ const properties: readonly (Property & { readonly check: (found: Standings) => V
     name: 'NoAgentOverCapacity',
     label: 'No agent exceeds its capacity',
     meaning:
-      'An agent’s tasks never use more than its capacity, and the master’s allocated, offered and free amounts add up to that capacity (Mesos paper, NSDI 2011, section 3.1).',
+      'The tasks on an agent never use more than the agent’s capacity. In the master’s records, the allocated, offered and free resources add up to that capacity (Mesos paper, NSDI 2011, section 3.1).',
     kind: 'always',
     check: (found) => ofAgents(found, found.overloaded, found.unbalanced),
   },

@@ -101,7 +101,7 @@ function whyWaits(name: string, world: Cluster): Diagnosis {
   const offer = master.offers.find(({ framework }) => framework === name) ?? master.offers[0]
   if (offer !== undefined) return unanswered(offer.framework, offer.id, world)
   if (state !== 'waiting') {
-    const says = say`${node(name)} has no status update for ${task} on agent ${node(agent ?? '')}`
+    const says = say`${node(name)} has received no status update for ${task} on agent ${node(agent ?? '')}`
     const host = parted(agent ?? '', world)
     if (host !== undefined) return help(say`${says}, which ${host.why}`, host.label, host.action)
     // Reports go on, and after some that are missing the agent is given up; then the master knows how it stands.
@@ -116,7 +116,7 @@ function whyWaits(name: string, world: Cluster): Diagnosis {
   if (endless === undefined) return askAgain(name)
   const { framework } = endless
   const blocked = help(
-    say`${node(name)}’s ${task} needs resources held by ${node(framework)}’s ${endless.task}, which never ends`,
+    say`${node(name)}’s ${task} is waiting, because ${node(framework)}’s ${endless.task} holds the resources and never ends`,
     `Finish ${endless.task}`,
     { do: 'finish', framework, task: endless.task },
   )

@@ -42,7 +42,7 @@ export const fourBeats: PageBeats = {
     {
       rest: 'bursts/24',
       claim:
-        'Hadoop’s 4 machines are idle, but MPI’s 2 waiting tasks cannot use them. Partitions prevent *statistical multiplexing*.',
+        'Hadoop’s 4 machines are idle while 2 MPI tasks wait. Lending idle machines to a busy framework is *statistical multiplexing*.',
       check: [
         { path: 'static.idle', equals: 4 },
         { path: 'static.waiting.MPI', equals: 2 },
@@ -51,13 +51,13 @@ export const fourBeats: PageBeats = {
     {
       rest: 'bursts/33',
       claim:
-        'Sharing machines (multiprogramming) raises *utilization* from 56% to 61% with Mesos, and to 74% with a global scheduler.',
+        '*Utilization* is the fraction of time that machines are busy. It is 56% with static partitioning and 61% with Mesos.',
       check: [
         { path: 'static.utilization', equals: 0.56 },
         { path: 'global.utilization', equals: 0.735 },
       ],
       notes:
-        'Utilization is the fraction of machine time spent running tasks. The mean wait falls from 3.7 s with static partitioning to 0.6 s with a global scheduler.',
+        'Mesos does better because the frameworks share the machines (multiprogramming). A global scheduler reaches 74%. The mean wait falls from 3.7 s with static partitioning to 0.6 s with a global scheduler.',
     },
     {
       rest: 'slow/0',
@@ -70,12 +70,12 @@ export const fourBeats: PageBeats = {
         { path: 'sharedState.running', equals: 0 },
       ],
       notes:
-        'The other three architectures are still deciding. A global scheduler needs the organization’s policies and every job’s requirements, execution plan and estimates. This makes it complex and hard to scale.',
+        'The other three architectures are still deciding. A global scheduler must know the organization’s policies. It must also know what each job needs, how it will run and how long it will take. This makes it complex and hard to scale.',
     },
     {
       rest: 'slow/5',
       claim:
-        'Mesos is a distributed, *two-level scheduler*: frameworks place their own tasks. While MPI decides, its offer locks 3 machines.',
+        'Mesos is a distributed, *two-level scheduler*: the master offers machines, and each framework chooses where its tasks run.',
       check: [
         { path: 'mesos.locked', equals: 3 },
         { path: 'mesos.waiting.MPI', equals: 3 },
@@ -84,7 +84,7 @@ export const fourBeats: PageBeats = {
     {
       rest: 'slow/9',
       claim:
-        '*Shared state* locks nothing, so all 8 machines are busy while MPI decides. With Mesos offers, 4 machines are locked.',
+        'Mesos locks 4 machines while MPI considers an offer. With *shared state*, all frameworks see all machines, and none are locked.',
       check: [
         { path: 'sharedState.running', equals: 8 },
         { path: 'mesos.running', equals: 4 },
@@ -95,19 +95,19 @@ export const fourBeats: PageBeats = {
     {
       rest: 'slow/16',
       claim:
-        'With shared state, two frameworks can choose the same machine, and the slower one must retry: *6 conflicts* so far.',
+        'With shared state, two frameworks can choose the same machine. This is a *conflict* (red ×), and the slower one must retry.',
       check: [{ path: 'sharedState.conflicts', equals: 6 }],
     },
     {
       rest: 'slow/49',
       claim:
-        'A slow framework holds up offers: MPI takes 8 s per decision, so Mesos needs *49 s*. The global scheduler needs only 25 s.',
+        'Offered machines stay locked while MPI slowly decides. The whole run takes *49 s* with Mesos but 25 s with a global scheduler.',
       check: [
         { path: 'mesos.makespan_s', equals: 49 },
         { path: 'global.makespan_s', equals: 25 },
       ],
       notes:
-        'This workload is a bad case for Mesos. With faster decisions, Mesos beats static partitioning: choose the “Bursty” workload. Mesos gives up optimal schedules in exchange for a simple, scalable master.',
+        'This workload is a bad case for Mesos, because MPI needs 8 s for each decision. Choose the “Bursty” workload to see Mesos beat static partitioning. Mesos accepts schedules that are not optimal in order to keep the master simple and scalable.',
     },
   ],
   draw: async (...of) => (await import('./drawSmall.tsx')).drawFour(...of),
@@ -123,7 +123,7 @@ export const grainBeats: PageBeats = {
     {
       rest: '20',
       claim:
-        'Task granularity: Hadoop runs the same work as *10 long tasks* (coarse-grained) or as *100 short tasks* (fine-grained).',
+        'Task granularity is the size of tasks. Hadoop’s job is split into *10 long tasks* in one run and *100 short tasks* in the other.',
       check: [
         { path: 'coarse.tasks.Hadoop', equals: 10 },
         { path: 'fine.tasks.Hadoop', equals: 100 },
@@ -160,7 +160,7 @@ export const grainBeats: PageBeats = {
     {
       rest: '201',
       claim:
-        'MPI’s mean wait is *27.3 s* behind long tasks but only *5.7 s* behind short tasks, which free machines more often.',
+        'On average, MPI waits *27.3 s* if Hadoop’s tasks are long, but only *5.7 s* if they are short, because short tasks end more often.',
       check: [
         { path: 'coarse.meanWait_s', equals: 27 },
         { path: 'fine.meanWait_s', equals: 6 },

@@ -48,7 +48,9 @@ function wasteOf(
     const full = [...at].filter(([, { running }]) => running === machines.length)
     const [only] = full
     const best =
-      only !== undefined && full.length === 1 ? ` Only the “${WORDS[only[0]].name}” row is fully busy.` : ''
+      only !== undefined && full.length === 1
+        ? ` Only the “${WORDS[only[0]].name}” row uses all machines.`
+        : ''
     return `With static partitioning, ${many(late, `${other} task waits`, `${other} tasks wait`)} while ${idle} of ${owner}’s machines ${idle === 1 ? 'is' : 'are'} idle.${best}`
   }
   return undefined
@@ -66,7 +68,7 @@ function grainWords(outcomes: readonly Outcome[], now_us: number): string | unde
   if (coarse === undefined) return undefined
   const { waits, idle } = momentOf(coarse, now_us)
   if (waits > 0)
-    return `In the coarse-grained run, ${many(waits, 'MPI task')} must wait until a long Hadoop task ends. Short tasks free a machine every few seconds.`
+    return `In the coarse-grained run, ${many(waits, 'MPI task')} must wait until a long Hadoop task ends. With short tasks, a machine becomes free every few seconds.`
   return idle === 0
     ? undefined
     : `In the coarse-grained run, ${many(idle, 'machine is', 'machines are')} idle, because Hadoop’s remaining long tasks cannot be split.`
@@ -87,11 +89,11 @@ export function whyOf(outcomes: readonly Outcome[]): string {
   switch (load) {
     case 'coarse':
     case 'fine':
-      return 'Hadoop has 1,000 s of work in both runs, and MPI submits small jobs. The waiting times are MPI’s. After each task, a machine is idle for about 1 s, until the next allocation round.'
+      return 'Hadoop has 1,000 s of work in both runs. The mean wait counts only MPI’s small jobs. After each task, a machine is idle for about 1 s, until the master offers it again.'
     case 'bursts':
       return `Hadoop and MPI are busy at different times. With Mesos, each can use the other’s idle machines, so utilization rises from ${partition} to ${offers}.`
     case 'even':
-      return `Utilization is ${offers} with Mesos and ${partition} with static partitioning. Both frameworks have the same load, so sharing gains nothing, and each must wait while the other holds an offer.`
+      return `Utilization is ${offers} with Mesos and ${partition} with static partitioning. Sharing gains nothing here, because both frameworks always have the same load.`
     case 'slow':
       return `Utilization is ${offers} with Mesos and ${partition} with static partitioning. MPI takes ${LOADS.slow.thinks_s.MPI} s per decision, and the machines offered to it stay locked during that time.`
   }

@@ -63,7 +63,7 @@ export function Ledger({
       </table>
       <p className={styles.reason}>
         {rows.some(({ isRole }) => isRole) &&
-          'Roles are compared first, then the frameworks within a role. The default role is *. '}
+          'Roles are compared first, then the frameworks in the chosen role. A role is a group of frameworks; the default role is *. '}
         {reasonWords(decision, allocator)} {picked} was offered {words(sum(parts))} on {agentList(parts)}.
       </p>
     </>

@@ -27,7 +27,7 @@ export function QuotaField() {
     <Field
       title="quota"
       name="quota"
-      hint="Resources that the master reserves for a role, regardless of other demand"
+      hint="Resources that the master reserves for a role (a group of frameworks), even if other frameworks want them"
       wraps
     >
       <label className={styles.choice}>

@@ -22,14 +22,14 @@ export const sharingBeats: PageBeats = {
     {
       rest: '90/nothing',
       claim:
-        'Two Spark notebooks join as separate frameworks. They run tasks only occasionally and now use *12 agents*.',
+        'Two Spark notebooks (interactive sessions) join as separate frameworks. They rarely run tasks and now use *12 agents*.',
       check: [{ path: 'Spark', equals: 12 }],
       question: 'Six more notebooks will open, and they are mostly idle. Which framework will lose agents?',
     },
     {
       rest: '180/nothing',
       claim:
-        'Hadoop starves: *54 agents* are offered to idle notebooks, which decline them. Hadoop has 9 agents and 1,014 waiting tasks.',
+        'Hadoop starves: it has only 9 agents. The master offers *54 agents* to idle notebooks instead, and the notebooks decline them.',
       check: [
         { path: 'offered', equals: 54 },
         { path: 'Hadoop', equals: 9 },
@@ -41,7 +41,7 @@ export const sharingBeats: PageBeats = {
     {
       rest: '200/nothing/suppress@180',
       claim:
-        'Idle notebooks now *suppress offers*, so free agents are offered to Hadoop. After 20 s, Hadoop has 64 agents.',
+        'Idle notebooks now ask the master not to send them offers (they *suppress offers*). As a result, Hadoop grows to 64 agents.',
       check: [
         { path: 'Hadoop', equals: 64 },
         { path: 'offered', equals: 0 },

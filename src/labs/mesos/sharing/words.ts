@@ -17,8 +17,8 @@ export const REMEDY_WORDS: Readonly<Record<Remedy, string>> = {
 /** Why it helps, or does not. */
 export const REASONS: Readonly<Record<Remedy | 'nothing', string>> = {
   nothing:
-    'Every second, free agents are offered to the framework with the lowest share. Each of the 8 notebooks filters offers for only 5 s, so one of them is always ahead of Hadoop.',
-  refuse: `Once every notebook has declined, the offers go to Hadoop. After ${LONGER_s} s the filters expire, and the notebooks get offers again.`,
+    'Free agents go to the framework with the lowest share, usually an idle notebook. The notebook declines them, but gets new offers only 5 s later.',
+  refuse: `A notebook that declines an agent is not offered it again for ${LONGER_s} s. Once all notebooks have declined, the offers go to Hadoop.`,
   suppress: 'An idle notebook receives no offers until it has tasks to run.',
   quota: `Hadoop gets offers first until it has ${QUOTA} agents. The notebooks keep declining the other agents.`,
 }

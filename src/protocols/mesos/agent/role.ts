@@ -39,7 +39,7 @@ export const agentRole: Role<AgentState, MesosMessage, MesosTimer, MesosCommand>
     if (message.kind === 'newMaster') return follow(a, String(from), message.epoch, ctx)
     if (from !== a.master) {
       ctx.announce?.({
-        says: say`Agent ${node(ctx.self)} ignores the message, because it now follows ${node(a.master)}`,
+        says: say`Agent ${node(ctx.self)} ignores the message, because it accepts messages only from its current leader, ${node(a.master)}`,
         routine: true,
       })
       return
@@ -234,7 +234,7 @@ function acknowledged(a: AgentState, update: Update, session: number, ctx: Mesos
   if (session === a.session) a.updates = a.updates.filter((one) => !sameAttempt(one, update))
   ctx.announce?.({
     line: 'report.send',
-    says: say`Agent ${node(ctx.self)} receives ${node(update.framework)}’s acknowledgment for ${update.task} (${update.state}), so it need not resend that status update`,
+    says: say`Agent ${node(ctx.self)} learns that ${node(update.framework)} received the status update for ${update.task} (${update.state}), so the agent need not resend it`,
     routine: true,
   })
 }

@@ -16,7 +16,7 @@ export function conflicted(
     task.attempt--
   }
   f.queue.unshift(...back)
-  const says = say`Framework ${node(ctx.self)} lost a conflict over resources, so it ${change(`requeues ${shortList(back)}`)}`
+  const says = say`Framework ${node(ctx.self)} chose resources that were already taken, so it ${change(`puts ${shortList(back)} back in its queue`)}`
   if (back.length > 0) return askAgain(f, says, ctx)
   ctx.announce?.({
     says: say`Framework ${node(ctx.self)} has already handled this conflict and ignores the message`,

@@ -34,7 +34,7 @@ export function heartbeat(
   }
   if (missed.length > 0)
     ctx.explain?.({
-      says: say`A heartbeat brings ${node(ctx.self)} ${change('an offer that it had missed')}`,
+      says: say`Framework ${node(ctx.self)} learns from a heartbeat about ${change('an offer that it had missed')}`,
     })
   for (const offer of missed) resourceOffer(f, copyOffer(offer), ctx)
   if (f.queue.length > 0) handOver(f, ctx)

@@ -71,7 +71,9 @@ export function suppress(f: FrameworkState, ctx: MesosContext): void {
   f.suppressed = true
   ctx.send(f.master, { kind: 'suppress', wishes: ++f.wishes })
   const sends =
-    f.scheduler === undefined ? say`suppresses further offers` : say`tells the master that its queue is empty`
+    f.scheduler === undefined
+      ? say`asks the master to stop sending offers`
+      : say`tells the master that its queue is empty`
   ctx.explain?.({ line: 'offer.suppress', sends })
 }
 

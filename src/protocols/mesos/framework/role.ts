@@ -60,7 +60,7 @@ export const frameworkRole = ({
     if (message.kind === 'teardown' && message.epoch >= f.epoch) return teardown(f, String(from), ctx)
     if (from !== f.master) {
       ctx.announce?.({
-        says: say`Framework ${node(ctx.self)} ignores the message, because it now follows ${node(f.master)}`,
+        says: say`Framework ${node(ctx.self)} ignores the message, because it accepts messages only from its current leader, ${node(f.master)}`,
         routine: true,
       })
       return
@@ -159,9 +159,9 @@ function configure(
 ): void {
   f.refuse_us = refuse_us ?? f.refuse_us
   f.suppresses = suppresses ?? f.suppresses
-  const idle = f.suppresses ? 'suppresses offers while it is idle' : 'keeps receiving offers while it is idle'
+  const idle = f.suppresses ? 'wants no offers while idle' : 'receives offers even while idle'
   ctx.explain?.({
-    says: say`Framework ${node(ctx.self)} now ${change(`filters declined resources for ${f.refuse_us / 1e6} s`)} and ${idle}`,
+    says: say`Framework ${node(ctx.self)} now ${change(`blocks new offers of declined resources for ${f.refuse_us / 1e6} s`)} and ${idle}`,
   })
   if (isIdle(f)) suppress(f, ctx)
 }
@@ -194,8 +194,8 @@ function rescinded(f: FrameworkState, offer: number, ctx: MesosContext): void {
     line: 'offer.rescinded',
     says:
       back.length === 0
-        ? say`Framework ${node(ctx.self)} discards the rescinded offer`
-        : say`Framework ${node(ctx.self)} discards the rescinded offer and ${change(`requeues ${shortList(back)}`)}`,
+        ? say`Framework ${node(ctx.self)} discards the offer, because the master has withdrawn it`
+        : say`Framework ${node(ctx.self)} discards the withdrawn offer and ${change(`puts ${shortList(back)} back in its queue`)}`,
   })
   if (failed.length > 0) {
     ctx.explain?.({

@@ -19,7 +19,7 @@ export function updated(
   if (isNews) apply(f, task, update, requeues, ctx)
   else {
     ctx.announce?.({
-      says: say`Framework ${node(ctx.self)} receives a duplicate or outdated status update for ${update.task} on agent ${node(agent)} (${update.state}), which changes nothing`,
+      says: say`Framework ${node(ctx.self)} ignores a duplicate or outdated status update for ${update.task} on agent ${node(agent)} (${update.state})`,
       routine: true,
     })
   }
@@ -79,7 +79,7 @@ function apply(
   ctx.announce?.({
     line: 'update.requeue',
     value: name,
-    says: say`Framework ${node(ctx.self)} learns that ${name} was lost on agent ${where}, so it ${change('requeues the task')}`,
+    says: say`Framework ${node(ctx.self)} learns that ${name} was lost on agent ${where}, so it ${change('puts the task back in its queue')}`,
     milestone: milestones.loseTask(ctx.self, name),
   })
   wantOffers(f, ctx)

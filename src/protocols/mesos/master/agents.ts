@@ -183,7 +183,7 @@ export function statusUpdate(
   const entry = m.agents[agent]
   if (entry?.state !== 'active' || entry.session !== session) {
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} ignores the status update, because agent ${node(agent)} sent it under a registration that is no longer valid`,
+      says: say`${theMaster(ctx.self)} ignores the status update, because the earlier registration of agent ${node(agent)} is no longer valid`,
       routine: true,
     })
     return
@@ -236,7 +236,7 @@ export function watch(m: MasterState, ctx: MesosContext): void {
   if (silent.length === 0) {
     ctx.announce?.({
       line: 'watch.if',
-      says: say`${theMaster(ctx.self)} checks for failed agents and finds none that has missed ${MISSING_REPORTS} reports`,
+      says: say`${theMaster(ctx.self)} checks for failed agents. No agent has missed ${MISSING_REPORTS} reports, so none is marked dead`,
       routine: true,
     })
     return

@@ -83,7 +83,7 @@ export function allocateNow(m: MasterState, ctx: MesosContext, isAsked = false):
 function whyNothing(m: MasterState, ctx: MesosContext): Sentence {
   const hold = holdWords(m, ctx)
   if (hold !== undefined) return hold
-  const kept = Object.keys(m.registry.quotas).length > 0 ? ' outside the quotas' : ''
+  const kept = Object.keys(m.registry.quotas).length > 0 ? ' that are not reserved by a quota' : ''
   if (activeAgents(m).some(([, { free }]) => usable(free)))
     return say`${theMaster(ctx.self)} makes no offer in this round, because no framework currently wants the free resources${kept}`
   const holders = [...new Set(m.offers.map(({ framework }) => framework))]
@@ -195,7 +195,7 @@ function whyNext(module: AllocationModule, precedence: Precedence | undefined): 
   if (by === 'figure')
     return `, which has ${module.criterion}${isWeighted ? ' per unit of weight' : ''} (${module.words(first.figure)} vs. ${second.name}’s ${module.words(second.figure)})`
   const tie = `, which ties with ${second.name} at ${module.words(first.figure)}`
-  return by === 'allocations' ? `${tie} but has had fewer offers` : `${tie} but is first by name`
+  return by === 'allocations' ? `${tie} but has had fewer offers` : `${tie} but comes first alphabetically`
 }
 
 /** Why those before it in turn get nothing: ", because MPI wants no offers". */
@@ -203,7 +203,7 @@ function whyOthersNot(passed: readonly PassedOver[]): string {
   const of = (because: PassedOver['because']) =>
     passed.filter((one) => one.because === because).map(({ framework }) => framework)
   const [silent, sated, full, last] = [of('suppressed'), of('filtered'), of('quota'), of('kept')]
-  const wants = silent.length === 1 ? 'has suppressed offers' : 'have suppressed offers'
+  const wants = silent.length === 1 ? 'does not want offers' : 'do not want offers'
   const has = sated.length === 1 ? 'has declined the free resources' : 'have declined the free resources'
   const may = full.length === 1 ? 'has reached its quota limit' : 'have reached their quota limits'
   const reasons = [
@@ -260,7 +260,7 @@ export function withdraw(m: MasterState, offer: OpenOffer, ctx: MesosContext): v
 export function rescind(m: MasterState, offer: OpenOffer, ctx: MesosContext): void {
   withdraw(m, offer, ctx)
   ctx.send(offer.framework, { kind: 'rescind', offer: offer.id, again: false })
-  ctx.explain?.({ sends: say`rescinds its offer to ${node(offer.framework)}` })
+  ctx.explain?.({ sends: say`withdraws its offer to ${node(offer.framework)}` })
 }
 
 /** Does not offer these resources to the framework again for a while. Each refusal has a filter of its own. */
@@ -302,8 +302,8 @@ export function filterEnds(m: MasterState, framework: string, filter: number, ct
     value: framework,
     says:
       open.length === 0
-        ? say`${theMaster(ctx.self)} removes one of ${node(framework)}’s filters, which has expired. This makes no further agent available to ${node(framework)}`
-        : say`${theMaster(ctx.self)} removes ${node(framework)}’s expired filter, so the ${open.length === 1 ? `resources that ${framework} declined on agent ${open[0]}` : `resources that ${framework} declined on ${open.length} agents`} are no longer blocked`,
+        ? say`${theMaster(ctx.self)} removes an expired filter (a temporary block on offers) for ${node(framework)}, but still cannot offer it any more agents`
+        : say`${theMaster(ctx.self)} has waited long enough and may again offer ${node(framework)} the resources that ${framework} declined on ${open.length === 1 ? `agent ${open[0]}` : `${open.length} agents`}`,
     ...(isIdle ? { routine: true as const } : {}),
   })
 }

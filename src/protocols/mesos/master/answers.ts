@@ -43,7 +43,7 @@ export function accept(
     says:
       launched.length === 0
         ? refused.length > 0 && !isLocking(m)
-          ? say`${theMaster(ctx.self)} rejects ${node(framework)}’s commit, because the resources are no longer free`
+          ? say`${theMaster(ctx.self)} rejects ${node(framework)}’s tasks, because the chosen resources are no longer free`
           : say`${theMaster(ctx.self)} frees the offered resources, because ${node(framework)} launched no tasks`
         : say`${theMaster(ctx.self)} allocates ${change(words(sum(launched)))} to ${node(framework)}${aside(m, framework, launched, rest)}`,
     ...(launched.length > 0
@@ -217,7 +217,7 @@ export function offerTimesOut(m: MasterState, id: number, ctx: MesosContext): vo
   ctx.announce?.({
     line: 'rescind.back',
     value: framework,
-    says: say`${theMaster(ctx.self)} ${change('rescinds the offer')}, because ${node(framework)} did not answer in time`,
+    says: say`${theMaster(ctx.self)} ${change('withdraws the offer')}, because ${node(framework)} did not answer in time`,
     sends: say`notifies ${node(framework)}`,
     milestone: milestones.rescindOffer(framework),
   })
@@ -231,7 +231,7 @@ export function suppressed(m: MasterState, framework: string, wishes: number, ct
   ctx.announce?.({
     line: 'suppress.note',
     value: framework,
-    says: say`${theMaster(ctx.self)} ${change('stops making offers')} to ${node(framework)}, because ${node(framework)} has suppressed them`,
+    says: say`${theMaster(ctx.self)} ${change('stops making offers')} to ${node(framework)}, because ${node(framework)} asked it to stop`,
     routine: true,
   })
 }
@@ -254,7 +254,7 @@ export function revived(m: MasterState, framework: string, wishes: number, ctx: 
 
 function knowsWish(framework: string, ctx: MesosContext): void {
   ctx.announce?.({
-    says: say`${theMaster(ctx.self)} ignores the request, because a later message or the registration of ${node(framework)} overrides it`,
+    says: say`${theMaster(ctx.self)} ignores an outdated request from ${node(framework)}, because it already has newer information from that framework`,
     routine: true,
   })
 }

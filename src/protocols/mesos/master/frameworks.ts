@@ -163,7 +163,7 @@ function disconnect(m: MasterState, framework: string, entry: FrameworkEntry, ct
   ctx.announce?.({
     line: 'watch.away',
     value: framework,
-    says: say`${theMaster(ctx.self)} ${change(open.length > 0 ? 'rescinds its offer' : 'stops making offers')} to ${node(framework)}, because ${node(framework)} no longer answers heartbeats`,
+    says: say`${theMaster(ctx.self)} ${change(open.length > 0 ? 'withdraws its offer' : 'stops making offers')} to ${node(framework)}, because ${node(framework)} no longer answers heartbeats`,
     milestone: milestones.disconnect(framework),
   })
   somethingChanged(m, ctx)
@@ -172,7 +172,7 @@ function disconnect(m: MasterState, framework: string, entry: FrameworkEntry, ct
 /** The time that a framework's tasks go on without it is over. */
 export function failoverEnds(m: MasterState, framework: string, ctx: MesosContext): void {
   const seconds = ((m.frameworks[framework] as FrameworkEntry).failover_us as number) / 1e6
-  removeFramework(m, framework, say`because its failover timeout of ${seconds} s has expired`, ctx)
+  removeFramework(m, framework, say`because the framework did not reconnect within ${seconds} s`, ctx)
 }
 
 /** A framework lives, and says what it wants and what it believes to run: lost wishes and lost tasks come to light. */

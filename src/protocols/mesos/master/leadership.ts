@@ -68,7 +68,7 @@ export function lead(m: MasterState, ctx: MesosContext): void {
   startTimers(m, ctx)
   ctx.announce?.({
     line: 'lead.ask',
-    says: say`${theMaster(ctx.self)} ${change('becomes the leader')}. Its registry lists the agents, but not their tasks`,
+    says: say`${theMaster(ctx.self)} ${change('becomes the leader')}. It has a list of the agents, but not of their tasks`,
     sends: say`asks all agents and frameworks to register again`,
     milestone: milestones.becomeLeader(ctx.self),
   })
@@ -104,7 +104,7 @@ export function session(m: MasterState, ctx: MesosContext): void {
         ctx.send(other, { kind: 'registry', epoch: m.epoch, registry: copyOf(m.registry) })
     }
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} sends its registry to the standby masters, which shows that it is still the leader`,
+      says: say`${theMaster(ctx.self)} sends its list of agents to the standby masters. This tells them that the leader is still alive`,
       routine: true,
     })
     return
@@ -114,7 +114,7 @@ export function session(m: MasterState, ctx: MesosContext): void {
   const place = m.masters.indexOf(String(ctx.self)) || m.masters.length
   if (m.missed >= SESSION * place && m.epoch < MAX_LEADERS) return lead(m, ctx)
   ctx.announce?.({
-    says: say`${theMaster(ctx.self)} checks whether it should take over, and remains a standby`,
+    says: say`${theMaster(ctx.self)} checks whether it should replace the leader, and decides to remain a standby`,
     routine: true,
   })
 }
@@ -145,7 +145,7 @@ export function hearLeader(
     stepsDown
       ? { says: say`${theMaster(ctx.self)} learns of a newer leader and ${change('becomes a standby')}` }
       : {
-          says: say`${theMaster(ctx.self)} receives the leader’s registry, so it knows that the leader is alive`,
+          says: say`${theMaster(ctx.self)} receives the list of agents from the leader, so it knows that the leader is alive`,
           routine: true,
         },
   )
