@@ -18,12 +18,13 @@ const AGAINST_FAILED: Against = {
 const FORMULAS: readonly Formula[] = [
   {
     name: 'at least one successor is alive',
-    source: 'Stoica et al. 2003, section IV-E.3: 1 − p^r for one node, with r = 8',
+    source:
+      'Stoica et al. 2003, section IV-E.3: the probability that at least one of a node’s r = 8 successors is alive, 1 − p^r',
     at: (p) => 1 - p ** SUCCESSORS,
   },
   {
     name: 'the zone’s owner is alive',
-    source: '1 − p, the upper bound for CAN before any takeover',
+    source: 'Until zones are taken over, at most the fraction 1 − p of CAN’s lookups can succeed',
     at: (p) => 1 - p,
   },
 ]
@@ -37,7 +38,7 @@ export const failures: Experiment = {
   figures: {
     ...ofEach({
       Right: 'Fraction of lookups that return the live node responsible for the key.',
-      Hops: 'Mean hops of completed lookups, including the last hop; 0 if no lookup completed.',
+      Hops: 'Mean number of hops per completed lookup, including the last hop. The value is 0 if no lookup completed.',
       Timeouts: 'Mean number of messages per lookup that go to crashed nodes.',
       Messages: 'Mean number of messages per lookup, including acknowledgments and replies.',
     }),
@@ -54,7 +55,12 @@ export const failures: Experiment = {
         min: 0,
         max: 0.9,
       },
-      count('lookups', 'Number of lookups, each from a random live node for a random key.', 500, 100_000),
+      count(
+        'lookups',
+        'Number of lookups. Each one starts at a random live node and looks for a random key.',
+        500,
+        100_000,
+      ),
     ],
     SUCCESSORS,
   ),

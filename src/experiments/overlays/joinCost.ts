@@ -9,7 +9,7 @@ const FORMULAS: readonly Formula[] = [
   {
     name: 'Chord: (log2 N)²',
     overlays: ['chord'],
-    source: 'Stoica et al. 2001: O(log² N) messages, plotted with a constant factor of 1',
+    source: 'Stoica et al. 2001: a join takes O(log² N) messages. The curve shows exactly (log2 N)²',
     at: (n) => Math.log2(n) ** 2,
   },
   {
@@ -29,18 +29,20 @@ export const joinCost: Experiment = {
   figures: {
     ...ofEach({ Nodes: 'Mean number of existing nodes that receive a message.' }),
     chordMessages:
-      'Mean messages to join, to stabilize the new node and its predecessor, and to fill its finger table. Updates of other finger tables are not counted.',
-    canMessages: 'Mean messages to route to the new node’s point, split the zone and update the neighbors.',
+      'Mean number of messages per join, including stabilization and filling the new node’s finger table. Updates to the finger tables of other nodes are not counted.',
+    canMessages:
+      'Mean number of messages per join. They find the new node’s zone, split it and update the neighbors.',
     pastryMessages:
-      'Mean messages to route to the new ID, copy the tables along the path and announce the new node.',
+      'Mean number of messages per join. They travel to the new ID, copy the tables along the path and announce the new node.',
     tapestryMessages:
-      'Mean messages to route to the surrogate, multicast and fill the new table. The search for nearby nodes is not simulated.',
-    kademliaMessages: 'Mean messages for the new node to look up its own ID and refresh its buckets.',
+      'Mean number of messages per join. They travel to the new ID, announce the new node and fill its table. Tapestry’s search for physically close nodes is not simulated.',
+    kademliaMessages:
+      'Mean number of messages per join. The new node looks up its own ID and then fills its buckets.',
   },
   parameters: parametersWith([
     count(
       'joins',
-      'Number of joins. Each new node joins the same N nodes through a random member.',
+      'Number of joins to measure. Each join starts from the same network of N nodes and contacts a random member.',
       20,
       1000,
     ),

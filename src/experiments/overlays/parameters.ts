@@ -27,7 +27,7 @@ export function parametersWith(own: readonly Parameter[], successors = 1): Param
       kind: 'choice',
       name: 'placement',
       meaning:
-        'How node IDs are chosen: by hashing “node 0”, “node 1”, …; at random; or evenly spaced, which gives CAN equal zones if the number of nodes is a power of 2.',
+        'How node IDs are chosen: by hashing the node names, at random, or evenly spaced. Even spacing gives CAN equal zones if the number of nodes is a power of 2.',
       default: 'hash',
       options: ['hash', 'random', 'even'],
     },
@@ -35,7 +35,7 @@ export function parametersWith(own: readonly Parameter[], successors = 1): Param
       kind: 'choice',
       name: 'tables',
       meaning:
-        'How routing tables are built: computed from the list of nodes, or by simulating every join (in Chord, with stabilization).',
+        'How the routing tables are built: either computed directly from the list of nodes, or filled by simulating every join.',
       default: 'computed',
       options: ['computed', 'joined'],
     },

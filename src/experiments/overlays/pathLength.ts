@@ -31,7 +31,7 @@ const FORMULAS: readonly Formula[] = [
     name: `Tapestry: at most ${DEFAULT_DIGIT_COUNT}`,
     overlays: ['tapestry'],
     source:
-      'Zhao et al. 2004, section III: an upper bound of one hop per digit (log4 of the namespace size 2^32), for any number of nodes',
+      'Zhao et al. 2004, section III: a route takes at most one hop per digit, for any number of nodes. A 32-bit ID has 16 digits in base 4',
     at: () => DEFAULT_DIGIT_COUNT,
   },
   {
@@ -50,12 +50,17 @@ export const pathLength: Experiment = {
     'Runs the same lookups on the same nodes in each DHT and counts the hops to the responsible node, including the last hop.',
   figures: {
     ...ofEach({ Hops: 'Mean number of hops to the responsible node.' }),
-    chordForwardings: 'Mean hops without the last hop, as the experiment chord/path-length counts them.',
-    kademliaHops:
-      'Mean number of hops to the closest node. Each hop is a round trip that finds the next node.',
+    chordForwardings:
+      'Mean number of hops, not counting the last hop. The experiment chord/path-length counts hops in this way.',
+    kademliaHops: 'Mean number of hops to the closest node. In Kademlia, one hop is a query and its reply.',
   },
   parameters: parametersWith([
-    count('lookups', 'Number of lookups, each from a random node for a random key.', 1000, 100_000),
+    count(
+      'lookups',
+      'Number of lookups. Each one starts at a random node and looks for a random key.',
+      1000,
+      100_000,
+    ),
   ]),
   charts: [
     chartOfFive('Hops per lookup', { label: 'Hops', scale: 'linear', from: 0 }, 'Fraction of lookups'),

@@ -8,13 +8,14 @@ const FORMULAS: readonly Formula[] = [
   {
     name: 'Chord: log2 N',
     overlays: ['chord'],
-    source: 'Stoica et al. 2003: O(log N) distinct fingers, plotted with a constant factor of 1',
+    source: 'Stoica et al. 2003: a node has O(log N) different fingers. The curve shows exactly log2 N',
     at: Math.log2,
   },
   {
     name: 'CAN: 2d',
     overlays: ['can'],
-    source: 'Ratnasamy et al. 2001, section 2.1: for equal zones, with d = 2',
+    source:
+      'Ratnasamy et al. 2001, section 2.1: with equal zones in d dimensions, a node has 2d neighbors. Here d = 2',
     at: () => 4,
   },
   {
@@ -28,7 +29,7 @@ const FORMULAS: readonly Formula[] = [
     name: `Tapestry: at most ${12 * DEFAULT_DIGIT_COUNT}`,
     overlays: ['tapestry'],
     source:
-      'Zhao et al. 2004, section III: an upper bound of c × β entries per level and one level per digit (log4 of the namespace size 2^32), with c = 3, β = 4',
+      'Zhao et al. 2004, section III: a table has one row for each of the 16 digits of an ID. A row has 4 entries of at most 3 nodes each',
     at: () => 12 * DEFAULT_DIGIT_COUNT,
   },
   {
@@ -44,14 +45,15 @@ export const state: Experiment = {
   name: 'overlays/state',
   title: 'Routing table size',
   summary:
-    'Counts the distinct other nodes in each node’s routing tables. A node that appears in several entries counts once.',
+    'Counts how many other nodes each node has in its routing tables. A node that appears in several entries is counted once.',
   figures: {
     ...ofEach({ Most: 'Largest number of entries at any node.' }),
     chordEntries: 'Mean entries per node: fingers, successors and the predecessor.',
     canEntries: 'Mean neighbors per node, not counting neighbors of neighbors.',
     pastryEntries: 'Mean entries per node: routing table and leaf set.',
     tapestryEntries: 'Mean routing table entries per node, including backups.',
-    kademliaEntries: 'Mean contacts per node in all buckets, not counting the replacement cache.',
+    kademliaEntries:
+      'Mean number of contacts in all buckets of a node. Spare contacts, which wait for a free place in a bucket, are not counted.',
   },
   parameters: parametersWith([]),
   charts: [chartOfFive('Entries per node', { label: 'Entries', scale: 'log2' }, 'Fraction of nodes')],

@@ -40,7 +40,7 @@ export function OverlayTables({
         caption={
           shown.length === ids.length
             ? 'All nodes'
-            : `${shown.length} of ${ids.length.toLocaleString('en')} nodes: the nodes in this step and the next nodes by ID`
+            : `${shown.length} of the ${ids.length.toLocaleString('en')} nodes: those involved in this step, and those that follow them in ID order`
         }
         titles={['Node', 'Status', whereabouts(subject, own).label, 'Known nodes', 'Stored keys']}
         rows={shown.map((id) => {

@@ -24,7 +24,8 @@ export const overlaySigns: readonly Sign[] = [
       <rect key={i} className={look} x={2 + 21 * i} y={5} width={18} height={22} />
     )),
     name: 'Zones',
-    means: 'Gray: a neighbor’s zone. Dashed: given to a joining node. Hatched: no live owner.',
+    means:
+      'A gray zone belongs to a neighbor. A dashed zone goes to a joining node. A hatched zone has no live owner.',
   },
   {
     drawing: <Hops hops={[{ number: 2, path: 'M3 16H60', at: { x: 28, y: 16 } }]} />,
@@ -49,7 +50,7 @@ export const overlaySigns: readonly Sign[] = [
   {
     drawing: digits('difference', 1, 7, 4),
     name: 'Bits',
-    means: 'Filled bits differ from the key. Read as a number, they are the XOR distance.',
+    means: 'Filled bits differ from the key. Together they form a binary number: the XOR distance.',
   },
   {
     drawing: (
@@ -59,6 +60,7 @@ export const overlaySigns: readonly Sign[] = [
       </>
     ),
     name: 'Diamonds',
-    means: 'Filled: a key, or a node that stores it. Hollow: a node with a pointer to the key.',
+    means:
+      'A filled diamond marks a key or a node that stores it. A hollow diamond marks a node with a pointer to the key.',
   },
 ]

@@ -29,8 +29,15 @@ export function StackParameters() {
       count,
     ],
     ['N', 'Number of replicas that store each word count', 'quorum', 'n', quorum.n, Math.min(7, count)],
-    ['W', 'Write quorum: acknowledgments that a write waits for', 'quorum', 'w', quorum.w, quorum.n],
-    ['R', 'Read quorum: replies that a read waits for', 'quorum', 'r', quorum.r, quorum.n],
+    [
+      'W',
+      'Write quorum: the number of replicas that must acknowledge a write',
+      'quorum',
+      'w',
+      quorum.w,
+      quorum.n,
+    ],
+    ['R', 'Read quorum: the number of replicas that must reply to a read', 'quorum', 'r', quorum.r, quorum.n],
   ] as const
   const clocks = [
     ['Worker timeout', 'mapreduce', 'timeout_s', mapreduce.timeout_s, [6, 10, 20, 30]],
@@ -70,7 +77,7 @@ export function StackParameters() {
     >
       <Stepper
         label="Machines"
-        title="Number of machines. Machines that the scenario’s actions use cannot be removed"
+        title="Number of machines. You cannot remove a machine that an action in this scenario refers to"
         value={count}
         min={fewestMachines(scenario)}
         max={8}

@@ -25,7 +25,7 @@ export function nodeActions(node: Address, picture: Picture): MenuItem[] {
       isUp(frame, name)
         ? {
             label: `Crash ${name}`,
-            hint: 'Stops this machine’s node in every layer',
+            hint: 'Stops everything that runs on this machine, in all layers',
             run: () => switchMachine('crash', name),
           }
         : {

@@ -24,12 +24,12 @@ export const stackSigns: readonly Sign[] = [
   {
     drawing: <Tile box={{ x: 20, y: 3, width: 24, height: 26 }} tone="read" wordings={['1']} />,
     name: 'Block',
-    means: 'A replica of an HDFS block. It is filled when the current map task reads it.',
+    means: 'A replica of an HDFS block. The box is filled in when the current map task reads this replica.',
   },
   {
     drawing: tile('held', 'rose 4', 5),
     name: 'Word count',
-    means: 'A word and its count. It is filled when this replica has answered the current request.',
+    means: 'A word and its count. The box is filled in when this replica has answered the current request.',
   },
   {
     drawing: tile('due', 'rose', 5),
@@ -39,6 +39,6 @@ export const stackSigns: readonly Sign[] = [
   {
     drawing: tile('again', 'm0', 12),
     name: 'Restored',
-    means: 'A task or replica that replaces one lost in a crash.',
+    means: 'A new task or replica. It replaces one that was lost in a crash.',
   },
 ]

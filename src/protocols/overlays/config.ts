@@ -41,7 +41,7 @@ export const overlayConfigSchema = fields({
   ),
   digitBits: v.optional(
     about(
-      'Pastry and Tapestry: b, the number of bits per digit. "bits" must be a multiple of it.',
+      'Pastry and Tapestry: b, the number of bits per digit. The field "bits" must be a multiple of this number.',
       integer(1, 4),
     ),
     2,

@@ -185,7 +185,7 @@ export function forward<S extends Peer>(
       endWait(n, message.request, ctx)
       return ctx.announce?.({
         line: 'route.forward',
-        says: say`${me(ctx)} receives an acknowledgment: node ${node(from)} has received the request`,
+        says: say`${me(ctx)} receives an acknowledgment from node ${node(from)}, so it knows that the request has arrived`,
         routine: true,
       })
     case 'answer':

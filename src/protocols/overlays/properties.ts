@@ -28,7 +28,7 @@ const OF_TABLES: readonly (Property & { readonly name: TableProperty })[] = [
     name: 'NeighboursAgree',
     label: 'Neighbor lists are correct',
     meaning:
-      'Every node lists exactly the live nodes whose zones border its own, and knows their current zones.',
+      'The neighbor list of every node contains exactly the live nodes whose zones touch its own zone, with up-to-date zone borders.',
     kind: 'eventually',
     restored: milestones.neighborsRepaired(),
   },
@@ -44,28 +44,28 @@ const OF_TABLES: readonly (Property & { readonly name: TableProperty })[] = [
     name: 'NoFalseHoles',
     label: 'No table entry is missing',
     meaning:
-      'A routing table entry has no live node only if no live node has that entry’s prefix (Zhao et al. 2004, section III).',
+      'If any live node has the prefix of a routing table entry, that entry contains a live node (Zhao et al. 2004, section III).',
     kind: 'eventually',
     restored: milestones.tablesRepaired(),
   },
   {
     name: 'OneRoot',
     label: 'Each object has one root',
-    meaning: 'Routing toward an object’s ID ends at the same root node, wherever it starts.',
+    meaning: 'All routes toward an object’s ID end at the same node, the root, no matter where they start.',
     kind: 'eventually',
   },
   {
     name: 'BucketsInRange',
     label: 'Contacts are in the right bucket',
     meaning:
-      'Bucket i holds only contacts at an XOR distance of at least 2^i and less than 2^(i+1), and at most k of them unless it is in the nearest subtree (Maymounkov and Mazières 2002, sections 2.2 and 2.4).',
+      'Every contact in bucket i has an XOR distance of at least 2^i and less than 2^(i+1). A bucket holds at most k contacts, except for the buckets closest to the node’s own ID (Maymounkov and Mazières 2002, sections 2.2 and 2.4).',
     kind: 'always',
   },
   {
     name: 'BucketsCover',
     label: 'Buckets cover all ranges',
     meaning:
-      'Every bucket has a live contact if its ID range contains a live node, so a lookup can always get one bit closer to the key.',
+      'If the ID range of a bucket contains a live node, the bucket has a live contact. A lookup can then always get one bit closer to the key.',
     kind: 'eventually',
     restored: milestones.bucketsRepaired(),
   },
@@ -73,7 +73,7 @@ const OF_TABLES: readonly (Property & { readonly name: TableProperty })[] = [
     name: 'NearestSubtreeKnown',
     label: 'Nearest subtree is known',
     meaning:
-      'Every node knows all live nodes in the smallest subtree around it that has at least k nodes (Maymounkov and Mazières 2002, section 2.4).',
+      'Every node knows all live nodes in its nearest subtree. This is the smallest part of the ID tree around the node with at least k nodes (Maymounkov and Mazières 2002, section 2.4).',
     kind: 'eventually',
   },
 ]
@@ -105,7 +105,8 @@ const PROPERTIES: readonly Judged[] = [
     name: 'KeysAtOwners',
     offenderNoun: 'key',
     label: 'Keys are at their owners',
-    meaning: 'For every key stored on a live node, the responsible node has the key or a pointer to it.',
+    meaning:
+      'If a key exists on any live node, the node responsible for that key has the key or a pointer to it.',
     kind: 'eventually',
     against: (census) => (census.stored.hasKeys ? new Set(census.stored.strays) : vacuous('no keys')),
   },
@@ -126,7 +127,7 @@ const PROPERTIES: readonly Judged[] = [
     offenderNoun: 'key',
     label: 'No key is lost',
     meaning:
-      'Every stored key is still on a live node; repair cannot restore a key that only crashed nodes have.',
+      'Every stored key is still on at least one live node. If all nodes with a key crash, repair cannot restore it.',
     kind: 'eventually',
     against: ({ stored: { hasKeys, missed } }) =>
       hasKeys || missed.length > 0 ? new Set(missed) : vacuous('no keys'),
@@ -135,7 +136,7 @@ const PROPERTIES: readonly Judged[] = [
     name: 'AnswersRight',
     label: 'Lookups are correct',
     meaning:
-      'Every lookup returns the live node that is responsible for the key when the reply arrives; in Tapestry and Kademlia, a read may end at any replica.',
+      'Every lookup returns the live node that is responsible for the key at the time of the reply. In Tapestry and Kademlia, a read may return any replica.',
     kind: 'always',
     isViolationPermanent: true,
     against({ world: { operations } }) {

@@ -30,7 +30,7 @@ export const silence = (of: Id, ctx: PeerContext): Sentence =>
 export function tellLate(from: Id, line: string, ctx: PeerContext): void {
   ctx.announce?.({
     line,
-    says: say`${me(ctx)} ignores the reply from node ${node(from)}, because it is no longer waiting for it`,
+    says: say`${me(ctx)} ignores the reply from node ${node(from)}, because the reply is no longer needed`,
     routine: true,
   })
 }

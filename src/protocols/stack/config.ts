@@ -21,12 +21,18 @@ export const stackConfigSchema = fields({
     'The machines w1, w2, …. Each runs a MapReduce worker, a datanode, a Mesos agent, a Chord node and a replica of the store.',
     fields({
       count: about('Number of machines.', integer(4, 8)),
-      cpus: v.optional(about('CPUs per machine. A map or reduce task uses 2.', integer(2, 16)), 4),
-      mem_gb: v.optional(about('Memory per machine, in GB. A map or reduce task uses 4.', integer(4, 64)), 8),
+      cpus: v.optional(
+        about('Number of CPUs per machine. Each map or reduce task uses 2 CPUs.', integer(2, 16)),
+        4,
+      ),
+      mem_gb: v.optional(
+        about('Memory per machine, in GB. Each map or reduce task uses 4 GB.', integer(4, 64)),
+        8,
+      ),
     }),
   ),
   parts: about(
-    'The settings of each system, with the same fields as in its own lab. The nodes are derived from the machines.',
+    'The settings of each system, with the same fields as in its own lab. You do not list nodes here, because each machine runs one node of every system.',
     fields({
       mapreduce: about(
         'Settings of the MapReduce job and HDFS.',
@@ -41,17 +47,17 @@ export const stackConfigSchema = fields({
             'costs',
           ]),
           heartbeat_s: seconds(
-            'Interval between the jobtracker’s pings, and between a datanode’s heartbeats, in seconds.',
+            'How often the jobtracker pings the workers, in seconds. Datanodes send their heartbeats at the same interval.',
             3,
             5,
           ),
           timeout_s: seconds(
-            'Seconds without a reply after which the jobtracker marks a worker dead.',
+            'If a worker does not reply for this many seconds, the jobtracker marks it dead.',
             10,
             30,
           ),
           datanode_timeout_s: seconds(
-            'Seconds without a heartbeat after which the namenode marks a datanode dead and re-replicates its blocks.',
+            'If a datanode sends no heartbeat for this many seconds, the namenode marks it dead and re-replicates its blocks.',
             30,
             60,
           ),
@@ -72,7 +78,7 @@ export const stackConfigSchema = fields({
         'Settings of the Chord ring, which decides where each result is stored.',
         fields({
           stabilize_s: seconds(
-            'Interval between stabilization rounds, and between replica synchronizations, in seconds.',
+            'How often each Chord node runs stabilization, in seconds. Replicas send their keys to their successors at the same interval.',
             3,
             10,
           ),

@@ -10,6 +10,6 @@ export const fieldLabels: Readonly<Record<string, string>> = {
   errands: 'queued requests',
   postponed: 'postponed writes',
   lookupTimer: 'lookup timer',
-  entry: 'entry node of lookups',
+  entry: 'node where lookups start',
   neighbours: 'neighbors',
 }

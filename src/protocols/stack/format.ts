@@ -61,13 +61,7 @@ function partFaults(config: StackConfig): Fault[] {
 
 const keyFaults = (path: string, word: string): Fault[] =>
   word in Object.prototype
-    ? [
-        fault(
-          path,
-          'a word that is not a built-in JavaScript property name, because words are used as keys',
-          word,
-        ),
-      ]
+    ? [fault(path, 'a different word, because JavaScript reserves this one as a property name', word)]
     : []
 const atMost = (path: string, what: keyof typeof MOST, count: number): Fault[] =>
   count > MOST[what] ? [fault(path, `at most ${MOST[what]} ${what}`, count)] : []

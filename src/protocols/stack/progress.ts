@@ -43,7 +43,7 @@ export function stuck(world: World<unknown>): Stuck[] {
   if (down.length === 0)
     return [
       {
-        says: say`“${label}” does not hold yet`,
+        says: say`The invariant “${label}” does not hold yet`,
         remedy: { label: 'Wait 60 s', actions: [{ do: 'advance', seconds: 60 }] },
       },
     ]

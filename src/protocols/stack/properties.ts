@@ -78,7 +78,7 @@ export const stackProperties = propertySuite(
       label: 'Every count is on N replicas',
       kind: 'eventually',
       meaning:
-        'The correct count of every word is stored on the machine responsible for it and on the next N − 1 live machines of the ring.',
+        'The correct count of every word is stored on N machines: the machine responsible for the word, and the next N − 1 live machines on the ring.',
       check(world) {
         const put = wordsPut(world)
         if (put.size === 0 && jobIn(world).client.phase !== 'done') return undecided('no results yet')

@@ -81,7 +81,9 @@ export const stack: LabProtocol<unknown, Envelope, unknown, unknown> = {
   exploring: () => ({
     allows: (action) => action.do !== 'crash',
     timing: (timer) => (['mapped', 'worked'].includes(Object(timer).kind) ? 'work' : 'periodic'),
-    rules: ['Timeouts and additional crashes are not explored here. Check them in each layer’s own lab.'],
+    rules: [
+      'The model checker does not try timeouts or additional crashes here. To check them, open each layer in its own lab.',
+    ],
   }),
   label: ({ part, body, isHandover }) =>
     isHandover ? handoverLabel(body as Handover) : PROTOCOLS[part as PartName].label(body),

@@ -127,7 +127,7 @@ export function storeClient(quorum: Quorum, machineOf: (id: Id) => string): AnyR
       c.lookupTimer = null
       c.entry = (c.entry + 1) % quorum.nodes.length
       ctx.explain?.({
-        says: say`Client ${node(ctx.self)} gets no usable lookup result, so it retries through ${quorum.nodes[c.entry] as string}`,
+        says: say`Client ${node(ctx.self)} gets no usable lookup result, so it starts the lookup again at machine ${quorum.nodes[c.entry] as string}`,
       })
       return lookUp(c, ctx)
     }

@@ -5,13 +5,13 @@ import styles from './Settings.module.css'
 
 const MEANINGS = {
   Step: 'One hop, or one attempt to reach a crashed node. In Kademlia, one round of parallel queries.',
-  Hops: 'The length of the path to the responsible node, including the last hop. In Kademlia, each hop is a round trip that finds the next node.',
+  Hops: 'The length of the path to the responsible node, including the last hop. In Kademlia, one hop is a query and its reply.',
   Messages: 'All messages of the lookup, including acknowledgments and replies.',
   Entries: 'The number of other nodes in the routing tables of the start node.',
   Correct:
     'The lookup returns the live node that is responsible for the key. In CAN, the zone of a crashed node has no owner.',
-  Mean: `The average over ${MANY} lookups, which are the same for all five DHTs. The mean of the hops leaves out lookups that failed.`,
-  From: 'The start node. Names such as “node 0” and “node 1” are hashed to IDs. If no live node has that ID, the next live node starts.',
+  Mean: `The average over ${MANY} lookups, which are the same for all five DHTs. Failed lookups are not included in the mean number of hops.`,
+  From: 'The node that starts the lookup. A name such as “node 0” is hashed to an ID. If no live node has that ID, the next live node is used.',
 }
 
 /** What the figures of the columns mean. */

@@ -27,21 +27,21 @@ export const compareBeats: PageBeats = {
     {
       rest: at({}),
       claim:
-        'Five DHTs have the same 16 nodes. They treat key 40 as *a position on a ring, a point, digits or bits*.',
+        'Five DHTs have the same 16 nodes and look up key 40. Each DHT *arranges the IDs in its own way*.',
       check: all({ 'chord.key': '40', 'pastry.key': '220', 'kademlia.key': '101000' }),
       notes: 'Key 40 is the hash of “tulip”. In all five DHTs, a node knows only some of the other nodes.',
     },
     {
       rest: at({ step: 1 }),
       claim:
-        'Each DHT contacts a node that is *closer by its own metric*: clockwise distance, 2-D distance, shared prefix or XOR.',
+        'Each lookup moves to a node that is closer to the key, but *each DHT measures distance differently*.',
       check: all({ 'chord.distance': 15, 'can.distance': 13, 'pastry.distance': 1, 'kademlia.distance': 6 }),
       question: 'Will all five lookups end at the same node?',
     },
     {
       rest: at({ step: END }),
       claim:
-        'Four lookups end at node 43, but *CAN’s ends at node 12*. All are correct: each DHT has its own rule for assigning keys.',
+        'Four lookups end at node 43, but *the CAN lookup ends at node 12*. All are correct: each DHT assigns keys by its own rule.',
       check: all({
         'chord.owner': 43,
         'pastry.owner': 43,
@@ -55,7 +55,7 @@ export const compareBeats: PageBeats = {
     {
       rest: at({ nodes: 1000, key: 'rose', step: END }),
       claim:
-        'With 1,000 nodes, CAN averages 5 neighbors and *13 hops*, while Kademlia averages 63 contacts and *2 hops*.',
+        'With 1,000 nodes, a lookup takes about *13 hops* in CAN and *2 hops* in Kademlia, where each node knows many more nodes.',
       check: all({
         'can.mean.entries': 5,
         'can.mean.hops': 13,
@@ -63,15 +63,15 @@ export const compareBeats: PageBeats = {
         'kademlia.mean.hops': 2,
       }),
       notes:
-        'Larger routing tables give shorter paths. However, each Kademlia hop is a round trip to several nodes, so compare the message counts too.',
+        'On average, a CAN node knows 5 nodes and a Kademlia node knows 63. Larger routing tables give shorter paths. However, Kademlia queries several nodes per hop, so compare the message counts too.',
     },
     {
       rest: at({ nodes: 1000, fail: 50, key: 'rose', step: END }),
       claim:
-        'Half of the nodes crash. Before any repair, *98%* of Chord’s lookups are correct, but only *3%* in CAN, which has few neighbors.',
+        'Half of the nodes crash. Before any repair, *98%* of the lookups are correct in Chord, but only *3%* in CAN.',
       check: all({ 'chord.mean.right': 98, 'can.mean.right': 3 }),
       notes:
-        'About half of CAN’s space has no owner until a takeover, and greedy routes to the other half run into dead ends. The paper’s remedies (expanding ring search and multiple realities) are not used for these lookups.',
+        'About half of CAN’s space now has no owner. Most lookups for the other half also fail, because a CAN node has few neighbors and often none that is alive and closer to the key. The CAN paper describes remedies, but these lookups do not use them.',
     },
   ],
   async facts(rest) {

@@ -71,7 +71,7 @@ export function hear(n: CanState, from: Id, view: View, ctx: PeerContext): boole
   const abuts = n.neighbours.includes(latest)
   const isNews = known === undefined ? abuts : !sameZones(known.zones, latest.zones)
   const news =
-    known === undefined ? 'adds a neighbor:' : abuts ? 'records the new zones of' : 'no longer borders'
+    known === undefined ? 'gets a new neighbor,' : abuts ? 'records the new zones of' : 'no longer borders'
   ctx.explain?.({
     line: 'update.neighbour',
     value: `${from}`,

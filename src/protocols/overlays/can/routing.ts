@@ -45,7 +45,7 @@ export function towardsPoint(n: CanState, { errand, dead, path }: Query, ctx: Pe
     ctx.explain({
       line: 'route.nearest',
       value: 'none',
-      says: say`${me(ctx)} has no neighbor left that leads toward ${target}`,
+      says: say`${me(ctx)} has no more neighbors to try on the way to ${target}`,
     })
   else
     ctx.explain({

@@ -40,7 +40,7 @@ function explainNewContact(
   ctx.explain?.({
     line: 'seen.append',
     value: bucket,
-    says: exceedsK ? say`${takes} (the nearest subtree may exceed k = ${n.rules.k})` : takes,
+    says: exceedsK ? say`${takes}, which may exceed k = ${n.rules.k} for very close nodes` : takes,
   })
   if (exceedsK) ctx.explain?.({ line: 'seen.relax', value: bucket })
   const dropped = before.flatMap((ids, j) => ids.filter((id) => !n.buckets[j]?.includes(id)))
@@ -125,7 +125,7 @@ function answered(
     const why =
       waiting?.for === 'find' && waiting.read !== undefined
         ? `it has already read the value ${waiting.read}`
-        : 'it no longer needs it'
+        : 'the reply is no longer needed'
     ctx.explain?.({
       line: 'lookup.return',
       says: say`${me(ctx)} ignores the reply from node ${node(from)}, because ${why}`,
@@ -166,7 +166,7 @@ function shareKeys(n: KademliaState, newcomer: Id, ctx: PeerContext): void {
   if (shared.length > 0)
     ctx.explain?.({
       line: 'seen.keys',
-      sends: say`replicates ${keysInWords(shared)} to node ${node(newcomer)}`,
+      sends: say`sends replicas of ${keysInWords(shared)} to node ${node(newcomer)}`,
     })
 }
 
@@ -180,8 +180,8 @@ export function kademliaTimedOut(n: KademliaState, waiting: Waiting, ctx: PeerCo
   if (evicts) evict(n, idOf(ctx), to)
   const deed =
     spare === undefined
-      ? say`${change(`evicts it from bucket ${i}`)}`
-      : say`${change('replaces it')} with node ${node(spare)}`
+      ? say`${change(`removes that node from bucket ${i}`)}`
+      : say`${change('replaces that node')} with node ${node(spare)}`
   ctx.explain?.({
     line: waiting.for === 'probe' ? 'repair.forget' : 'lookup.silent',
     value: `${to}`,

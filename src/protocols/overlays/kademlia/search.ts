@@ -97,7 +97,7 @@ function advance(n: KademliaState, search: Search, ctx: PeerContext): Search | u
     ctx.explain?.({
       line: 'lookup.ask',
       value: nodesInShort(next),
-      sends: say`sends ${call(`${kind.toUpperCase()}(${errand.key})`)} to ${nodesInWords(next)}, the closest not yet queried`,
+      sends: say`sends ${call(`${kind.toUpperCase()}(${errand.key})`)} to the next closest ${next.length === 1 ? 'candidate' : 'candidates'}, ${nodesInWords(next)}`,
     })
   return keep(n, number, marked(search, next, 'asked'))
 }
@@ -120,11 +120,13 @@ export function findAnswered(
   if (ctx.explain !== undefined) {
     const best = bestOf(merged, n.rules.k)
     const nearer = idsOf(best.filter(({ via }) => via === from))
-    const news = nearer.length === 0 ? say`no closer node` : nodesInWords(nearer)
     ctx.explain({
       line: 'lookup.merge',
       value: nodesInShort(idsOf(best)),
-      says: say`${me(ctx)} learns of ${news} from node ${node(from)}`,
+      says:
+        nearer.length === 0
+          ? say`${me(ctx)} finds no closer nodes in the reply from node ${node(from)}`
+          : say`${me(ctx)} learns about ${nodesInWords(nearer)} from node ${node(from)}`,
     })
   }
   return advance(n, merged, ctx)
@@ -171,7 +173,7 @@ function storeAt(
     ctx.explain?.({
       line: 'put.send',
       value: nodesInShort(nearest),
-      sends: say`sends ${call(`STORE(${errand.key})`)} to ${nodesInWords(others)}, the closest that it found`,
+      sends: say`sends ${call(`STORE(${errand.key})`)} to ${nodesInWords(others)}, closest to the key`,
     })
   return storeEnded(n, search, keepsOne ? [idOf(ctx)] : NONE, ctx)
 }

@@ -25,7 +25,7 @@ export const pastryForwarder: Forwarder<PastryState> = {
       // Its rows fit the newcomer as far as their digits agree.
       const rows = n.table.slice(0, sharedDigits(idOf(ctx), origin, n.rules) + 1)
       ctx.send(origin, { kind: 'state', nodes: rows.flat(2) })
-      ctx.explain?.({ sends: say`sends its rows to node ${node(origin)}` })
+      ctx.explain?.({ sends: say`sends table rows to node ${node(origin)}` })
     }
     return hop
   },
@@ -51,7 +51,7 @@ function explainHop(n: PastryState, errand: Errand, { next, owner, by }: PastryH
   if (owner)
     return ctx.explain?.({
       line: 'route.deliver',
-      says: say`${me(ctx)} is the numerically closest node to ${target} that it knows`,
+      says: say`${me(ctx)} knows no node that is numerically closer to ${target}`,
     })
   const says = {
     leaves: say`${me(ctx)} finds ${target} in the range of its leaf set, where node ${node(next)} is closest`,

@@ -86,7 +86,7 @@ function endIfAnswered(n: TapestryState, newcomer: Id, ctx: PeerContext): void {
     ctx.send(newcomer, { kind: 'state', nodes: reached })
     ctx.explain?.({
       line: 'insert.ack',
-      sends: say`sends the list of reached nodes to node ${node(newcomer)}`,
+      sends: say`tells node ${node(newcomer)} which nodes the multicast reached`,
     })
   }
 }

@@ -105,6 +105,6 @@ export function takePointers(
   for (const [object, servers] of Object.entries(pointers)) point(n, Number(object), servers)
   ctx.explain?.({
     line: 'insert.pointers',
-    says: say`${me(ctx)} ${change('stores the pointers')} for ${keysInWords(Object.keys(pointers).map(Number))} that node ${node(from)} has sent`,
+    says: say`${me(ctx)} ${change('stores the pointers')} for ${keysInWords(Object.keys(pointers).map(Number))}, received from node ${node(from)}`,
   })
 }
