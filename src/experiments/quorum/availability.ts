@@ -14,7 +14,7 @@ export const availability: Experiment = {
   name: 'quorum/availability',
   title: 'Quorum availability',
   summary:
-    'The probability that at least q of n replicas are up when each is down with probability p, and the load on each replica.',
+    'How likely is it that at least q of n replicas are up, if each replica is down with probability p? The experiment also shows the load on each replica.',
   parameters: [
     count('n', 'Number of replicas.', 3, 100),
     count('q', 'Quorum size: the number of replicas that an operation needs.', 2, 100),
@@ -34,8 +34,8 @@ export const availability: Experiment = {
     simulated: 'Fraction of the trials in which at least q replicas are up.',
     unavailability: 'Probability that fewer than q replicas are up.',
     majority: 'Probability that no majority of the replicas is up.',
-    load: 'Fraction of all operations that each replica serves if they are spread evenly: q / n.',
-    tolerates: 'Number of failures tolerated: n − q.',
+    load: 'Fraction of all operations that each replica serves, q / n, if the operations are spread evenly.',
+    tolerates: 'Number of replicas that can be down while a quorum is still available: n − q.',
   },
   charts: [
     {

@@ -14,21 +14,22 @@ export const fanOut: Experiment = {
   name: 'quorum/fan-out',
   title: 'Fan-out and tail latency',
   summary:
-    'The latency of a request that must wait for all k shards. A hedged request (a second request to a slow shard) lowers it but adds load.',
+    'A request goes to k shards and must wait for the slowest one. Hedging (sending a second request when a shard is slow) lowers the latency but adds load.',
   parameters: [
     count('shards', 'Number of shards that each request queries in parallel.', 100, 1000),
     {
       kind: 'choice',
       name: 'fit',
       meaning:
-        'Latency distribution of one shard: exponential, or fitted to the reads of a production system.',
+        'Latency distribution of one shard: exponential, or based on read latencies measured in a production system.',
       default: 'exponential',
       options: SERVICES,
     },
     {
       kind: 'number',
       name: 'rate',
-      meaning: 'Response rate of one shard in 1/ms (1 / mean latency). Used only with the exponential fit.',
+      meaning:
+        'Speed of one shard: 1 divided by its mean latency in ms. Used only with the exponential distribution.',
       only: { parameter: 'fit', value: 'exponential' },
       default: 0.1,
       min: 0.001,
@@ -38,7 +39,7 @@ export const fanOut: Experiment = {
       kind: 'number',
       name: 'hedge',
       meaning:
-        'When to send a hedged request: 0.95 means after the 95th percentile of a shard’s latency, and 1 means never.',
+        'When to send a second (hedged) request to a slow shard. The value 0.95 means after the time in which 95% of a shard’s replies arrive. The value 1 means never.',
       default: 0.95,
       min: 0.01,
       max: 1,
@@ -54,10 +55,12 @@ export const fanOut: Experiment = {
     plain50_ms: 'Median latency without hedging.',
     plain99_ms: '99th percentile latency without hedging.',
     shard99_ms: '99th percentile latency of a single shard.',
-    plainSlow: 'Fraction of requests without hedging that take longer than a single shard’s 99th percentile.',
+    plainSlow:
+      'Fraction of requests that take longer than the 99th percentile latency of a single shard, when hedging is off.',
     hedgeAfter_ms: 'Delay before a hedged request is sent.',
-    extraLoad: 'Hedged requests per original request to a shard.',
-    theory_ms: 'Exact mean latency with hedging, from the maximum of k exponential delays.',
+    extraLoad:
+      'Extra load from hedging: the number of hedged requests divided by the number of original requests to shards.',
+    theory_ms: 'Mean latency with hedging, calculated exactly for k shards with exponential delays.',
   },
   charts: FAN_OUT_CHARTS,
   sweeps: FAN_OUT_SWEEPS,

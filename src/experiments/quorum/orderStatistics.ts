@@ -24,8 +24,9 @@ export const orderStatistics: Experiment = {
     SEED,
   ],
   figures: {
-    mean: 'Exact mean wait for the k-th reply, in one-way delays.',
-    simulated: 'Simulated mean wait for the k-th reply, in one-way delays.',
+    mean: 'Mean time until the k-th reply, calculated exactly. The unit is the mean one-way message delay.',
+    simulated:
+      'Mean time until the k-th reply in the simulation. The unit is the mean one-way message delay.',
   },
   charts: [
     {

@@ -29,7 +29,7 @@ const MOST_VERSIONS = 10
 const rate = (name: string, meaning: string): Parameter => ({
   kind: 'number',
   name,
-  meaning: `${meaning}, in 1/ms (1 / mean delay). Used only with the exponential fit.`,
+  meaning: `${meaning}: 1 divided by their mean delay in ms. Used only with the exponential distribution.`,
   only: { parameter: 'fit', value: 'exponential' },
   default: 0.1,
   min: 0.001,
@@ -41,21 +41,21 @@ export const pbs: Experiment = {
   name: 'quorum/pbs',
   title: 'Probabilistically bounded staleness',
   summary:
-    'The probability that a read is fresh (not stale) t ms after a write returns, and the latency of both. The WARS model has four message delays: write (W), acknowledgment (A), read (R) and response (S).',
+    'How likely is a read to see a write that returned t ms earlier? The experiment also measures latency. It uses the WARS model, named after four message delays: write, acknowledgment, read and response.',
   parameters: [
     ...sizeParameters(50),
     {
       kind: 'choice',
       name: 'fit',
       meaning:
-        'Distribution of message delays: exponential, or fitted to production systems (SSD and DISK: LinkedIn; YMMR: Yammer). WAN is DISK with each replica 75 ms away.',
+        'Distribution of message delays: exponential, or based on measurements at LinkedIn (SSD and DISK) or Yammer (YMMR). WAN adds a 75 ms wide-area network delay to DISK.',
       default: 'exponential',
       options: FITS,
     },
-    rate('rateW', 'Rate for write requests'),
-    rate('rateA', 'Rate for write acknowledgments'),
-    rate('rateR', 'Rate for read requests'),
-    rate('rateS', 'Rate for read responses'),
+    rate('rateW', 'Speed of write requests'),
+    rate('rateA', 'Speed of write acknowledgments'),
+    rate('rateR', 'Speed of read requests'),
+    rate('rateS', 'Speed of read responses'),
     count('trials', 'Number of simulated writes, each followed by a read.', 100_000, 10_000_000),
     SEED,
   ],

@@ -23,7 +23,7 @@ export const subsets: Experiment = {
   name: 'quorum/subsets',
   title: 'Overlap of write and read quorums',
   summary:
-    'How often a read quorum misses the latest write, even if some replicas lose that write. The result is counted, calculated and simulated.',
+    'How often does a read quorum miss the latest write? You can also let some replicas lose that write. The answer is found by counting, by a formula and by simulation.',
   parameters: [
     ...sizeParameters(MOST_REPLICAS),
     count('lost', 'Number of replicas that lose the latest write after it returns.', 0, MOST_REPLICAS, 0),
@@ -31,14 +31,14 @@ export const subsets: Experiment = {
     SEED,
   ],
   figures: {
-    stale: 'Number of quorum pairs in which the read reaches no replica that has the latest write.',
-    pairs: 'Number of all quorum pairs: C(N, W) · C(N, R).',
+    stale: 'Number of (write quorum, read quorum) pairs in which the read misses the latest write.',
+    pairs: 'Number of all possible (write quorum, read quorum) pairs: C(N, W) · C(N, R).',
     probability: 'Probability of a stale read, from the formula.',
     simulated: 'Fraction of the random pairs that give a stale read.',
     simulatedLow: 'Lower end of the 95% confidence interval of the simulated value.',
     simulatedHigh: 'Upper end of the 95% confidence interval of the simulated value.',
     stepwise:
-      'Probability of a stale read, estimated one replica at a time by multiplying the fractions that miss the write.',
+      'Probability of a stale read, estimated step by step. The simulation adds one replica at a time to the read quorum and multiplies the chances that each replica lacks the write.',
     stepwiseError: 'Standard error of the stepwise estimate.',
     within2: 'Fraction of reads that return one of the last 2 versions.',
     within3: 'Fraction of reads that return one of the last 3 versions.',

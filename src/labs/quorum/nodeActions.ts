@@ -19,7 +19,7 @@ export function nodeActions(node: Name, frame: Frame<unknown>, config: QuorumCon
         label: 'Recover',
         hint: isReplica
           ? 'Restart the replica with the data on its disk'
-          : 'Restart the client without its pending operations',
+          : 'Restart the client. It forgets its unfinished operations',
         run: () => perform({ do: 'recover', node }),
       },
     ]
@@ -78,9 +78,17 @@ function clientActions(node: Name, frame: Frame<unknown>): MenuItem[] {
     crash(node, 'Stop the client; its pending operations never complete'),
     ...(skew_us === 0
       ? [
-          clock(`Set clock ${SKEW_ms} ms ahead`, 'Its writes get timestamps that are too new', SKEW_ms),
-          clock(`Set clock ${SKEW_ms} ms behind`, 'Its writes get timestamps that are too old', -SKEW_ms),
+          clock(
+            `Set clock ${SKEW_ms} ms ahead`,
+            'The client’s writes will look newer than they are',
+            SKEW_ms,
+          ),
+          clock(
+            `Set clock ${SKEW_ms} ms behind`,
+            'The client’s writes will look older than they are',
+            -SKEW_ms,
+          ),
         ]
-      : [clock('Reset clock', 'Its writes get correct timestamps again', 0)]),
+      : [clock('Reset clock', 'The client’s writes will get correct timestamps again', 0)]),
   ]
 }

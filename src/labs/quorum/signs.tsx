@@ -21,7 +21,8 @@ export const quorumSigns: readonly Sign[] = [
       </>
     ),
     name: 'Quorum outlines',
-    means: 'solid: the write quorum; dashed: the read quorum; shaded: their overlap',
+    means:
+      'the solid outline is the write quorum, the dashed outline is the read quorum, and their overlap is shaded',
   },
   {
     drawing: (
@@ -59,7 +60,7 @@ export const quorumSigns: readonly Sign[] = [
         strokeDasharray="5 3"
       />
     ),
-    name: 'Dashed ticket',
+    name: 'Dashed label',
     means: 'a hint: a write that a node stores for an unreachable replica',
   },
   {
@@ -87,6 +88,7 @@ export const quorumSigns: readonly Sign[] = [
       </>
     ),
     name: 'Merkle tree',
-    means: '≠: the hashes differ; ✓: they are equal; pale: they were not compared',
+    means:
+      'a tree of hashes; ≠ marks different hashes, ✓ marks equal hashes, and pale nodes were not compared',
   },
 ]

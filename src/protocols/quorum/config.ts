@@ -62,14 +62,14 @@ export const quorumConfigSchema = fields({
   r: about('R: the size of the read quorum. A read waits for this many responses.', count),
   placement: v.optional(
     about(
-      'The replica set of each key, with n nodes. Keys that are not listed are placed by consistent hashing.',
+      'The n nodes that store each key (its replica set). For a key that is not listed, consistent hashing chooses the nodes.',
       v.record(key, v.array(replica)),
     ),
     {},
   ),
   scheme: v.optional(
     about(
-      'How writes are ordered. "quorum": by version, with write and read quorums. "leader": by one leader, which forwards them. "everyone": not at all; each replica keeps the write that arrives last.',
+      'How writes are ordered. "quorum": each write has a version, and clients use write and read quorums. "leader": one leader orders the writes and forwards them. "everyone": writes are not ordered, so each replica keeps the write that arrives last.',
       v.picklist(['quorum', 'leader', 'everyone']),
     ),
     'quorum',
@@ -83,14 +83,14 @@ export const quorumConfigSchema = fields({
   ),
   forward_ms: v.optional(
     about(
-      'With a leader and ackAfter 0: the time in milliseconds between acknowledging a write and forwarding it.',
+      'How many milliseconds the leader waits after acknowledging a write before it forwards the write. Used only if ackAfter is 0.',
       atLeast(0, 1e6),
     ),
     20,
   ),
   read: v.optional(
     about(
-      'How a read repairs outdated replicas. "none": it does not. "asyncRepair": after it returns. "blockingRepair": if the responses differ, it returns only when W replicas have the newest value. "writeBack": it always writes the value to W replicas before it returns (ABD). Write-back makes every history linearizable if W + R > N and either there is one writer, or clocks are correct and no two writes begin at the same time.',
+      'How a read repairs outdated replicas. "none": no repair. "asyncRepair": the read returns first and repairs afterward. "blockingRepair": if the responses differ, the read returns only when W replicas have the newest value. "writeBack": the read always writes the value to W replicas before it returns (the ABD algorithm). Write-back makes every history linearizable if W + R > N and there is only one writer. With several writers, their clocks must also be correct, and no two writes may begin at the same time.',
       v.picklist(['none', 'asyncRepair', 'blockingRepair', 'writeBack']),
     ),
     'none',
@@ -104,28 +104,28 @@ export const quorumConfigSchema = fields({
   ),
   standIn_ms: v.optional(
     about(
-      'With sloppy or hintedHandoff: how many milliseconds a client waits for a replica before it turns to another node.',
+      'How many milliseconds a client waits for a replica before it sends the request to another node. Used only if sloppy or hintedHandoff is true.',
       atLeast(1, 1e8),
     ),
     200,
   ),
   hintedHandoff: v.optional(
     about(
-      'Whether a node that stores a write for another replica (a hint) delivers it later. Without sloppy, a replica that has acknowledged the write stores the hints, and they do not count toward W.',
+      'Whether to use hinted handoff: a node stores a write for an unreachable replica (a hint) and delivers it later. If sloppy is false, the hint is stored on a replica that has acknowledged the write, and it does not count toward W.',
       v.boolean(),
     ),
     false,
   ),
   handoff_ms: v.optional(
     about(
-      'With hintedHandoff: the time in milliseconds before the first attempt to deliver a hint. The time doubles after each attempt, for at most 12 attempts.',
+      'How many milliseconds a node waits before it first tries to deliver a hint. The wait doubles after each attempt, and the node makes at most 12 attempts.',
       atLeast(1, 1e6),
     ),
     500,
   ),
   versions: v.optional(
     about(
-      'How two writes of a key are compared. "timestamp": by the clocks of the clients (last write wins). "vectorClock": by causality; concurrent writes are kept as siblings.',
+      'How a replica decides which of two writes is newer. "timestamp": it compares the clients’ timestamps (last write wins). "vectorClock": it compares vector clocks and keeps both values (siblings) if the writes are concurrent.',
       v.picklist(['timestamp', 'vectorClock']),
     ),
     'timestamp',
@@ -139,7 +139,7 @@ export const quorumConfigSchema = fields({
   ),
   antiEntropy_s: v.optional(
     about(
-      'The time in seconds between two anti-entropy rounds of a replica, which takes the other replicas in turn. A run has at most 2000 rounds in total.',
+      'How often, in seconds, each replica compares its data with another replica (anti-entropy). It picks a different replica each time, in turn. A run has at most 2000 of these rounds.',
       atLeast(0.01, 1e6),
     ),
   ),
@@ -167,7 +167,7 @@ export const quorumConfigSchema = fields({
 
 const beside = v.optional(
   about(
-    'During a network partition, a client that is in no group joins the side of this replica. Without this field, such a client is isolated.',
+    'The replica whose side a client joins during a network partition, if the partition does not list that client. Without this field, such a client reaches no node.',
     replica,
   ),
 )
@@ -196,19 +196,19 @@ const ownActions = [
     ),
     beside,
   }),
-  action('refuse', 'A replica refuses its next writes.', {
-    node: about('The replica.', replica),
-    count: v.optional(about('The number of writes to refuse.', integer(0, 1000)), 1),
+  action('refuse', 'Makes the next writes fail on one replica, to simulate a storage failure.', {
+    node: about('The replica on which the writes fail.', replica),
+    count: v.optional(about('How many of the next writes fail.', integer(0, 1000)), 1),
   }),
   action('clockSkew', 'Sets the clock skew of a client, which shifts the timestamps of its later writes.', {
-    node: about('The client.', address),
+    node: about('The client whose clock is changed.', address),
     ms: about(
       'The skew in milliseconds: positive if the clock is ahead, negative if it is behind.',
       atLeast(-1e6, 1e6),
     ),
   }),
   action('wipe', 'A replica loses its disk and all the data on it.', {
-    node: about('The replica.', replica),
+    node: about('The replica that loses its disk.', replica),
   }),
   action(
     'antiEntropy',

@@ -123,7 +123,11 @@ function tooMuchWork(actions: readonly Action[], config: QuorumConfig, sound: So
   const leaves = sound(['config', 'merkleDepth']) ? 2 ** config.merkleDepth : 0
   const hashed = leaves + keys
   const found = [
-    ...tooMany(compared, 'for antiEntropy actions × (Merkle leaves + keys)', comparisons * hashed),
+    ...tooMany(
+      compared,
+      'as the number of antiEntropy actions × (Merkle tree leaves + keys)',
+      comparisons * hashed,
+    ),
     ...(config.antiEntropy_s === undefined
       ? []
       : tooMany(QUORUM_LIMITS.hashed, 'Merkle leaves and keys in total when antiEntropy_s is set', hashed)),
@@ -131,13 +135,17 @@ function tooMuchWork(actions: readonly Action[], config: QuorumConfig, sound: So
   if (found.length > 0 || !isCount(n, 'n', sound)) return found
   const reached = sloppy === true ? nodes.length : n
   const words = sloppy === true ? 'nodes' : 'n'
-  const tooLong = tooMany(work, `for (reads + writes) × ${words}`, count * reached)
+  const tooLong = tooMany(work, `as the number of operations × ${words}`, count * reached)
   if (tooLong.length > 0) return tooLong
   const tooConcurrent =
     config.versions === 'vectorClock'
-      ? tooMany(concurrent, 'for writes of one key × n when vector clocks are used', mostPuts(asking) * n)
+      ? tooMany(
+          concurrent,
+          'as the number of writes to one key × n, when vector clocks are used',
+          mostPuts(asking) * n,
+        )
       : []
-  return [...tooConcurrent, ...tooMany(copies, 'for keys × n', keys * n)]
+  return [...tooConcurrent, ...tooMany(copies, 'as the number of keys × n', keys * n)]
 }
 
 /** How many puts the key has that has most of them. */

@@ -263,7 +263,7 @@ export function getNeedsStandIns(op: GetState, quorum: Quorum, ctx: ClientContex
       ctx.self as Name,
       found.map(({ home }) => home),
     ),
-    sends: say`asks ${replicaNames(found.map((one) => one.node))} as a fallback (sloppy quorum)`,
+    sends: say`asks ${replicaNames(found.map((one) => one.node))} instead (sloppy quorum)`,
     milestone: milestones.getSloppy(),
   })
 }

@@ -85,7 +85,7 @@ export function offerHints(n: ReplicaState, quorum: Quorum, ctx: ReplicaContext)
     ctx.explain?.({
       says: say`Node ${node(ctx.self)} makes its ${change(`last of ${MAX_TRIES} attempts`)} to reach ${replicaNames(homes)}`,
     })
-  } else ctx.explain?.({ says: say`Node ${node(ctx.self)} attempts a hinted handoff` })
+  } else ctx.explain?.({ says: say`Node ${node(ctx.self)} tries to deliver its hints (hinted handoff)` })
   ctx.announce?.({
     line: 'handoff.send',
     value: counted(open.length, 'hint'),

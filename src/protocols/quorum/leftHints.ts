@@ -53,6 +53,6 @@ export function hintKept(op: PutState, from: Name, home: Name, ctx: ClientContex
   ctx.explain?.({
     line: 'put.hint',
     value: progress(op.acks.length, op.need, 'ack'),
-    says: say`${theClient(ctx.self)} learns that replica ${node(from)} stores a hint for ${node(home)}. In a strict quorum, a hint does not count toward W`,
+    says: say`${theClient(ctx.self)} learns that replica ${node(from)} stores a hint for ${node(home)}. The quorum is not sloppy, so a hint does not count toward W`,
   })
 }

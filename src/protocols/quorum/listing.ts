@@ -39,7 +39,7 @@ function put({ versions, sloppy, hintedHandoff, unreachable }: Options): Procedu
       line('put.wait', 'wait for W acks'),
       line('put.ok', 'return ok'),
       ...(hintedHandoff && !sloppy ? [line('put.hint', 'for silent replica h: store a hint')] : []),
-      line('put.failed', `if over ${sloppy ? '#nodes' : 'N'} − W refuse: fail`),
+      line('put.failed', `if more than ${sloppy ? '#nodes' : 'N'} − W refuse: fail`),
       ...(unreachable === 'answerLocal' ? [line('put.local', 'on timeout with ≥ 1 ack: return ok')] : []),
       line('put.timeout', 'on timeout: return unavailable'),
     ],
@@ -126,7 +126,7 @@ const SYNC: readonly Procedure[] = [
       line('sync.down', 'return the hashes of x’s children', 2),
       line('sync.leaf', 'at a leaf: return its keys and values', 2),
       line('sync.same', 'else: return in sync'),
-      line('sync.merge', 'on values: keep and return the newer'),
+      line('sync.merge', 'on values: keep newer, send ours back'),
     ],
   },
 ]

@@ -169,7 +169,7 @@ const properties: readonly (Property & { readonly check: (survey: Survey) => Ver
     name: 'SetsOverlap',
     label: 'Quorums overlap',
     meaning:
-      'Every read quorum includes a replica that acknowledged the latest completed write, which W + R > N guarantees (CS162 slide 3).',
+      'Every read quorum includes a replica that acknowledged the latest completed write. W + R > N guarantees this overlap (CS162 slide 3).',
     kind: 'always',
     isViolationPermanent: true,
     check: (survey) => ofGets(survey, ({ overlaps }) => overlaps),
@@ -178,7 +178,7 @@ const properties: readonly (Property & { readonly check: (survey: Survey) => Ver
     name: 'FreshReads',
     label: 'No stale reads',
     meaning:
-      'Every read returns the value of the latest write that completed before the read began, or of a concurrent write (regular register, Lamport 1986).',
+      'No read returns a value older than the last write that completed before the read began. A read may also return a write that is still in progress (regular register, Lamport 1986).',
     kind: 'always',
     isViolationPermanent: true,
     check: (survey) => ofGets(survey, ({ fresh }) => fresh),
@@ -187,7 +187,7 @@ const properties: readonly (Property & { readonly check: (survey: Survey) => Ver
     name: 'Linearizable',
     label: 'Linearizable',
     meaning:
-      'Every operation appears to take effect at one instant between its call and its return, as if there were only one replica (Herlihy and Wing 1990). The check stops undecided after 2000 search states.',
+      'Every operation appears to take effect at one instant between its call and its return, as if there were only one replica (Herlihy and Wing 1990). If the check needs more than 2000 search states, it stops without a result.',
     kind: 'always',
     isViolationPermanent: true,
     check: ({ isAnswered, violators: { clients, isUndecided } }) => {

@@ -58,7 +58,9 @@ export function repairFirst(
   ctx.explain?.({
     line: 'get.repair',
     value: valueText(copy),
-    sends: say`${everywhere ? 'writes' : 'sends'} ${call(valueText(copy))} ${everywhere ? 'back ' : ''}to ${replicaNames(to)}${waits}`,
+    sends: everywhere
+      ? say`writes ${call(valueText(copy))} back to ${replicaNames(to)}${waits}`
+      : say`sends ${call(valueText(copy))} to ${replicaNames(to)}${waits}`,
   })
   return op.repair
 }
@@ -118,7 +120,7 @@ export function repairRefused(op: GetState, from: Name, ctx: ClientContext): Rep
   const { repair } = op
   if (repair === null || op.status !== 'pending' || repair.acks.includes(from)) {
     ctx.explain?.({
-      says: say`${theClient(ctx.self)} ignores that replica ${node(from)} refused the repair, because ${words(op)} does not depend on it`,
+      says: say`${theClient(ctx.self)} learns that replica ${node(from)} refused the repair. The result of ${words(op)} does not depend on that repair`,
     })
     return 'waits'
   }

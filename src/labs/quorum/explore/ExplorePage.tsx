@@ -108,8 +108,8 @@ function Pairs({ choice, sets }: { choice: Choice; sets: ReturnType<typeof setMa
           </p>
           <Matrix n={n} lost={lost} sets={sets} at={at} onChoose={setAt} />
           <p className={styles.note}>
-            Rows are write quorums, and columns are read quorums. A cell counts the shared replicas that have
-            the new value. A hatched cell with ✕ is a stale read.
+            Each row is a write quorum, and each column is a read quorum. A cell shows how many replicas in
+            both quorums have the new value. A cell with ✕ means a stale read.
           </p>
         </>
       ) : (

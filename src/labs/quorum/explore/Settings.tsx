@@ -49,7 +49,7 @@ export function Settings({ choice, onChange }: { choice: Choice; onChange(choice
             {w} + {r} {w + r > n ? '>' : '≤'} {n}
           </b>
           <span>
-            {w + r > n ? 'W + R > N: the quorums always overlap.' : 'W + R ≤ N: the quorums may not overlap.'}
+            {w + r > n ? 'W + R > N: the quorums always overlap.' : 'W + R ≤ N: overlap is not guaranteed.'}
           </span>
         </p>
       </section>

@@ -55,7 +55,7 @@ export function Staleness({ system, sets }: { system: System; sets: SetMatrix | 
           <tr data-way="stepwise">
             <th scope="row">Stepwise</th>
             <td>
-              Simulates a read quorum one replica at a time, with {PAIRS} samples each
+              Builds the read quorum one replica at a time, with {PAIRS} samples per replica
               {summary && <small>95% interval: ± {numberText(1.96 * (summary.stepwiseError ?? 0))}</small>}
             </td>
             <td>{summary ? numberText(summary.stepwise ?? 0) : '–'}</td>
@@ -64,8 +64,8 @@ export function Staleness({ system, sets }: { system: System; sets: SetMatrix | 
             <tr data-way="mean">
               <th scope="row">Average</th>
               <td>
-                If any {lost} of the {n} replicas can be hit by disk loss. The rows above assume the worst
-                case: {lost} of the {w} in the write quorum.
+                Any {lost} of the {n} replicas may lose a disk. The rows above assume the worst case, in which
+                every lost disk is in the write quorum.
               </td>
               <td>{numberText(meanMissAfterLosses(n, w, r, lost))}</td>
             </tr>

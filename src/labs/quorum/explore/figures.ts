@@ -72,7 +72,7 @@ export const FIGURES = [
     id: 'bothAvailable',
     name: 'Read and write availability',
     meaning:
-      'The probability that enough replicas are up for both reads and writes, which takes the larger of W and R.',
+      'The probability that enough replicas are up for both reads and writes. The number of replicas needed is the larger of W and R.',
     of: ({ n, w, r, p }) => unavailable(n, Math.max(w, r), p),
     text: availabilityText,
     short: shortAvailability,
@@ -89,7 +89,7 @@ export const FIGURES = [
     id: 'putWaits',
     name: 'Mean write latency',
     meaning:
-      'The mean time until W acknowledgments have arrived, in one-way message delays. Each delay is exponentially distributed with mean 1.',
+      'The mean time until W acknowledgments have arrived. The unit is the mean delay of one message; delays are exponentially distributed.',
     of: ({ n, w }) => meanWait(w, n),
     text: waitText,
   },
@@ -97,7 +97,7 @@ export const FIGURES = [
     id: 'getWaits',
     name: 'Mean read latency',
     meaning:
-      'The mean time until R responses have arrived, in one-way message delays. Each delay is exponentially distributed with mean 1.',
+      'The mean time until R responses have arrived. The unit is the mean delay of one message; delays are exponentially distributed.',
     of: ({ n, r }) => meanWait(r, n),
     text: waitText,
   },

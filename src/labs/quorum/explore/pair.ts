@@ -62,11 +62,11 @@ export function systemText({ n, w, r, lost }: System, staleShare: string): strin
   const copies = lost === 1 ? '1 lost disk' : `${lost} lost disks`
   if (least <= 0) {
     const after = lost === 0 ? '' : ` with ${copies}`
-    return `W + R ≤ N, so the read and write quorums need not overlap. The chance of a stale read${after} is ${staleShare}.`
+    return `W + R ≤ N, so the quorums are not guaranteed to overlap. The chance of a stale read${after} is ${staleShare}.`
   }
   const all = `W + R > N, so every read quorum overlaps every write quorum in at least ${counted(least, 'replica')}`
   if (lost === 0) return `${all}. A read sees every completed write, unless a replica loses its data.`
   if (lost < least)
-    return `${all}. With ${copies}, the value survives on at least ${least - lost} of them, so no read is stale.`
-  return `${all}. With ${copies}, that is not enough: the chance of a stale read is ${staleShare}.`
+    return `${all}. With ${copies}, the value survives on at least ${least - lost} of the shared replicas, so no read is stale.`
+  return `${all}. With ${copies}, this overlap is too small: the chance of a stale read is ${staleShare}.`
 }

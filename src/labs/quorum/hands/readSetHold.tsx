@@ -58,7 +58,7 @@ export function readSetHold(
           ghost,
         }
       return {
-        says: say`Release to make ${node(get.client)} read ${key(get.key)} again, ${change(`from ${listed(set)}`)}.${meeting(set, writeSet(put))}`,
+        says: say`Release to make ${node(get.client)} repeat the read of ${key(get.key)} ${change(`from ${listed(set)}`)}.${meeting(set, writeSet(put))}`,
         actions: [{ do: 'get', client: get.client, key: get.key, from: set }],
         ghost,
       }

@@ -56,7 +56,7 @@ export function violationText(operations: readonly ConflictOperation[]): string 
     case 'crossed':
       return crossedText(conflict.one, conflict.other)
     case undefined:
-      return `The marked operations cannot be linearized: in every order that respects their call and return times, at least one returns a wrong result.`
+      return `The marked operations are not linearizable. In every order that fits their start and end times, at least one operation returns a wrong result.`
   }
 }
 

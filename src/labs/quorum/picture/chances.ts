@@ -25,7 +25,7 @@ export function verdictText(n: number, w: number, r: number, conditions: readonl
     return `W + R > N: reads see the latest write if ${LIST.format(conditions)}.`
   if (shared > 0)
     return `W + R > N: read and write quorums overlap in at least ${counted(shared, 'replica')}.`
-  return 'W + R ≤ N: the quorums need not overlap, so a read can be stale.'
+  return 'W + R ≤ N: overlap is not guaranteed, so a read can be stale.'
 }
 
 /** Where the chance of the chosen sizes comes from: the pairs of sets as counted, and the formula. */

@@ -5,8 +5,6 @@ import { cut } from '../words.ts'
 
 /** Letters of a key that have room beside a check. */
 const KEY = 6
-/** Letters that have room where two checks stand beside each other: no check changes its place when it is violated. */
-const LETTERS = 18
 
 /**
  * What a check says in place of its name while it is violated: which gets it is about, counted from the start of the
@@ -21,11 +19,11 @@ export function violationText(
 ): string | undefined {
   switch (property) {
     case 'FreshReads':
-      return ofGets(violatingGets(property, frame), 'Stale')
+      return staleReadsText(violatingGets(property, frame))
     case 'SetsOverlap':
-      return ofGets(violatingGets(property, frame), 'No overlap')
+      return 'Quorums do not overlap'
     case 'NoInventedValues':
-      return ofGets(violatingGets(property, frame), 'Invented')
+      return 'A read returned an invented value'
     case 'EveryPutOnWReplicas':
       return where.length === 1
         ? `Key ${cut(String(where[0]), KEY)} is on too few replicas`
@@ -51,10 +49,8 @@ export function violatingGets(
   })
 }
 
-/** "Stale: read 1", "Stale: reads 1, 2", or "Stale: 3 reads" if the list does not fit. */
-function ofGets(positions: readonly number[], head: string): string | undefined {
+/** "Read 1 is stale" or "3 reads are stale". */
+function staleReadsText(positions: readonly number[]): string | undefined {
   if (positions.length === 0) return undefined
-  if (positions.length === 1) return `${head}: read ${positions[0]}`
-  const list = `${head}: reads ${positions.join(', ')}`
-  return list.length <= LETTERS ? list : `${head}: ${positions.length} reads`
+  return positions.length === 1 ? `Read ${positions[0]} is stale` : `${positions.length} reads are stale`
 }

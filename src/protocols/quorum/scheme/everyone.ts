@@ -32,7 +32,7 @@ export const EVERYONE_LISTING: readonly Procedure[] = [
       { id: 'put.send', indent: 1, text: 'send update(k, v) to all N' },
       { id: 'put.wait', indent: 1, text: 'wait for W acks' },
       { id: 'put.ok', indent: 1, text: 'return ok' },
-      { id: 'put.failed', indent: 1, text: 'if over N − W refuse: fail' },
+      { id: 'put.failed', indent: 1, text: 'if more than N − W refuse: fail' },
       { id: 'put.timeout', indent: 1, text: 'on timeout: return unavailable' },
     ],
   },

@@ -128,7 +128,7 @@ function serve(
     forward(order, entry, k, followersOf(k, ctx.self as Name, quorum), ctx)
     order.entries.push(entry)
     ctx.explain?.({
-      says: say`The leader ${node(ctx.self)} orders the value ${put.value} as write number ${order.index} of ${key(k)}`,
+      says: say`The leader ${node(ctx.self)} assigns sequence number ${order.index} to the write of ${key(k)} = ${put.value}`,
     })
     return
   }

@@ -114,7 +114,7 @@ export function collected(
   const order = orderOf(n, k, ctx.self as Name, quorum)
   if (order.heard === null || term !== order.term || order.heard.includes(from)) {
     ctx.explain?.({
-      says: say`Replica ${node(ctx.self)} ignores the value from ${node(from)}, because it no longer needs it for the failover`,
+      says: say`Replica ${node(ctx.self)} ignores the value from ${node(from)}, because the failover no longer needs that value`,
     })
     return undefined
   }

@@ -142,8 +142,8 @@ test('the stale gets of a run are named by their positions', () => {
     ['FreshReads', 'SetsOverlap'].map((property) => violationText(property, frame, [])),
   ).toMatchInlineSnapshot(`
     [
-      "Stale: reads 1, 2",
-      "No overlap: 3 reads",
+      "2 reads are stale",
+      "Quorums do not overlap",
     ]
   `)
 })
