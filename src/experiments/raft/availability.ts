@@ -22,14 +22,14 @@ export const availability: Experiment = {
   name: 'raft/availability',
   title: 'Availability while servers crash',
   summary:
-    'The fraction of writes that are served in time while servers crash and recover, compared with the probability that a majority is up.',
+    'Measures the fraction of writes that succeed before a deadline while servers crash and recover. Compares it with the probability that a majority of the servers is up.',
   parameters: [
     count('servers', 'Number of servers. They crash independently.', 5, MOST_SERVERS),
     amount('down', 'Fraction of the time that each server is down.', 0.2, 0.9),
     amount('repair_s', 'Mean time until a crashed server recovers.', 10, 3600, 0.1),
     amount(
       'patience_ms',
-      'Deadline for a reply. The client tries the next server after each tenth of this time.',
+      'How long a client waits for a reply in total. Each time a tenth of this time passes, the client tries the next server.',
       300,
       10_000,
       50,

@@ -44,8 +44,9 @@ export const election: Experiment = {
     p99_ms: '99th percentile of the time until a new leader is elected.',
     longest_ms: 'Longest time without a leader in any trial.',
     unelected: `Fraction of trials that still have no leader after ${LONGEST_ms / 1000} s.`,
-    terms: 'Mean number of terms that a trial needs.',
-    broadcast_ms: 'Mean broadcast time (a round trip and a disk write): 2 × delay + jitter + disk.',
+    terms: 'Mean number of terms (election attempts) until a new leader is elected.',
+    broadcast_ms:
+      'Mean time to send a message to the other servers and receive their replies: 2 × delay + jitter + disk write.',
   },
   published: [
     { figure: 'unelected', value: 1, source, when: { ...AS_PAPER, timeout_ms: 150, spread_ms: 0 } },
@@ -54,14 +55,14 @@ export const election: Experiment = {
       value: 287,
       source,
       when: { ...AS_PAPER, timeout_ms: 150, spread_ms: 5 },
-      note: 'the paper gives a broadcast time of about 15 ms. Its split into delay, jitter and disk time was chosen to match this value.',
+      note: 'the paper gives about 15 ms for a message and its reply. The delay, jitter and disk time here were chosen to give the same total.',
     },
     {
       figure: 'longest_ms',
       value: 513,
       source,
       when: { ...AS_PAPER, timeout_ms: 150, spread_ms: 50, trials: 1000 },
-      note: 'the longest trial can vary by a whole election timeout between seeds.',
+      note: 'with a different random seed, the longest trial can differ by a whole election timeout.',
     },
     { figure: 'mean_ms', value: 35, source, when: { ...AS_PAPER, timeout_ms: 12, spread_ms: 12 } },
     {

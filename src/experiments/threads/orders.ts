@@ -37,7 +37,13 @@ export const orders: Experiment = {
         Object.keys(PROGRAMS[name].variants).map((variant) => `${name}-${variant}`),
       ),
     },
-    count('threads', 'Number of threads in the program’s main role; 0 uses the program’s default.', 0, 7, 0),
+    count(
+      'threads',
+      'Number of threads, such as philosophers or customers. Enter 0 to use the program’s default.',
+      0,
+      7,
+      0,
+    ),
     count('rounds', 'How many times each thread repeats its work.', 1, MOST_ROUNDS),
   ],
   figures: {

@@ -103,7 +103,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     {
       id: 'figure-8',
       title: 'Figure 8 of the Raft paper',
-      hint: 'All five panels, with and without the current-term rule',
+      hint: 'Why an entry from an older term can be lost even after a majority stores it',
       load: async () => (await import('./figure8/Figure8Page.tsx')).Figure8Page,
     },
     {

@@ -75,13 +75,17 @@ export function timeActions({ frame, config }: Picture): MenuItem[] {
   return [
     item(
       'Freeze timers',
-      'Trigger timeouts and replication yourself, from each server’s menu',
+      'Timers stop firing. Use each server’s menu to start elections and send entries.',
       { do: 'hold' },
       steps,
     ),
-    item(`Let ${ms} ms pass`, 'Extend the run by at least this time, then step or play', {
-      do: 'advance',
-      seconds: ms / 1000,
-    }),
+    item(
+      `Make the run at least this much longer. Then step or play to see what happens.`,
+      'Extend the run by at least this time, then step or play',
+      {
+        do: 'advance',
+        seconds: ms / 1000,
+      },
+    ),
   ]
 }

@@ -22,7 +22,7 @@ export const raftSigns: readonly Sign[] = [
       <circle key={x} className={x < 30 ? styles.vote : styles.noVote} cx={x} cy={16} r={3.5} />
     )),
     name: 'Votes',
-    means: 'One dot per member. A filled dot is a vote for this candidate.',
+    means: 'Each dot is one cluster member. A filled dot means that the member voted for this candidate.',
   },
   {
     drawing: cell('open'),
@@ -38,16 +38,17 @@ export const raftSigns: readonly Sign[] = [
       </>
     ),
     name: 'Committed entries',
-    means: 'The bar extends to the server’s commitIndex.',
+    means: 'The bar marks the entries that the server knows are committed (up to its commitIndex).',
   },
   {
     drawing: cell('deleted'),
     name: 'Deleted entry',
-    means: 'Deleted in this step, because it conflicts with the leader’s log.',
+    means: 'The server deleted this entry in this step, because it conflicts with the leader’s log.',
   },
   {
     drawing: <path className={styles.cut} d="M4 16h56" />,
     name: 'Network partition',
-    means: 'Messages cannot cross this line, except between nodes that show the same red number.',
+    means:
+      'Messages cannot cross this line. Nodes with the same red number are in one group and can still communicate.',
   },
 ]

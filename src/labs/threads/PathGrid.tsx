@@ -39,7 +39,7 @@ export function PathGrid({
       <figcaption>
         <b>Each interleaving is a path.</b>{' '}
         {code.lines.has('add.lock')
-          ? 'The lock keeps it out of the red area, where an update would be lost.'
+          ? 'The lock keeps every path out of the red area, where an update would be lost.'
           : 'In the red area both threads have read the same value, so an update will be lost.'}
       </figcaption>
       <svg width={LEFT + WIDTH + 8} height={TOP + HEIGHT + 40} aria-hidden="true">

@@ -55,13 +55,13 @@ export function threadMenu({ threads }: Survey, name: string): MenuItem[] {
   return [
     {
       label: `Run thread ${name}`,
-      hint: 'Runs one line, then waits for your next choice',
+      hint: 'The thread runs one line. Then you choose again.',
       disabled: phase !== 'ready',
       run: () => letRun(name),
     },
     {
       label: 'Kill thread',
-      hint: 'Its locks are never released',
+      hint: 'The thread stops and never releases its locks',
       disabled: phase === 'done' || phase === 'killed',
       run: () => betweenLines({ do: 'crash', node: name }),
     },

@@ -9,13 +9,13 @@ export const threadsSigns: readonly Sign[] = [
     drawing: arrow(false),
     name: 'Waits for',
     means:
-      'An arrow from a blocked thread to the holder of its lock, or to each thread that could unblock it.',
+      'The arrow starts at a blocked thread. It points to a thread that could unblock it, such as the thread that holds the lock.',
   },
   { drawing: arrow(true), name: 'Deadlock', means: 'A red arrow shows a wait that can never end.' },
   {
     drawing: <path className={styles.waitsAt} d="M4 16H60" />,
     name: 'Blocked on',
     means:
-      'A line from a blocked thread to the lock, semaphore, condition variable or barrier that blocks it.',
+      'The line connects a blocked thread to the object that it waits for: a lock, semaphore, condition variable or barrier.',
   },
 ]

@@ -119,7 +119,7 @@ export function clientRole({
         if (leaderId !== null) send(c, leaderId, ctx)
       } else
         ctx.explain?.({
-          says: say`Client ${node(ctx.self)} ignores this reply, because it is no longer waiting for it`,
+          says: say`Client ${node(ctx.self)} ignores this reply, because the request is no longer pending`,
         })
     },
     onTimer(c, _retry, ctx) {

@@ -41,7 +41,7 @@ export const raftConfigSchema = fields({
   ),
   logs: v.optional(
     about(
-      'The initial log of each server, written as a list with the term of each entry.',
+      'The initial log of each server. A log is a list of term numbers, one for each entry.',
       v.record(name, v.pipe(v.array(term), v.maxLength(100, 'at most 100 entries'))),
     ),
     {},
@@ -84,7 +84,7 @@ export const raftConfigSchema = fields({
   ),
   noop: v.optional(
     about(
-      'Whether a new leader appends a no-op entry, so that entries from earlier terms get committed.',
+      'Whether a new leader appends a no-op entry (an entry with no command). Committing this entry also commits the entries from earlier terms.',
       v.boolean(),
     ),
     true,
@@ -95,7 +95,7 @@ export const raftConfigSchema = fields({
   ),
   readIndex: v.optional(
     about(
-      'Whether the leader serves reads after a round of heartbeats, without adding them to the log.',
+      'Whether the leader answers reads without adding them to the log. It first sends heartbeats to check that it is still the leader.',
       v.boolean(),
     ),
     false,
@@ -131,7 +131,7 @@ const asking = {
     ),
   ),
 }
-const key = about('The key.', text)
+const key = about('The key to read or write.', text)
 
 export const raftActionSchema = v.variant('do', [
   action('put', 'A client writes a value to a key.', {
@@ -145,9 +145,9 @@ export const raftActionSchema = v.variant('do', [
     members: about('The servers that will be voting members after the change.', names(1, MOST_SERVERS)),
   }),
   action('timeout', 'The election timeout of a server expires immediately.', {
-    node: about('The server.', name),
+    node: about('The server that times out.', name),
     reaches: v.optional(
-      about('Only these servers receive its RequestVote messages.', names(0, MOST_SERVERS)),
+      about('The servers that receive the candidate’s RequestVote messages.', names(0, MOST_SERVERS)),
     ),
     noop: v.optional(
       about(
@@ -158,19 +158,19 @@ export const raftActionSchema = v.variant('do', [
   }),
   action(
     'replicate',
-    'The leader sends the next log entry to one follower, or a heartbeat if the follower seems up to date.',
+    'The leader sends the next log entry to one follower. If there is no entry to send, the leader sends a heartbeat.',
     {
       node: about('The leader.', name),
       to: about('The follower.', name),
     },
   ),
   action('snapshot', 'A server replaces the log entries that it has applied with a snapshot.', {
-    node: about('The server.', name),
+    node: about('The server that takes the snapshot.', name),
   }),
   action(
     'pause',
-    'A server pauses and receives no messages. Unlike a crashed server, it keeps its whole state, including its role, until "recover".',
-    { node: about('The server.', name) },
+    'Pauses a server until a "recover" action. A paused server receives no messages. Unlike a crashed server, it keeps its whole state, including its role.',
+    { node: about('The server to pause.', name) },
   ),
   action('hold', 'Freezes all timers. The leader then sends entries only on a "replicate" action.', {}),
   action('release', 'Restarts the timers after "hold".', {}),

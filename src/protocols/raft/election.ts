@@ -86,7 +86,7 @@ export function onRequestVote(turn: Turn, request: Candidacy, candidate: string)
     !votersOf(configurationOf(s, settings.servers)).includes(candidate)
   )
     return ctx.explain?.({
-      says: say`Server ${node(self)} ignores the RequestVote from ${node(candidate)}, because it has a leader and ${node(candidate)} is not in its configuration`,
+      says: say`Server ${node(self)} ignores the RequestVote from ${node(candidate)}: it already has a leader and does not know ${node(candidate)} as a cluster member`,
     })
   const heeded = heedTerm(turn, request.term, 'vote')
   const refusal = whyNot(turn, request, candidate)
@@ -154,7 +154,7 @@ export function onRequestPreVote(
       ? say`Server ${node(self)} refuses the pre-vote for ${node(candidate)}, because the current leader is still alive`
       : isBehind
         ? say`Server ${node(self)} refuses the pre-vote for ${node(candidate)}, because its own term or log is newer`
-        : say`Server ${node(self)} would vote for ${node(candidate)} in a real election`,
+        : say`Server ${node(self)} grants the pre-vote: it would vote for ${node(candidate)} in a real election`,
     sends: say`replies with ${call(label(answer))}`,
   })
 }

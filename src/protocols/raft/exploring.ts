@@ -67,10 +67,10 @@ export function exploring(
     restrictions: isOfClients ? [] : ['no client reads or writes'],
     rules: [
       'Before the search starts, all timers are frozen and all messages in flight are delivered.',
-      'Elections never overlap, so the search misses violations that need two concurrent elections.',
-      `At most ${terms} new terms start.`,
+      'The search runs one election at a time, so it cannot find violations that need two elections at once.',
+      `The search starts at most ${terms} new terms.`,
       hasUnheard
-        ? 'A candidate’s RequestVote reaches either all servers, or just enough consecutive servers to form a majority.'
+        ? 'A candidate’s RequestVote reaches either all servers or the smallest possible majority. Only majorities of consecutive servers are tried.'
         : 'A candidate’s RequestVote reaches every server that is running and reachable.',
       `Of the scenario’s remaining actions, only ${isOfClients ? 'client requests' : 'membership changes'} are tried.`,
     ],

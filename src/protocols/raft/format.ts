@@ -69,14 +69,14 @@ function pastFaults({ servers, members = servers, leader, logs, term, committed 
     return [
       fault(
         'config.committed',
-        'a number of entries that the leader and a majority store, and that no log contradicts',
+        'a smaller number (a majority of the members must store every committed entry, and no log may have a different entry at that index)',
         committed,
       ),
     ]
   return differ((entry) => leader !== undefined && entry === term).map((name) =>
     fault(
       `config.logs.${name}`,
-      `a log whose entries of term ${term} are all in the log of leader ${leader}`,
+      `a log that agrees with leader ${leader} (every entry from term ${term} must also be in the leader’s log)`,
       logOf(name),
     ),
   )

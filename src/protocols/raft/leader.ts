@@ -40,7 +40,7 @@ export function onRequest(turn: Turn, { seq, asked }: Message<'request'>, client
     s.reads.push({ ...serial, key: asked.key, round: ++s.round })
     ctx.explain?.({
       line: 'serve.read',
-      says: say`Leader ${node(self)} does not log ${call(requestWords(asked))}, but must confirm that it is still the leader`,
+      says: say`Leader ${node(self)} does not add ${call(requestWords(asked))} to its log, but must check that it is still the leader`,
     })
   } else {
     append(s, { command: asked, serial })
@@ -84,7 +84,7 @@ export function onAppended(
   } else if (confirms && s.reads.length > 0)
     ctx.explain?.({
       line: 'serve.confirm',
-      says: say`Server ${node(follower)} has confirmed that ${node(self)} is still the leader, so ${node(self)} checks its pending reads`,
+      says: say`Server ${node(follower)} confirms that ${node(self)} is still the leader, so ${node(self)} checks whether it can answer the waiting reads`,
     })
   else
     return ctx.announce?.({

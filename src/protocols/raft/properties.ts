@@ -101,7 +101,7 @@ export const raftProperties = propertySuite(
       label: 'A leader can reach a majority',
       kind: 'eventually',
       meaning:
-        'Some running leader can communicate with a majority of the cluster members, so new entries can be committed.',
+        'At least one leader is running and can communicate with a majority of the members, so new entries can be committed.',
       check: (world) => (leaderOf(world) ? HOLDS : { holds: false }),
     },
   ],

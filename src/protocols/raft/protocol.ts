@@ -160,10 +160,10 @@ function parameters({
     servers: servers.length === 1 ? '1 server' : `${servers.length} servers`,
     timeouts: `election timeouts of ${timeout_ms} to ${timeout_ms + spread_ms} ms`,
     preVote: preVote ? 'pre-vote' : 'no pre-vote',
-    readIndex: readIndex ? 'read-index reads' : 'reads through the log',
-    noop: noop ? 'a no-op after each election' : 'no no-op after elections',
+    readIndex: readIndex ? 'reads that use the read index' : 'reads through the log',
+    noop: noop ? 'a no-op after each election' : 'elections without a no-op entry',
     snapshots: snapshotEvery > 0 ? `a snapshot every ${snapshotEvery} entries` : 'no snapshots',
-    batch: `a batch size of ${batch}`,
+    batch: batch === 1 ? '1 entry per message' : `up to ${batch} entries per message`,
     membership: MEMBERSHIP[membership],
   }
 }

@@ -51,7 +51,7 @@ function onTimer(turn: Turn, { kind }: RaftTimer): void {
     turn.s.loyalty = null
     return turn.ctx.announce?.({
       routine: true,
-      says: say`Server ${node(turn.self)} has not heard from the leader for a while, so it may now grant pre-votes`,
+      says: say`Server ${node(turn.self)} has not heard from the leader for a while, so it no longer assumes that the leader is alive`,
     })
   }
   turn.s.timer = null

@@ -43,5 +43,10 @@ export function stuck(world: World<RaftState>): Stuck[] {
   const remedy = world.networkPartition
     ? { label: 'Heal the network', actions: [{ do: 'heal' }] }
     : { label: 'Recover all servers', actions: down.map(([node]) => ({ do: 'recover', node })) }
-  return [{ says: say`No majority of the servers can communicate, so no entry can be committed`, remedy }]
+  return [
+    {
+      says: say`Too few servers can reach each other to form a majority, so no entry can be committed`,
+      remedy,
+    },
+  ]
 }

@@ -27,7 +27,7 @@ export const threadsConfigSchema = fields({
   ),
   threads: v.optional(
     about(
-      'The number of threads in the program’s main role, such as philosophers or customers.',
+      'The number of threads, such as philosophers or customers. Fixed threads, such as the barber, are not counted.',
       integer(1, 7),
     ),
   ),
@@ -44,7 +44,7 @@ export const threadsConfigSchema = fields({
 export const threadsActionSchema = v.variant('do', [
   action(
     'run',
-    'Run one line of a thread, unless it is blocked or finished. With at_step, this replaces the rest of the scenario’s schedule.',
+    'Runs one line of a thread, unless the thread is blocked or finished. If at_step is given, the scenario’s remaining scheduling choices are discarded.',
     {
       node: about('The name of the thread.', name),
     },

@@ -8,7 +8,7 @@ export const fieldLabels: Readonly<Record<string, string>> = {
   cells: 'shared objects',
   holder: 'lock holder',
   queue: 'waiting threads',
-  gaveWay: 'threads that backed off',
+  gaveWay: 'threads that released a lock to retry',
   isTakenOver: 'scheduled by the user',
   setup: 'program settings',
   without: 'disabled lines',

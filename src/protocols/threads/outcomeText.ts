@@ -2,7 +2,7 @@ import { type FixedOutcome, parseOutcome } from './releasedCodes.ts'
 
 export const OUTCOME_TEXTS: Readonly<Record<FixedOutcome, string>> = {
   lostUpdate: 'an update is lost',
-  tooManyInside: 'too many threads are in the room',
+  tooManyInside: 'too many threads are in the critical section',
   missingItem: 'there was no item to take',
   earlyRead: 'a part is read too early',
   lateRead: 'a part is read after it was overwritten',
@@ -14,7 +14,7 @@ export const OUTCOME_TEXTS: Readonly<Record<FixedOutcome, string>> = {
   deadlock: 'deadlock',
   threadKilled: 'a thread was killed',
   unservedCustomer: 'a customer is never served',
-  withinCapacity: 'at most two threads were in the room',
+  withinCapacity: 'at most two threads were in the critical section',
   allItemsTaken: 'every consumer gets an item',
   allPartsRead: 'every part is read at the right time',
   allAte: 'all philosophers have eaten',

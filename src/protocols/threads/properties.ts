@@ -20,28 +20,30 @@ export const threadsProperties = propertySuite<ThreadsState, Survey>(
       label: 'No deadlock',
       kind: 'always',
       meaning:
-        'Threads never wait for each other’s locks in a cycle, and at least one thread can run while work remains.',
+        'Threads never wait in a cycle for each other’s locks. While there is work to do, at least one thread can run.',
       check: ({ deadlocked }) => holdsUnless(deadlocked),
     },
     {
       name: 'NoLivelock',
       label: 'No livelock',
       kind: 'always',
-      meaning: 'The threads never all back off and retry without any of them making progress.',
+      meaning:
+        'It never happens that all threads keep releasing their locks and retrying while none of them makes progress.',
       check: ({ livelocked }) => holdsUnless(livelocked),
     },
     {
       name: 'NoRace',
       label: 'No data race',
       kind: 'always',
-      meaning: 'No thread is about to write a shared variable that another thread is about to read or write.',
+      meaning:
+        'Two threads are never about to access the same shared variable at once, unless both only read it.',
       check: ({ race }) => holdsUnless(race?.threads ?? []),
     },
     {
       name: 'AllFinish',
       label: 'All threads finish',
       kind: 'eventually',
-      meaning: 'Every thread that was not killed has finished its work, or is idle because no work is left.',
+      meaning: 'Every thread has finished or has no work left to do. Killed threads are not counted.',
       check: ({ busy }) => holdsUnless(busy),
     },
   ],

@@ -97,7 +97,7 @@ export const threads: LabProtocol<ThreadsState, ThreadsMessage, ThreadsTimer, Th
     confirms: ({ kind }) => kind !== 'mail',
     onlyOrders: (action) => action.do === 'run' || action.do === 'chance',
     allows: (action) => action.node !== MEMORY,
-    rules: ['Any thread that is not blocked may run next, regardless of the scenario’s schedule.'],
+    rules: ['The search ignores the scenario’s thread order: any thread that is not blocked may run next.'],
   }),
   crashMeans: (name) => say`Thread ${node(name)} is killed. Any locks that it holds are never released`,
   label,

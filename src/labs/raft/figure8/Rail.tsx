@@ -64,7 +64,10 @@ function Votes({ story }: { story: Story }) {
   const { candidate, term, voters: all } = ballotOf(story.d)
   return (
     <Section title={`Which servers vote for ${candidate} in term ${term}?`}>
-      <p>A server refuses if its last entry has a higher term than the last entry of {candidate}.</p>
+      <p>
+        A server refuses to vote if its last log entry has a higher term than the last log entry of{' '}
+        {candidate}.
+      </p>
       <table className={styles.votes}>
         <thead>
           <tr>

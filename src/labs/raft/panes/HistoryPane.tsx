@@ -11,10 +11,10 @@ export function HistoryPane() {
   const { verdict, witness } = historyOf(frame.operations)
   const words =
     verdict === null
-      ? 'The history has too many possible orders to check.'
+      ? 'Linearizability was not checked, because the requests have too many possible orders.'
       : verdict
-        ? 'Linearizable: one sequential order of the requests explains all results.'
-        : 'Not linearizable: no sequential order explains the results marked ✕.'
+        ? 'Linearizable: the results are the same as if the requests had run one at a time.'
+        : 'Not linearizable: the results marked ✕ are impossible if the requests run one at a time.'
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a long history scrolls
     <section className={styles.pane} aria-label="History of client requests" tabIndex={0}>

@@ -56,7 +56,9 @@ export function breachWords(property: string, shown: Frame<unknown>): string | u
     const read = requestsOf(frame).findLast(
       ({ operation }) => witness.includes(operation) && isAnsweredGet(operation),
     )
-    return read && `client ${read.client} ${read.answer}, which no sequential order of the requests explains`
+    return (
+      read && `client ${read.client} ${read.answer}, which is impossible if the requests run one at a time`
+    )
   }
   const servers = serversOf(frame)
   return servers.flatMap((one) => servers.flatMap((other) => EVIDENCE[property]?.(...one, ...other) || []))[0]

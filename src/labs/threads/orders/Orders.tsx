@@ -114,7 +114,7 @@ function Head({
           {isWrong ? '✕' : '✓'} {words}
         </b>{' '}
         {count !== undefined && (
-          <span title="The probability assumes a scheduler that picks each ready thread with equal chance">
+          <span title="This probability assumes that every ready thread has the same chance to run next">
             in {amount(count)} {count === 1n ? 'interleaving' : 'interleavings'}
             {!isListed && `; probability\u00a0${PERCENT.format(chance)}`}
           </span>

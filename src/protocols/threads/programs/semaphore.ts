@@ -11,8 +11,8 @@ export const semaphore: Program = {
   threads: { called: 'threads', min: 3, usual: 3, max: 5 },
   promise: {
     name: 'AtMostTwoInside',
-    label: 'At most two in the room',
-    meaning: 'No more than two threads are in the room at the same time.',
+    label: 'At most two in the critical section',
+    meaning: 'No more than two threads are in the critical section at the same time.',
   },
   shared: ({ variant }) => ({
     free: { kind: variant === 'variable' ? 'variable' : 'semaphore', value: PLACES, givenBy: 'visit' },
@@ -36,17 +36,17 @@ export const semaphore: Program = {
           take: isPlain && { text: 'free = free − 1', access: adding('free', -1) },
           down: !isPlain && calling('down', 'free'),
           enter: {
-            text: 'enter the room',
+            text: 'enter critical section',
             access: adding('inside', 1),
             says: (_, { value }) =>
-              say`enters the room, which now holds ${change(value === 1 ? '1 thread' : `${value} threads`)}`,
+              say`enters the critical section, which now contains ${change(value === 1 ? '1 thread' : `${value} threads`)}`,
             wrong: (_, { value }) => value > PLACES && 'tooManyInside',
           },
           leave: {
-            text: 'leave the room',
+            text: 'leave critical section',
             access: adding('inside', -1),
             says: (_, { value }) =>
-              say`leaves the room, which now holds ${change(value === 1 ? '1 thread' : `${value} threads`)}`,
+              say`leaves the critical section, which now contains ${change(value === 1 ? '1 thread' : `${value} threads`)}`,
           },
           give: isPlain && { text: 'free = free + 1', access: adding('free', 1) },
           up: !isPlain && calling('up', 'free'),
