@@ -55,9 +55,9 @@ export function HelpDialog({ signs }: { signs: readonly Sign[] }) {
           <section className={styles.part}>
             <h3>Dragging</h3>
             <p>
-              Drag a message off its path to drop it, or past another message to reorder the two. You can also
-              drag a node along the Chord ring, a read quorum onto other replicas, or a task onto a Mesos
-              agent when you answer an offer.
+              To drop a message, drag it off its path. To reorder two messages, drag one past the other. You
+              can also move a node along the Chord ring, or move a read quorum to other replicas. When you
+              answer a Mesos offer, you can drag a task onto an agent.
             </p>
             <p>
               While you drag, the text above the figure previews the result. Press Esc to cancel. To use the
@@ -72,7 +72,10 @@ export function HelpDialog({ signs }: { signs: readonly Sign[] }) {
               current branch, including your own actions. Opening that file reproduces the same run.
             </p>
             <p>Drop a text file on the page to count its words with MapReduce.</p>
-            <p>Your data never leaves this device. A link to a step contains the scenario itself.</p>
+            <p>
+              Your data never leaves this device. When you share a link, the scenario is stored in the link
+              itself.
+            </p>
             <p>
               <a href="licenses.txt">Licenses</a> of the open-source packages that Clusterscope uses.
             </p>
@@ -92,8 +95,8 @@ function LetterKeys() {
       <span>
         Enable single-key shortcuts
         <small>
-          Turn this off if speech input triggers shortcuts by mistake. The arrow keys, Space and Esc always
-          work.
+          Turn this off if you use voice control and it triggers shortcuts by mistake. The arrow keys, Space
+          and Esc always work.
         </small>
       </span>
     </label>

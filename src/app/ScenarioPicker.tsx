@@ -97,7 +97,7 @@ export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: Page | und
           {entry === undefined && (
             <DropdownMenu.Item className={menu.item} onSelect={exportScenario}>
               Save scenario as a file
-              <span className={menu.hint}>Includes your actions in this branch</span>
+              <span className={menu.hint}>Includes your actions in this run</span>
             </DropdownMenu.Item>
           )}
         </DropdownMenu.Content>

@@ -153,7 +153,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'forward-otherwise',
-    title: 'Step forward once in the other mode',
+    title: 'Step forward in the other mode (Key steps or All messages)',
     group: 'steps',
     keys: ['Shift+ArrowRight'],
     repeats: true,
@@ -162,7 +162,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'back-otherwise',
-    title: 'Step back once in the other mode',
+    title: 'Step back in the other mode (Key steps or All messages)',
     group: 'steps',
     keys: ['Shift+ArrowLeft'],
     repeats: true,
@@ -182,7 +182,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'next-event',
-    title: 'Next event, including background events',
+    title: 'Next event, even if it changes nothing',
     group: 'steps',
     keys: ['>'],
     repeats: true,
@@ -191,7 +191,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'previous-event',
-    title: 'Previous event, including background events',
+    title: 'Previous event, even if it changes nothing',
     group: 'steps',
     keys: ['<'],
     repeats: true,
@@ -354,7 +354,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'follow-nothing',
-    title: 'Stop following the word',
+    title: 'Stop following the selected word',
     group: 'view',
     keys: ['Escape'],
     run: () => useView.getState().follow(undefined),
@@ -362,7 +362,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'leave-layer',
-    title: 'Return from a layer to the whole stack',
+    title: 'Leave this layer and show all layers',
     group: 'view',
     keys: ['Escape'],
     run: () => goInside(undefined),

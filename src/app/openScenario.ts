@@ -56,7 +56,7 @@ export async function openScenario(
         title: 'This run has changed since the file was saved',
         lines: placed.strays.map(
           ({ at_step }) =>
-            `Step ${at_step}: a manual action was saved after an event that no longer occurs in this run.`,
+            `The file has an action at step ${at_step}, but the event before that action no longer occurs.`,
         ),
       })
     }

@@ -123,8 +123,8 @@ function sayThatRunHasChanged(step: number | undefined): void {
     title: 'This run has changed since the link was created',
     lines: [
       step === undefined
-        ? 'Some manual actions may now happen at a different step.'
-        : `The event that the link points to no longer occurs. Showing step ${cursor} instead.`,
+        ? 'Actions that were added by hand may now happen at a different step.'
+        : `The link points to an event that no longer occurs. You are seeing step ${cursor} instead.`,
     ],
   })
 }

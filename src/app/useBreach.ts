@@ -19,7 +19,7 @@ export function useBreach(
   if (breach === undefined)
     return isAtEnd && tree.branch(branch).scenario.without?.length
       ? {
-          says: 'The modified code violated no invariant in this run, but it might in another run.',
+          says: 'With your code change, no invariant was violated in this run. Another run might still violate one.',
           isBroken: false,
         }
       : undefined

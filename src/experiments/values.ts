@@ -12,7 +12,7 @@ export function checkValues(
     .map(
       (name): ParameterFault => ({
         path: name,
-        text: `is not a parameter of ${experiment.name}; its parameters are ${known.join(', ')}`,
+        text: `is not a parameter of the experiment ${experiment.name}. Use one of these parameters: ${known.join(', ')}`,
       }),
     )
   const values: Record<string, Value> = {}

@@ -78,7 +78,7 @@ export async function migrateBranch(scenario: Scenario): Promise<Migration> {
 export function formatMigratedAction({ index, before, after }: MigratedAction): string {
   const message =
     after.message === undefined ? '' : `, on message ${Number(after.message)} (${String(after.message_name)})`
-  return `${formatAction(before, index)} was migrated from step ${stepOf(before)} of an earlier release. It now happens after step ${stepOf(after)}${message}.`
+  return `${formatAction(before, index)} was at step ${stepOf(before)} in an earlier version of Clusterscope. It now happens after step ${stepOf(after)}${message}.`
 }
 
 const stepOf = ({ at_step = 0 }: Action): number => at_step

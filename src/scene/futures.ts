@@ -103,7 +103,7 @@ export function sentenceOf(
     first,
     `” in ${some} of the ${total} delivery orders, and “`,
     second,
-    `” in ${rest}.`,
+    `” in the other ${rest}.`,
   ]
 }
 

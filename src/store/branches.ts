@@ -94,7 +94,9 @@ export class BranchTree {
   extend(id: BranchId, actions: readonly Action[]): BranchTree {
     const before = this.branch(id)
     if (before.origin === undefined)
-      throw new RangeError('Cannot extend the root branch: edit the scenario instead')
+      throw new RangeError(
+        'Cannot add actions to the original run (the first branch). Edit the scenario instead.',
+      )
     const longer: Branch = {
       id,
       origin: { ...before.origin, later: [...(before.origin.later ?? []), ...actions] },

@@ -168,7 +168,12 @@ function readBranches(packed: string): Pick<Link, 'branches' | 'branch' | 'event
   const origins = readOrigins(branches)
   if (typeof origins === 'string') throw new Refusal(problem('invalid', origins))
   if (!Number.isInteger(current) || (current as number) < 0 || (current as number) > origins.length) {
-    throw new Refusal(problem('invalid', 'The link points to a branch that it does not contain.'))
+    throw new Refusal(
+      problem(
+        'invalid',
+        'The link points to a branch (an alternative run), but that branch is missing from the link.',
+      ),
+    )
   }
   return {
     branches: origins,
@@ -188,9 +193,9 @@ function readPacked(
   const unpacked = unpack(packed, MAX_CHARACTERS)
   if (!unpacked.ok) {
     const said = {
-      truncated: `The data for the link’s ${part} is incomplete.`,
-      invalid: `The data for the link’s ${part} is corrupted.`,
-      tooLarge: `The data for the link’s ${part} is longer than ${MAX_CHARACTERS / 1e6} million characters.`,
+      truncated: `Part of the link (the ${part}) is incomplete.`,
+      invalid: `Part of the link (the ${part}) is damaged.`,
+      tooLarge: `Part of the link (the ${part}) holds more than ${MAX_CHARACTERS / 1e6} million characters of data, which is too much.`,
     } as const
     throw new Refusal(problem(unpacked.reason, said[unpacked.reason]))
   }

@@ -39,7 +39,7 @@ export async function placeOf(
   builtIn: string | undefined,
 ): Promise<LinkedPlace | LinkProblem> {
   if (!checkIsBounded(written, link.branches)) {
-    return problem('tooLarge', 'The link has too many branches for a scenario of this length.')
+    return problem('tooLarge', 'The link has too many branches (alternative runs) for such a long scenario.')
   }
   const { branches, cursor, event } = await withNames(link, builtIn, written)
   try {
@@ -50,7 +50,7 @@ export async function placeOf(
     const moved = event === undefined ? shift(link.branches, grown.tree, link.branch, cursor) : 0
     return { ...grown, scenario, hasStrays, branch: link.branch, cursor: cursor + moved, event }
   } catch {
-    return problem('invalid', 'The branches in the link could not be simulated.')
+    return problem('invalid', 'The branches (alternative runs) in the link could not be simulated.')
   }
 }
 

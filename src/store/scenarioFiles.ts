@@ -17,7 +17,7 @@ export async function attachFiles(scenario: Scenario): Promise<Attached> {
     const controller = new AbortController()
     await precompute(prepared, controller)
     if (controller.signal.aborted)
-      return { ok: false, lines: ['You canceled the job before its functions finished.'] }
+      return { ok: false, lines: ['You canceled the job before its map and reduce functions finished.'] }
     return { ok: true, scenario: prepared }
   } catch (error) {
     return { ok: false, lines: [error instanceof Error ? error.message : String(error)] }

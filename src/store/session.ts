@@ -96,8 +96,8 @@ function sayItFailed(error: unknown): void {
 
 const LEFT_OUT: Readonly<Record<LeftOut, string>> = {
   byHand: 'Your actions on messages were removed',
-  allOfScript: 'The scenario’s scripted actions on messages were removed',
-  someOfScript: 'Some of the scenario’s scripted actions on messages were removed',
+  allOfScript: 'The scenario’s own actions on messages were removed',
+  someOfScript: 'Some of the scenario’s own actions on messages were removed',
 }
 
 /** Says that actions on messages were left out, and whose they were. */
@@ -109,7 +109,7 @@ export function sayWhatIsLeftOut(
     kind: 'info',
     ofPlace: true,
     title: LEFT_OUT[leftOut],
-    lines: [`With the new settings, the affected messages are never sent. ${wayBack}`],
+    lines: [`These actions applied to messages that are never sent with the new settings. ${wayBack}`],
   })
 }
 

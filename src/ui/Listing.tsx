@@ -113,7 +113,10 @@ const Line = memo(function Line({
         <Text className={styles[`indent${line.indent}`]}>{text}</Text>
         <Found note={notes.findLast((note) => note.value !== undefined)} beside={text} />
         {here && here.length > 0 && (
-          <span className={styles.here} title="Threads that run this line next or are blocked on it">
+          <span
+            className={styles.here}
+            title="These threads will run this line next, or are waiting at this line"
+          >
             {here.map((name) => (
               <b key={name}>{name}</b>
             ))}

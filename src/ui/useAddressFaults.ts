@@ -5,7 +5,7 @@ import { useNotices } from '../store/notices.ts'
 export function useAddressFaults(
   rest: string,
   read: (rest: string) => { readonly faults: readonly string[] },
-  advice = 'The valid parts of the link were applied.',
+  advice = 'The rest of the link was used as usual.',
 ): void {
   useEffect(() => {
     const { faults } = read(rest)

@@ -23,7 +23,7 @@ export function LectureSlides({ id }: { id: string }) {
       <dl className={styles.kinds}>
         <dt>
           One slide for each key step{' '}
-          <small>Clusterscope opens each run of the lecture to draw the slides.</small>
+          <small>To draw the slides, Clusterscope opens each scenario of the lecture.</small>
         </dt>
         <dd>
           <Button disabled={state.share !== undefined} onClick={() => void start()}>

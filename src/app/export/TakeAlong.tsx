@@ -145,7 +145,7 @@ export function TakeAlong() {
           {buttons([animation(from, to)])}
         </dd>
         <dt>
-          Trace of all steps <small>Same output as the clusterscope trace command</small>
+          Trace of all steps <small>Same output as the command “clusterscope trace”</small>
         </dt>
         <dd>{buttons([TRACE])}</dd>
       </dl>

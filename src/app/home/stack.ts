@@ -20,7 +20,7 @@ export interface StackLayer {
 /** The lab of all layers stands with the machines that they share. */
 export const WHOLE_STACK: LabInStack = {
   lab: 'stack',
-  words: 'Follow one job through every layer.',
+  words: 'Follow one job through every software layer.',
   picture: { width: 104, height: 50 },
 }
 
@@ -51,7 +51,7 @@ export const STACK: readonly StackLayer[] = [
     labs: [
       {
         lab: 'mesos',
-        words: 'Share a cluster by offering its resources to frameworks.',
+        words: 'Share one cluster among frameworks such as Hadoop and MPI.',
         picture: { width: 420, height: 150 },
       },
       {
@@ -79,7 +79,7 @@ export const STACK: readonly StackLayer[] = [
       },
       {
         lab: 'quorum',
-        words: 'Write to W replicas, read from R.',
+        words: 'Write to W replicas and read from R replicas.',
         picture: { width: 180, height: 150 },
       },
       {

@@ -48,7 +48,7 @@ const lecture1: Lecture = {
     {
       rows: ['Q4'],
       slides: 'W + R = N + 2',
-      question: 'The same loss, with quorums that overlap in two replicas',
+      question: 'Is the write still lost if quorums overlap in two replicas?',
       place: at('quorum', 'quorum-lost-copy-overlap'),
       isPair: true,
     },
@@ -113,7 +113,7 @@ const lecture1: Lecture = {
       rows: ['D5'],
       slides: 'slide 12: Tapestry',
       slideRange: [12],
-      question: 'How does Tapestry find an object without moving it?',
+      question: 'How does Tapestry find the server that stores an object?',
       place: at('overlays', 'overlays-tapestry-lookup'),
     },
     {
@@ -186,14 +186,14 @@ const lecture1: Lecture = {
       slides: 'slides 48 to 50',
       slideRange: [48, 50],
       chapter: 'Mesos',
-      question: 'How much of a statically partitioned cluster is idle?',
+      question: 'How much of a cluster is idle with static partitioning?',
       place: at('mesos', 'four', 'bursts'),
     },
     {
       rows: ['M3'],
       slides: 'slide 49',
       slideRange: [49],
-      question: 'Which scheduler places a job’s tasks?',
+      question: 'Which scheduler decides where a job’s tasks run?',
       place: at('mesos', 'mesos-jobs-and-tasks'),
     },
     {
@@ -221,7 +221,7 @@ const lecture1: Lecture = {
       rows: ['M5', 'M6'],
       slides: 'slides 54 to 57',
       slideRange: [54, 57],
-      question: 'Is a global or a two-level scheduler better?',
+      question: 'Which is better: a global or a two-level scheduler?',
       place: at('mesos', 'four', 'slow'),
     },
     {
@@ -299,19 +299,19 @@ const lecture2: Lecture = {
     },
     {
       rows: ['K4'],
-      question: 'The same request, also sent to a second replica',
+      question: 'Does it help to send the request to a second replica too?',
       place: at('tiers', 'tiers-hedged'),
       isPair: true,
     },
     {
       rows: ['K4'],
-      question: 'How often is a page slow if it needs 100 services?',
+      question: 'If a web page needs 100 services, how often is it slow?',
       place: at('tiers', 'tiers-hundred'),
     },
     { rows: ['K4'], question: 'Must an update wait for every replica?', place: at('tiers', 'tiers-update') },
     {
       rows: ['K3'],
-      question: 'An update that does not wait for the replicas',
+      question: 'What if an update does not wait for the replicas?',
       place: at('tiers', 'tiers-stale'),
       isPair: true,
     },
@@ -323,7 +323,7 @@ const lecture2: Lecture = {
     },
     {
       rows: ['K5'],
-      question: 'The same updates, with version numbers',
+      question: 'Do version numbers keep the updates in order?',
       place: at('quorum', 'quorum-order-kept'),
       isPair: true,
     },
@@ -334,7 +334,7 @@ const lecture2: Lecture = {
     },
     {
       rows: ['K5'],
-      question: 'The same crash, but the leader waits for a follower',
+      question: 'What if the leader waits for a follower before it replies?',
       place: at('quorum', 'quorum-leader-kept'),
       isPair: true,
     },
@@ -350,7 +350,7 @@ const lecture2: Lecture = {
     },
     {
       rows: ['K6'],
-      question: 'The same partition, but choosing availability',
+      question: 'What if we choose availability during the partition?',
       place: at('quorum', 'quorum-cap-views'),
       isPair: true,
     },
@@ -367,7 +367,7 @@ const lecture2: Lecture = {
     },
     {
       rows: ['K8'],
-      question: 'The same two threads, with a lock',
+      question: 'What if the two threads use a lock?',
       place: at('threads', 'threads-counter-lock'),
       isPair: true,
     },
@@ -378,7 +378,7 @@ const lecture2: Lecture = {
     },
     {
       rows: ['K8'],
-      question: 'The same table, but one philosopher takes the right fork first',
+      question: 'What if one philosopher takes the right-hand fork first?',
       place: at('threads', 'threads-philosophers-right'),
       isPair: true,
     },
@@ -394,7 +394,7 @@ const lecture2: Lecture = {
     },
     {
       rows: ['R2'],
-      question: 'The same job, with a combiner',
+      question: 'What changes if the job uses a combiner?',
       place: at('mapreduce', 'mapreduce-pairs-combined'),
       isPair: true,
     },
@@ -431,7 +431,7 @@ const lecture2: Lecture = {
     },
     {
       rows: ['H3'],
-      question: 'Which block is re-replicated first when datanodes fail?',
+      question: 'When datanodes crash, which block does HDFS copy first?',
       place: at('mapreduce', 'mapreduce-hdfs-silent'),
     },
     {

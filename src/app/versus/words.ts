@@ -35,13 +35,15 @@ export function summaryOf(
   const counts = [counted(checks.length, 'invariant'), counted(nodes.length, 'node')].flat().join(' and ')
   const none =
     isPartial || sides[0].lab.id !== sides[1].lab.id
-      ? 'At this step, their common invariants have the same status.'
+      ? 'At this step, each invariant that both runs check has the same status in both.'
       : 'At this step, no node or invariant differs.'
   const now =
     counts === ''
       ? none
       : `At this step, ${counts} ${nodes.length + checks.length === 1 ? 'differs' : 'differ'}.`
-  const cut = sides.every(({ recording }) => recording.complete) ? '' : ' Only the first part was simulated.'
+  const cut = sides.every(({ recording }) => recording.complete)
+    ? ''
+    : ' The simulation stopped early, so later steps are not compared.'
   return `${partingWords(apart[0]?.from, position, foretells)} ${now}${conclusionOf(checks)}${cut}`
 }
 

@@ -62,7 +62,7 @@ export function* causesOf(run: Asking, asked: AnyStep, hanging: Partial<Link> = 
     }
     const obstacle = causes.obstacle(step)
     if (obstacle)
-      yield { ...linkOf(run, obstacle), of: step.index, kind: 'state', how: `Blocked step ${step.index}` }
+      yield { ...linkOf(run, obstacle), of: step.index, kind: 'state', how: `Made step ${step.index} wait` }
     yield* missedBy(run, step)
     const writers = causes.writers(step).filter((writer) => !told.has(writer.step))
     const own = writers.filter((writer) => writer.step.node === step.node)

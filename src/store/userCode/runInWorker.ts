@@ -26,7 +26,9 @@ export async function runInWorker(scenario: Scenario, controller: AbortControlle
     useNotices.getState().show({
       kind: 'info',
       title: 'Running the job’s functions…',
-      lines: ['The run will appear when the functions finish or reach a resource limit.'],
+      lines: [
+        'The run will appear when the map and reduce functions finish, or when they use too much time or memory.',
+      ],
       action: { label: 'Cancel', run: () => controller.abort() },
     })
     noticeId = useNotices.getState().notices.at(-1)?.id

@@ -21,7 +21,7 @@ export function AskButton({ property: { name, label } }: { property: Property })
       className={styles.row}
       aria-label={words}
       aria-expanded={isAsked}
-      title={isAsked ? words : 'Search for a run from this step that violates the invariant'}
+      title={isAsked ? words : 'Starting from this step, search for events that would violate this invariant'}
       onClick={() => {
         lastAsked = name
         const { ask, close } = useCanBreak.getState()

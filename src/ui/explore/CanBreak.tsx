@@ -43,7 +43,8 @@ const FAULTS: readonly Fault[] = [
   {
     key: 'rounds',
     label: 'Timeouts',
-    title: 'Maximum number of times that periodic timers may fire',
+    title:
+      'Maximum number of times that the model checker may fire a repeating timer, such as a heartbeat timer',
     isOfMessages: true,
   },
 ]
@@ -133,7 +134,7 @@ function StepButton({ way }: { way: WayShown }) {
     <Button
       weight="solid"
       onClick={() => (next ? usePlayer.getState().seek(next.step) : useCanBreak.getState().play())}
-      title="Open the counterexample as a new branch. You can also step through it with the → key."
+      title="Show the run that violates the invariant. It opens as a new branch, and you can step through it with the → key."
     >
       <Play size={14} fill="currentColor" aria-hidden="true" />{' '}
       {cursor === undefined ? 'Show counterexample' : next ? 'Next step' : 'Replay'}
@@ -172,8 +173,8 @@ function Rules({ found, step, property }: { found: Found; step: number; property
       <ul>
         {property.kind === 'eventually' && (
           <li>
-            This invariant is allowed to be temporarily false. It is violated only if a run reaches a state
-            from which it can never hold again.
+            This invariant may be false for a while. It counts as violated only if it can never become true
+            again.
           </li>
         )}
         {found.rules.map((rule) => (

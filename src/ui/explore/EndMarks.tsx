@@ -6,7 +6,9 @@ import type { End } from './useEnds.ts'
 export function EndsHead({ isSame }: { isSame: boolean }) {
   if (isSame)
     return (
-      <p className={styles.head}>Your code change does not affect any invariant at the end of this run.</p>
+      <p className={styles.head}>
+        At the end of this run, every invariant has the same status with and without your code change.
+      </p>
     )
   return (
     <p className={styles.head}>

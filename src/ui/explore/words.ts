@@ -19,4 +19,4 @@ export function answerTo(found: Found, { kind }: Property): string {
 export const progressOf = (found: Found | undefined): string =>
   found === undefined
     ? 'Searching for a counterexample…'
-    : `Searching… ${formatCount(found.states, 'state')} checked, up to ${formatCount(found.depth, 'event')} ahead`
+    : `Searching… Checked ${formatCount(found.states, 'state')}, up to ${formatCount(found.depth, 'event')} after this step`

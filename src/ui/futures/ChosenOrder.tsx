@@ -15,8 +15,8 @@ export function ChosenOrder({
     <footer className={styles.chosen} style={{ '--lines': travellers.size } as CSSProperties}>
       {future === undefined ? (
         <p className={styles.hint}>
-          Each box is one delivery order, read from left to right. Point at a box to preview it, or click to
-          run it.
+          Each box shows one order in which the messages can arrive, from left to right. Point at a box for a
+          preview, or click it to run that order.
         </p>
       ) : (
         <ol>

@@ -41,7 +41,9 @@ export function InvariantRow({
   pane: PaneId | undefined
 }) {
   const target = nextTurn(turns, cursor)
-  const unchanging = verdict.isUndecided ? 'There is nothing to check in this run.' : UNCHANGING[status]
+  const unchanging = verdict.isUndecided
+    ? 'Nothing happens in this run that this invariant could check.'
+    : UNCHANGING[status]
   const hint = target === undefined ? unchanging : formatTurn(target, turns)
   return (
     <div className={`${styles.check} ${styles[status]}`}>

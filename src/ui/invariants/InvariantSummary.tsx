@@ -53,7 +53,11 @@ export function InvariantSummary({ rows }: { rows: readonly Row[] }) {
             onClick={() => useSidebar.getState().showTab('invariants')}
             data-invariant-alert
           >
-            <b>{violated.length > 0 ? 'Invariant violated:' : 'False at the end with the changed code:'}</b>{' '}
+            <b>
+              {violated.length > 0
+                ? 'Invariant violated:'
+                : 'With your change, this invariant ends up false:'}
+            </b>{' '}
             {first.label}
             {reported.length > 1 && ` (and ${reported.length - 1} more)`}
           </button>,

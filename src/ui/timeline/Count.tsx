@@ -34,7 +34,7 @@ export function Count({ opened }: { opened: Opened }) {
         <span
           title={
             passed > 0
-              ? 'Background events, which change nothing, were skipped. Press > or < to step through them.'
+              ? 'Events that change nothing were skipped. Press > or < to see them one by one.'
               : undefined
           }
         >

@@ -11,7 +11,7 @@ export function PaceButton({ opened, className }: { opened: Opened; className: s
   const other = pace === 'beats' ? 'events' : 'beats'
   const modes = { beats: 'Key steps', events: 'All messages' }
   const missing = opened.recordingOn ? 0 : (opened.scenario.beats?.length ?? 0) - steps.length
-  const note = missing === 0 ? '' : `. Key steps that do not occur in this run: ${missing}`
+  const note = missing === 0 ? '' : `. Number of key steps that do not occur in this run: ${missing}`
   return (
     <button
       type="button"

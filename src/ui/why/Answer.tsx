@@ -47,7 +47,7 @@ export function Answer({ opened, question }: { opened: Opened; question: Questio
         ? 'This value has not changed since the start of the run.'
         : 'Nothing has happened yet. Step forward first.'
     if (side === 'causes')
-      return 'This is the start of the causal chain. Click “Why?” beside a step to see its own causes.'
+      return 'This is where the chain of causes begins. Click “Why?” beside a step to see what caused that step.'
     return horizon === undefined
       ? 'This step has no further effects in this run.'
       : 'Later steps are hidden while you predict.'
