@@ -19,7 +19,7 @@ test('of 24 orders half end with the old answer: one is pointed at, entered and 
   const [fresh, old] = [':not([data-broken])', '[data-broken]'].map((state) =>
     page.locator(`section[data-outcome]${state} [data-order]`),
   )
-  await expect(narration).toHaveText(/\b24\b.*\b12\b.*\b12\b/)
+  await expect(narration).toHaveText(/\b12\b.*\b24\b.*\b12\b/)
   const model = await modelOf('quorum-new-then-old')
   await expect(fresh).toHaveCount(12)
   await expect(old).toHaveCount(12)

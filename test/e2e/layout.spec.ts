@@ -207,7 +207,7 @@ test('what is said of a ring whose nodes are down stands beside the actions, on 
   expect(size).toBeGreaterThan(15)
 })
 
-test('no pane ends within a line: curves come whole, and what goes on under the checks fades', async ({
+test('no pane ends within a line: curves come whole, and what continues below the sidebar fades', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 800 })
@@ -217,7 +217,9 @@ test('no pane ends within a line: curves come whole, and what goes on under the 
   await curves.scrollIntoViewIfNeeded()
   await expect(curves).toBeInViewport({ ratio: 0.95 })
   const fade = () =>
-    common.invariants(page).evaluate((checks) => getComputedStyle(checks, '::before').backgroundImage)
+    common
+      .sidebar(page)
+      .evaluate((sidebar) => getComputedStyle(sidebar.lastElementChild, '::before').backgroundImage)
   await open(page, '#/mapreduce/mapreduce-word-count/120')
   await expect.poll(fade).toContain('gradient')
   await open(page, '#/chord/chord-join-50/8')

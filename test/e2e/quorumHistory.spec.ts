@@ -3,7 +3,7 @@ import { operationsOf } from '../../src/labs/quorum/history/operations.ts'
 import { intervalText, whyText } from '../../src/labs/quorum/history/words.ts'
 import { common } from './locators/common.ts'
 import { historyPane, quorum } from './locators/quorum.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, open, showInvariants, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { expectStep } from './support/ring.ts'
 
@@ -24,6 +24,7 @@ test('a violated invariant opens the history at the step that is not linearizabl
   const operations = operationsOf(model.recording, 'x')
   await open(page, '#/quorum/quorum-new-then-old/3')
   await expect(quorum.oddsTab(page)).toHaveAttribute('aria-pressed', 'true')
+  await showInvariants(page)
   await quorum.invariant(page, 'Linearizable').click()
   await expectStep(page, violatedAt)
   await expect(historyTab(page)).toHaveAttribute('aria-pressed', 'true')
@@ -147,6 +148,7 @@ test('the history has room in presenter mode and on a small screen', async ({ pa
     await historyTab(page).click()
     const pane = await region(page).locator('..').boundingBox()
     expect(pane?.height).toBeGreaterThanOrEqual(150)
+    await showInvariants(page)
     const invariants = await page.locator('[data-property]').all()
     expect(invariants).not.toEqual([])
     for (const invariant of invariants) await expect(invariant).toBeInViewport({ ratio: 1 })

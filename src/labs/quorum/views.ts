@@ -18,7 +18,7 @@ export const quorumViews: LabViews = {
   beside: { Sliders: SizesPane },
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    { id: 'Sizes', label: 'Quorum sizes', Content: SizesPane, kind: 'state' },
+    { id: 'Sizes', label: 'Sizes', Content: SizesPane, kind: 'state' },
     { id: 'Odds', label: 'Staleness', Content: OddsPane, kind: 'state', tabbed: true, projected: true },
     { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', onlyNarrow: true },
     { id: 'State', label: 'State', Content: QuorumInspector, kind: 'state', tabbed: true },

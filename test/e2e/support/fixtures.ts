@@ -133,3 +133,6 @@ export async function showState(page: Page) {
   await tab.focus()
   await page.keyboard.press('Enter')
 }
+
+export const showInvariants = (page: Page) =>
+  page.locator('[data-sidebar-tab="invariants"]:visible, [data-tab="Checks"]:visible').click()

@@ -39,7 +39,7 @@ export function SizesPane() {
       />
       {scheme === 'leader' ? <Followers config={config} /> : <Quorums config={config} />}
       {trouble ? (
-        <p className={`${box.verdict} ${box.apart}`} data-trouble={trouble.kind}>
+        <p className={`${box.verdict} ${box.apart} ${styles.reason}`} data-trouble={trouble.kind}>
           <span>
             <b>{trouble.label}:</b> {trouble.why}
           </span>
