@@ -68,7 +68,7 @@ export const labs: readonly Lab[] = [
   },
   {
     id: 'stack',
-    title: 'The whole stack',
+    title: 'Whole stack',
     first: 'stack-word-count',
     loadContents: async () => (await import('./stack/contents.ts')).contents,
     load: async () => (await import('./stack/views.ts')).stackViews,

@@ -124,7 +124,7 @@ test('a student follows "rose" from the text to the output', async ({ page }) =>
     await page.keyboard.press('Enter')
     await expectStage('name', 'output')
     await common.tableViewToggle(page).check()
-    await page.locator('[data-row="m2"]').getByRole('button', { name: 'let 2' }).click()
+    await job.pairInTable(page.locator('[data-row="m2"]'), 'let', 2).click()
     await expectStage('let', 'combine')
     await job.wordField(pane).fill('tulip')
     await page.keyboard.press('Enter')

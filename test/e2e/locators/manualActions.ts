@@ -47,7 +47,7 @@ export const dragging = {
   answerOffer: button(/Answer for Hadoop/),
   offerSheet: byRole('region', /Answer for Hadoop/),
   firstTask: button(/task 1/),
-  agent: (scope: Scope, name: string) => button(new RegExp(`^${name}`))(scope),
+  agent: (scope: Scope, name: string) => button(new RegExp(`^(Agent|Place .+ on agent) ${name}:`))(scope),
 }
 
 /** Parts of the narration that previews a drag. */
@@ -57,7 +57,7 @@ export const dragPreview = {
   lost: 'is lost',
   rejoins: (node: number) => `${node} to identifier`,
   readsFrom: (replica: string) => `again, from ${replica}`,
-  taskOverAgent: 'If H1 goes to S1',
-  taskOnAgent: 'You send H1 to S1',
-  noTaskPlaced: 'Put tasks onto the agents',
+  taskOverAgent: 'If you place H1 on S1',
+  taskOnAgent: 'You will launch H1 on S1',
+  noTaskPlaced: 'Place tasks on the offered agents',
 }

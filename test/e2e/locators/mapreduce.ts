@@ -58,6 +58,7 @@ export const job = {
   mapColumns: button('Map'),
   shuffleColumns: button('Shuffle'),
   outputColumns: button('Output'),
+  pairInTable: (scope: Scope, key: string, value: number) => button(`("${key}", ${value})`)(scope),
   wordPane: byRole('region', 'Follow a word'),
   wordField: byRole('combobox', /^Find a word/),
   nextStepWithWord: button(/^Next step with/),
@@ -83,7 +84,7 @@ export const result = {
 
 export const scan = {
   chart: byRole('slider', /^Values of Update time/),
-  percentField: (scope: Scope) => scope.getByLabel('Records updated (%)'),
+  percentField: byRole('textbox', 'Records updated (%)'),
   seekField: (scope: Scope) => scope.getByLabel('Seek time (ms)'),
   seekError: (scope: Scope) => scope.getByText('Enter a number from 0.001 to 1,000.'),
 }

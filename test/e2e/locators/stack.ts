@@ -19,7 +19,7 @@ export const stack = {
 
 /** The figure of each layer of `stack-word-count` in its own lab. */
 export const layerFigures = {
-  mapreduce: byRole('group', /^Job of 4 maps/),
+  mapreduce: byRole('group', /^MapReduce job with 4 map tasks/),
   mesos: byRole('group', /^Mesos cluster with 6 agents/),
   hdfs: byRole('group', /^HDFS with 6 datanodes/),
   chord: byRole('group', /^Ring of/),

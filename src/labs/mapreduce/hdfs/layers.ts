@@ -1,6 +1,6 @@
 /** What the figure can show or leave out. */
 export const LAYERS = [
   { name: 'heartbeats', label: 'Heartbeats', on: true },
-  { name: 'daemons', label: 'Hadoop daemons', on: false },
+  { name: 'daemons', label: 'Daemons', on: false },
   { name: 'table', label: 'Table view', on: false },
 ] as const

@@ -150,16 +150,24 @@ function Sheet({
 }) {
   const { width, height } = mark.box
   const [notch, fold] = [8 * zoom, Math.min(34 * zoom, height * 0.32)]
-  const lines = mark.rows.length + (mark.more > 0 ? 1 : 0)
-  const step = Math.min(24 * zoom, (height - fold - 8 * zoom) / Math.max(1, lines))
+  const kinds = kindsOf(sum(mark.rows))
+  const room = height - fold - 8 * zoom
+  // With GPUs or bandwidth, an agent takes two lines if they fit, and otherwise smaller text.
+  const isWrapped = kinds.length > 2 && mark.more === 0 && mark.rows.length * 40 * zoom <= room
+  const groups = isWrapped ? [kinds.slice(0, 2), kinds.slice(2)] : [kinds]
+  const lines = mark.rows.length * groups.length + (mark.more > 0 ? 1 : 0)
+  const step = Math.min(24 * zoom, room / Math.max(1, lines))
   const text = Math.max(12.5, Math.min(15 * zoom, step * 0.75))
   const first = y + fold + (height - fold - lines * step) / 2 + step / 2
   const column = (share: number) => x + width * share
-  const kinds = kindsOf(sum(mark.rows))
-  const ends = columnEnds(kinds, mark.rows)
-  // With GPUs or bandwidth, a row needs smaller text than the ticket's height allows.
+  const lineY = (row: number, line = 0) => first + (row * groups.length + line) * step
+  const cells = groups.flatMap((group, line) => {
+    const ends = columnEnds(group, mark.rows)
+    return group.map((kind, place) => ({ kind, line, end: ends[place] as number }))
+  })
   const characters = Math.max(0, ...mark.rows.map((row) => formatAmounts(row).length))
-  const rowText = kinds.length > 2 ? Math.max(12.5, Math.min(text, (1.1 * width) / characters)) : text
+  const rowText =
+    kinds.length > 2 && !isWrapped ? Math.max(12.5, Math.min(text, (1.1 * width) / characters)) : text
   return (
     <>
       <path
@@ -179,15 +187,15 @@ function Sheet({
       </text>
       {mark.rows.map(({ agent, ...part }, i) => (
         <g key={agent} fontSize={rowText}>
-          <text className={styles.agent} x={column(0.1)} y={first + i * step} dy="0.35em">
+          <text className={styles.agent} x={column(0.1)} y={lineY(i)} dy="0.35em">
             {fitText(agent, width * 0.5 - 3.6 * text, text)}
           </text>
-          {kinds.map((kind, place) => (
+          {cells.map(({ kind, line, end }) => (
             <text
               key={kind}
               className={styles.amount}
-              x={column(0.28 + 0.64 * (ends[place] as number))}
-              y={first + i * step}
+              x={column(0.28 + 0.64 * end)}
+              y={lineY(i, line)}
               dy="0.35em"
             >
               <tspan className={styles.number}>{amountOf(part, kind)}</tspan> {UNITS[kind]}
