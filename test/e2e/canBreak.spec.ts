@@ -5,7 +5,7 @@ import { Search } from '../../src/store/explore/search.ts'
 import { modelChecker } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, holdBack, open, ready, test } from './support/fixtures.ts'
+import { expect, holdBack, open, ready, showInvariants, test } from './support/fixtures.ts'
 import { findLayoutFaults } from './support/layoutFaults.ts'
 import { expectNarration, labelOf, modelOf, RunModel } from './support/model.ts'
 import { expectStep, pressTo } from './support/ring.ts'
@@ -37,6 +37,7 @@ test('join(50) without succ.notify(n): what breaks, the way there, and the line 
   await test.step('the run is at the same event, the line is struck through, the ends are compared', async () => {
     await expect(line.locator('s')).toHaveText(code)
     await expectNarration(page, mutated, 10)
+    await showInvariants(page)
     const ideal = page.locator('[data-property="Ideal"]')
     await expect(ideal.locator('[data-end="written true"]')).toBeVisible()
     await expect(ideal.locator('[data-end="changed false"]')).toContainText('44, 50, 58')
@@ -72,6 +73,7 @@ test('join(50) without succ.notify(n): what breaks, the way there, and the line 
     await ready(page)
     await expectStep(page, 13)
     await expect(common.branchMenu(page, 2, 2)).toBeVisible()
+    await showInvariants(page)
   })
 
   await test.step('with the line there is no such way', async () => {
@@ -88,6 +90,7 @@ test('three clients, W = R = 2: a run in which the second get is older, and how 
   page,
 }) => {
   await open(page, '#/quorum/quorum-new-then-old/0')
+  await showInvariants(page)
   const model = await modelOf('quorum-new-then-old')
   const result = modelChecker.result(page)
   await modelChecker.check(page, labelOf(model, 'Linearizable')).click()
@@ -101,6 +104,7 @@ test('three clients, W = R = 2: a run in which the second get is older, and how 
   await expect(page.locator('[data-property="Linearizable"]')).toHaveAttribute('data-holds', 'false')
 
   await open(page, '#/quorum/quorum-write-back/0')
+  await showInvariants(page)
   const release = await holdBack(page, /\/protocol-[\w-]+\.js$/)
   await modelChecker.check(page, labelOf(model, 'Linearizable')).click()
   await modelChecker.stop(page).click()

@@ -7,7 +7,7 @@ import { labs } from '../../src/labs/registry.ts'
 import { machinesOf } from '../../src/protocols/chord/machines.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
-import { expect, open, present, test } from './support/fixtures.ts'
+import { expect, open, present, showInvariants, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { expectStep } from './support/ring.ts'
 import { asTable } from './support/ringTable.ts'
@@ -191,6 +191,7 @@ test('the code beside a finger table, machines of virtual nodes, the checks of a
   await test.step('the checks are those of the version that runs', async () => {
     const principals = page.locator('[data-property="SufficientPrincipals"]')
     await open(page, '#/chord/chord-broken-two-rings')
+    await showInvariants(page)
     await expect(page.locator('[data-property="AtMostOneRing"]')).toBeVisible()
     await expect(principals).toHaveCount(0)
     await open(page, '#/chord/chord-broken-two-rings-corrected')

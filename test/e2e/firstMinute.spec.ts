@@ -17,7 +17,7 @@ const parts = (page: Page) =>
     { name: 'code', at: 1, part: common.pseudocode(page) },
     { name: 'timeline', at: 3, part: common.timeline(page) },
     { name: 'state', at: 7, part: page.getByRole('region').and(page.locator('[data-inspected]')) },
-    { name: 'checks', at: 11, part: common.invariants(page) },
+    { name: 'checks', at: 11, part: page.locator('[data-sidebar-tab="invariants"]:visible') },
     { name: 'actions', at: 16, part: actions.crash(page) },
     { name: 'header', at: 16, part: page.getByRole('banner') },
   ].map((entry) => ({ ...entry, says: PARTS.find(({ name }) => name === entry.name).words }))

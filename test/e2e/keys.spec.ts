@@ -6,7 +6,7 @@ import { SPOILERS } from './locators/exercises.ts'
 import { actions, forms } from './locators/manualActions.ts'
 import { keySteps } from './locators/presenting.ts'
 import { parameters } from './locators/scenarios.ts'
-import { expect, open, present, test } from './support/fixtures.ts'
+import { expect, open, present, showInvariants, test } from './support/fixtures.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { questionBefore } from './support/questions.ts'
 import { expectStep, pressTo } from './support/ring.ts'
@@ -118,6 +118,7 @@ test('the palette, the ring and its nodes, code lines, checks and messages lead 
     await page.locator('[data-line="stabilize.ask"]').click()
     await expectStep(page, 13)
     await page.keyboard.press('Home')
+    await showInvariants(page)
     await page.locator('[data-property="Ideal"]').click()
     await expectStep(page, 1)
     await page.locator('[data-property="Ideal"]').click()

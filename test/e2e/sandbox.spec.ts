@@ -2,7 +2,7 @@ import { formatFailure } from '../../src/protocols/mapreduce/failures.ts'
 import { modelChecker } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
 import { job } from './locators/mapreduce.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, open, showInvariants, test } from './support/fixtures.ts'
 import { labelOf, modelOf } from './support/model.ts'
 import { pressTo } from './support/ring.ts'
 
@@ -13,6 +13,7 @@ test('a job with functions can be model checked, and the page works while a slow
 }) => {
   await open(page, '#/mapreduce/mapreduce-average/0')
   const model = await modelOf('mapreduce-average')
+  await showInvariants(page)
   await modelChecker.check(page, labelOf(model, 'EachSplitCountedOnce')).click()
   await expect(modelChecker.result(page)).toHaveAttribute('data-outcome', /holds|bounded/, {
     timeout: 60_000,

@@ -16,8 +16,8 @@ export function ChordParameters() {
   const { latency_ms } = scenario.network
   return (
     <ParameterBar
-      label="Settings"
-      title="Settings: protocol version, routing, successor list and replicas"
+      label="Protocol"
+      title="Protocol settings: version, routing, successor list and replicas"
       run={<RunFields latency={latency_ms} />}
       protocol={<ProtocolFields config={config} />}
     >

@@ -153,7 +153,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     ctx.announce?.({
       line: 'join.ask',
       value: `${successor}`,
-      says: say`Node ${node(ctx.self)} receives the reply to its join request and ${change(`sets its successor to node ${successor}`)}`,
+      says: say`Node ${node(ctx.self)} receives the reply to its join request and ${change(`changes its successor from nil to node ${successor}`)}`,
       milestone: milestones.findSuccessor(idOf(ctx), successor),
     })
     return true

@@ -66,7 +66,7 @@ export function CanMargin({ plan: { aside, slice }, box }: { plan: CanPlan; box:
     ? [slice.length > 0 ? 'Not in this slice' : 'No zone yet']
     : box.width > 270
       ? ['The space wraps around (a torus)', 'The border shows the opposite edge.']
-      : ['Edges wrap around', 'The border shows', 'the opposite edge.']
+      : ['Edges wrap', 'The border', 'shows the', 'opposite edge.']
   return lines.map((line, i) => (
     <Words key={line} x={box.x} y={box.y + 8 + i * LINE} tone={i === 0 ? 'strong' : 'plain'}>
       {line}
