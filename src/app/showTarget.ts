@@ -137,6 +137,6 @@ function sayThatStepIsMissing(step: number): void {
     ofStep: true,
     title: `This run has no step ${step}`,
     lines: [`The run has only ${length} ${length === 1 ? 'step' : 'steps'}. Showing the last step instead.`],
-    action: { label: 'Go to start', run: () => usePlayer.getState().seek(0) },
+    action: { label: 'Go to step 0', run: () => usePlayer.getState().seek(0) },
   })
 }

@@ -89,7 +89,7 @@ const pages: readonly (readonly [place: string, done: string | ((page: Page) => 
   ['#/mesos/grain/60', '[data-computed] [data-scheduler] svg'],
   ['#/mesos/sharing/180/refuse', '[data-computed] [data-future]'],
   ['#/tiers/rent/owned=60', '[data-value="rent"]'],
-  ['#/tiers/deluge', '[data-value="data"]'],
+  ['#/tiers/deluge', '[data-page="tiers/deluge"] dd[data-value]'],
   ['#/tiers/stacks/part=sql&without=mr', '[data-stack]'],
   ['#/mapreduce/scan', '[data-way="scan"]'],
   ['#/mapreduce/result/declaration/plain/people', '[data-holds="true"]'],

@@ -32,7 +32,7 @@ test('the exported SVG stands alone, and says what is on screen', { tag: '@quick
   const model = await modelOf('chord-join-50')
   await openExportDialog(page)
   const { name, content } = await take(page, exporting.svg)
-  expect(name).toBe('join-50.svg')
+  expect(name).toBe('node-50-joins-the-ring.svg')
   const svg = content.toString()
   const read = await page.evaluate(
     (text) => {
@@ -70,7 +70,7 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
 
   await test.step('the trace is what the command line prints', async () => {
     const { name, content } = await take(page, exporting.trace)
-    expect(name).toBe('join-50.jsonl')
+    expect(name).toBe('node-50-joins-the-ring.jsonl')
     const file = 'public/scenarios/chord-join-50.json'
     const printed = execFileSync('node', ['--import', 'tsx', 'src/cli/main.ts', 'trace', file])
     expect(content.toString()).toBe(printed.toString())
@@ -78,7 +78,7 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
 
   await test.step('the beats are slides and a hand-out, and the page is where it was', async () => {
     const slides = await take(page, exporting.slides)
-    expect(slides.name).toBe('join-50.pptx')
+    expect(slides.name).toBe('node-50-joins-the-ring.pptx')
     const parts = unzipSync(slides.content)
     expect(Object.keys(parts).filter((name) => /^ppt\/slides\/[^/]+\.xml$/.test(name))).toHaveLength(6)
     const textOf = (name: string) => Buffer.from(parts[name] ?? []).toString()
@@ -97,7 +97,7 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
     await exporting.firstStep(page).fill('9')
     await exporting.lastStep(page).fill('11')
     const { name, content } = await take(page, exporting.gif)
-    expect(name).toBe('join-50.gif')
+    expect(name).toBe('node-50-joins-the-ring.gif')
     expect(content.toString('latin1').split('\x21\xf9\x04')).toHaveLength(4)
   })
 

@@ -72,7 +72,9 @@ export function RaftActions({ picture }: { picture: Picture }) {
         ({ node = '' }) => comeBack(node, picture).label,
       )}
       {frame.networkPartition ? (
-        <Button onClick={() => perform({ do: 'heal' })}>Heal the network</Button>
+        <Button onClick={() => perform({ do: 'heal' })} aria-label="Heal the network">
+          Heal
+        </Button>
       ) : (
         form(
           'Partition',

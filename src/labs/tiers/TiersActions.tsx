@@ -8,8 +8,8 @@ import { LAYERS } from './layers.ts'
 import styles from './panes/panes.module.css'
 
 const USER_ACTIONS = [
-  { verb: 'request', label: 'Request page' },
-  { verb: 'update', label: 'Update page' },
+  { verb: 'request', label: 'Request' },
+  { verb: 'update', label: 'Update' },
 ] as const
 
 const REPLICA_ACTIONS = [

@@ -12,7 +12,7 @@ export const scenarios = {
   dropHint: byText('Drop a scenario file, a history to check, or a text file for word count'),
   exportItem: menuItem(/^Save scenario as a file/),
   dismissNotice: button(/^Dismiss/),
-  goToStart: button('Go to start'),
+  goToStart: button('Go to step 0'),
 }
 
 export const parameters = {

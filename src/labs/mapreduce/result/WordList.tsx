@@ -65,11 +65,11 @@ export function WordList({
     <div className={styles.frame} ref={frame} data-wide={(all[0]?.count ?? 0) >= 100_000 || undefined}>
       <p className={styles.key}>
         <span>
-          <i className={styles.standing} /> Exactly this spelling
+          <i className={styles.standing} /> Exact spelling
         </span>
         {shown.some(({ count, standing }) => count > standing) && (
           <span>
-            <i className={styles.others} /> With capitals or punctuation
+            <i className={styles.others} /> Other spellings
           </span>
         )}
         <span className={styles.scale}>{scale.toLocaleString('en')}</span>

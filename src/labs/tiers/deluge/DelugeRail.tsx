@@ -48,9 +48,9 @@ export function DelugeRail({ place, onChange }: { place: Place; onChange(to: Par
         {slider('rate_mb_s', 'r', 'Read speed', (mb) => `${bytesText(mb * 1e6)}/s`)}
       </Section>
       <Section title="Growth per year">
-        {slider('data_percent', 'D', 'Data size', percent)}
-        {slider('disk_percent', 'C', 'Disk capacity', percent)}
-        {slider('rate_percent', 'r', 'Read speed', percent)}
+        {slider('data_percent', 'D', 'Data growth', percent)}
+        {slider('disk_percent', 'C', 'Capacity growth', percent)}
+        {slider('rate_percent', 'r', 'Speed growth', percent)}
       </Section>
     </>
   )
