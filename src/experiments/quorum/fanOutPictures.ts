@@ -33,7 +33,8 @@ export const FAN_OUT_SWEEPS: readonly Sweep[] = [
     reference: [
       {
         name: 'H(k) / rate',
-        source: 'the mean of the maximum of k exponential delays; H(k) is the k-th harmonic number',
+        source:
+          'the expected wait for the slowest of k replies with exponential delays; H(k) = 1 + 1/2 + … + 1/k',
         points: SHARDS.map((k) => [k, 10 * harmonic(k)]),
       },
     ],

@@ -25,7 +25,7 @@ export const fieldLabels: Readonly<Record<string, string>> = {
   barriers: 'number of times the map phase has ended',
   mapTicks: 'map task durations',
   reduceTicks: 'reducer durations',
-  version: 'version of the map output locations',
+  version: 'number of changes to the map output locations',
   split: 'input split',
   fileBytes: 'file size',
   hosts: 'workers that store the split',

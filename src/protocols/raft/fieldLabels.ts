@@ -14,7 +14,7 @@ export const fieldLabels: Readonly<Record<string, string>> = {
   matchIndex: 'last replicated entry',
   reads: 'pending reads',
   round: 'heartbeat round',
-  heardRound: 'last confirmed heartbeat round',
+  heardRound: 'last heartbeat round that each follower answered',
   goal: 'requested membership',
   old: 'old members',
   serial: 'request ID',

@@ -116,7 +116,7 @@ describe('the page keeps what it has, and says what is wrong, when a file', () =
     expect(notice?.lines).toMatchInlineSnapshot(`
       [
         "seed: expected an integer from 0 to 9007199254740991, got -1",
-        "actions[0].node: expected an identifier 0..63, got 99",
+        "actions[0].node: expected an identifier from 0 to 63, got 99",
       ]
     `)
   })
@@ -217,7 +217,7 @@ test('an action by hand whose event does not happen any more stays at its step, 
   expect(noticeText()).toMatchInlineSnapshot(`
     [
       "This run has changed since the file was saved",
-      "Step 9: a manual action was saved after an event that no longer occurs in this run.",
+      "The file has an action at step 9, but the event before that action no longer occurs.",
     ]
   `)
   dismissAll()

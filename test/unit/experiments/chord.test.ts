@@ -329,7 +329,7 @@ describe('every experiment', () => {
     expect(checked.faults.map(({ path }) => path)).toEqual(['color', 'nodes', 'lookups'])
     expect(checked.faults.map(({ text }) => text)).toMatchInlineSnapshot(`
       [
-        "is not a parameter of chord/failures; its parameters are nodes, successors, failed, lookups, rings, seed",
+        "is not a parameter of the experiment chord/failures. Use one of these parameters: nodes, successors, failed, lookups, rings, seed",
         "expected an integer 2..100000, got "many"",
         "expected an integer 1..1000000, got 1.5",
       ]

@@ -113,7 +113,7 @@ describe('a link that carries its scenario', () => {
     expect(found.lines[0]).toMatch(/^actions\[0\]\.node: .*\b0\b.*\b63.*99/)
     expect(found.lines).toMatchInlineSnapshot(`
       [
-        "actions[0].node: expected an identifier 0..63, got 99",
+        "actions[0].node: expected an identifier from 0 to 63, got 99",
         "Copy the link again, or ask the sender for the scenario file.",
       ]
     `)
@@ -153,7 +153,7 @@ describe('a damaged link', () => {
     expect(textOf(problem)).toMatchInlineSnapshot(`
       [
         "This link is incomplete",
-        "The data for the link’s scenario is incomplete.",
+        "Part of the link (the scenario) is incomplete.",
         "Copy the whole link again, or ask the sender for the scenario file.",
       ]
     `)
@@ -219,7 +219,7 @@ describe('what would fill the memory', () => {
     const path = `/chord/chord-join-50/3/${pack({ v: 1, branches: origins, current: 0 })}`
     expect(problemOf(path).lines[0]).toMatch(/201.*200/)
     expect(problemOf(path).lines[0]).toMatchInlineSnapshot(
-      `"The link has 201 branches, but the limit is 200."`,
+      `"The link has 201 branches (alternative runs), but the limit is 200."`,
     )
     const place = { source: own, scenario: join50, tree: treeOf(join50, origins), branch: 0, cursor: 0 }
     expect(formatLink(place)).toBeUndefined()

@@ -78,7 +78,7 @@ export const directoryBeats: PageBeats = {
       ],
       question: 'How do these numbers change with twice as many nodes?',
       notes:
-        'On average, a node has 8.6 routing entries. Twice as many nodes add one entry and half a hop. There is no hot spot: the busiest node handles 8% of the queries. With successors only, a query takes 127 hops.',
+        'With 256 nodes, a node has 8.6 routing entries on average. Doubling the number of nodes adds only one entry and half a hop. There is no hot spot: the busiest node handles 8% of the queries. With successors only, a query takes 127 hops.',
     },
   ],
   draw: async (...of) => (await import('./drawSmall.tsx')).drawSmall(...of),

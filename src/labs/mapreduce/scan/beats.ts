@@ -37,7 +37,7 @@ export const scanBeats: PageBeats = {
     {
       rest: at({ percent: 0.0067 }),
       claim:
-        'Random and sequential access break even when *0.0067%* of the records change: one record in 15,000.',
+        'Random access and sequential access *take the same time* when 0.0067% of the records change. That is one record in 15,000.',
       check: [{ path: 'turning_percent', equals: 0.0067 }],
     },
     {

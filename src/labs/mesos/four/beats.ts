@@ -42,7 +42,7 @@ export const fourBeats: PageBeats = {
     {
       rest: 'bursts/24',
       claim:
-        'Hadoop’s 4 machines are idle while 2 MPI tasks wait. Lending idle machines to a busy framework is *statistical multiplexing*.',
+        'Two MPI tasks wait while Hadoop’s 4 machines are idle. Sharing the machines (*statistical multiplexing*) would avoid this waste.',
       check: [
         { path: 'static.idle', equals: 4 },
         { path: 'static.waiting.MPI', equals: 2 },
@@ -84,7 +84,7 @@ export const fourBeats: PageBeats = {
     {
       rest: 'slow/9',
       claim:
-        'Mesos locks 4 machines while MPI considers an offer. With *shared state*, all frameworks see all machines, and none are locked.',
+        'Mesos *locks 4 machines* while MPI considers an offer. A different design, the shared-state scheduler, locks no machines.',
       check: [
         { path: 'sharedState.running', equals: 8 },
         { path: 'mesos.running', equals: 4 },

@@ -22,14 +22,14 @@ export const sharingBeats: PageBeats = {
     {
       rest: '90/nothing',
       claim:
-        'Two Spark notebooks (interactive sessions) join as separate frameworks. They rarely run tasks and now use *12 agents*.',
+        'Two Spark notebooks (interactive sessions) join as *separate frameworks*. They are usually idle, but right now they use 12 agents.',
       check: [{ path: 'Spark', equals: 12 }],
       question: 'Six more notebooks will open, and they are mostly idle. Which framework will lose agents?',
     },
     {
       rest: '180/nothing',
       claim:
-        'Hadoop starves: it has only 9 agents. The master offers *54 agents* to idle notebooks instead, and the notebooks decline them.',
+        'Now there are eight notebooks. The master keeps offering them 54 agents, which they decline, so *Hadoop starves* with only 9 agents.',
       check: [
         { path: 'offered', equals: 54 },
         { path: 'Hadoop', equals: 9 },

@@ -19,7 +19,7 @@ export const REASONS: Readonly<Record<Remedy | 'nothing', string>> = {
   nothing:
     'Free agents go to the framework with the lowest share, usually an idle notebook. The notebook declines them, but gets new offers only 5 s later.',
   refuse: `A notebook that declines an agent is not offered it again for ${LONGER_s} s. Once all notebooks have declined, the offers go to Hadoop.`,
-  suppress: 'An idle notebook receives no offers until it has tasks to run.',
+  suppress: 'An idle Spark notebook receives no offers until it has tasks to run.',
   quota: `Hadoop gets offers first until it has ${QUOTA} agents. The notebooks keep declining the other agents.`,
 }
 
@@ -39,6 +39,6 @@ export function sentenceOf({ counts, waiting }: Moment, applied: readonly Applie
     return `${when}: ${REMEDY_WORDS[done.remedy]}. ${shares}`
   }
   return starves
-    ? `${shares} Another ${offered} agents were just offered to notebooks, which declined them.`
+    ? `${shares} Another ${offered} agents were offered to Spark notebooks, which declined them.`
     : shares
 }

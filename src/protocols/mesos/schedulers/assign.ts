@@ -45,7 +45,7 @@ export function assignTasks(m: MasterState, scheduler: GlobalScheduler, ctx: Mes
     ctx.announce?.({
       line: 'allocate.send',
       value: `to ${framework}`,
-      says: say`${theMaster(ctx.self)} tells ${node(framework)} to launch ${change(besideLine(tasks))}, as planned`,
+      says: say`${theMaster(ctx.self)} tells ${node(framework)} to launch ${change(besideLine(tasks))}, following its own plan`,
       milestone: milestones.assignTasks(framework),
     })
   }

@@ -170,9 +170,9 @@ describe('a pair of sets', () => {
     expect(texts).toMatchInlineSnapshot(`
       [
         "W + R > N, so every read quorum overlaps every write quorum in at least 1 replica. A read sees every completed write, unless a replica loses its data.",
-        "W + R > N, so every read quorum overlaps every write quorum in at least 1 replica. With 1 lost disk, that is not enough: the chance of a stale read is 33.3%.",
-        "W + R > N, so every read quorum overlaps every write quorum in at least 2 replicas. With 1 lost disk, the value survives on at least 1 of them, so no read is stale.",
-        "W + R ≤ N, so the read and write quorums need not overlap. The chance of a stale read is 66.7%.",
+        "W + R > N, so every read quorum overlaps every write quorum in at least 1 replica. With 1 lost disk, this overlap is too small: the chance of a stale read is 33.3%.",
+        "W + R > N, so every read quorum overlaps every write quorum in at least 2 replicas. With 1 lost disk, the value survives on at least 1 of the shared replicas, so no read is stale.",
+        "W + R ≤ N, so the quorums are not guaranteed to overlap. The chance of a stale read is 66.7%.",
       ]
     `)
   })
