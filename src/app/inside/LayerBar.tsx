@@ -28,7 +28,7 @@ export function LayerBar({ lens, whole }: { lens: Lens; whole: string }) {
         onClick={() => goInside(undefined)}
       >
         <ArrowLeft size="1.15em" aria-hidden="true" />
-        Back to {whole.toLowerCase()}
+        Back to the {whole.toLowerCase()}
       </button>
       {lens.all().map((one) => (
         <button key={one.id} type="button" aria-current={one === lens} onClick={() => goInside(one)}>

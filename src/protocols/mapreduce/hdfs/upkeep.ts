@@ -1,7 +1,7 @@
 import { change, node, say } from '../../../engine/kernel/role.ts'
 import { milestones } from '../milestones.ts'
 import type { MapReduceContext, Settings } from '../settings.ts'
-import { counted, listed } from '../words.ts'
+import { listed } from '../words.ts'
 import type { Cluster } from '../world.ts'
 import { moved } from './balancer.ts'
 import type { HdfsMessage } from './messages.ts'
@@ -86,6 +86,7 @@ export function repair(n: NamenodeState, settings: Settings, ctx: MapReduceConte
   const sending = (datanode: string) => n.lacking?.filter(({ copy }) => copy?.from === datanode).length ?? 0
   const live = Object.values(n.datanodes).filter(({ alive }) => alive).length
   let orders = 0
+  let first: { lack: (typeof n.lacking)[number]; from: string; to: string } | undefined
   const revoked: { block: BlockId; primary: string }[] = []
   for (const [i, lack] of n.lacking.entries()) {
     if (lack.copy !== null || lack.queue === 4 || orders === ORDERS * live) continue
@@ -109,10 +110,17 @@ export function repair(n: NamenodeState, settings: Settings, ctx: MapReduceConte
     ctx.send(from, { kind: 'copy', block: lack.block, to, ...stamp })
     // The first one says why; the others are in the list.
     if (orders++ > 0) continue
+    ctx.explain?.({ line: 'repair.copy', value: `${lack.block} to ${to}` })
+    first = { lack, from, to }
+  }
+  if (first !== undefined) {
+    const { lack, from, to } = first
+    const block = `${lack.block} (${lack.live} of ${lack.wanted} replicas left)`
     ctx.explain?.({
-      line: 'repair.copy',
-      value: `${lack.block} to ${to}`,
-      sends: say`re-replicates ${lack.block} (${lack.live} of ${lack.wanted} replicas left) from ${node(from)} to ${node(to)}`,
+      sends:
+        orders === 1
+          ? say`re-replicates ${block} from ${node(from)} to ${node(to)}`
+          : say`re-replicates ${orders} blocks, starting with ${block}`,
     })
   }
   for (const { block, primary } of revoked) ctx.send(primary, { kind: 'revoke', block })
@@ -124,7 +132,6 @@ export function repair(n: NamenodeState, settings: Settings, ctx: MapReduceConte
       sends: say`revokes the lease on ${blocks}, so that no append is missed during re-replication`,
     })
   }
-  if (orders > 1) ctx.explain?.({ sends: say`starts ${counted(orders - 1, 'more transfer')}` })
   return orders + revoked.length
 }
 
