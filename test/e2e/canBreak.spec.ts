@@ -78,7 +78,9 @@ test('join(50) without succ.notify(n): what breaks, the way there, and the line 
 
   await test.step('with the line there is no such way', async () => {
     await modelChecker.check(page, labelOf(model, 'Ideal')).click()
+    await page.locator('[data-sidebar-tab="step"]').click()
     await modelChecker.restoreLine(page, code).click()
+    await showInvariants(page)
     await expect(line.locator('s')).toHaveCount(0)
     await expect(result).toHaveAttribute('data-outcome', 'holds')
     await modelChecker.back(page).click()

@@ -26,22 +26,20 @@ export function Verdicts({
           data-since={since}
         >
           <PropertyIcon state={state} />
-          <span className={styles.text}>
-            <span className={styles.label}>{property.label}</span>
-            <span className="visually-hidden">{WORDS[state]}</span>{' '}
-            {state === 'violated' && since !== undefined && (
-              <button
-                type="button"
-                className={styles.since}
-                data-aside
-                onClick={() => onStep(since)}
-                aria-label={`Go to step ${grouped(since)}, where the invariant was violated`}
-              >
-                <span className={styles.word}>step</span>
-                <span className={styles.shortWord}>at</span> {grouped(since)}
-              </button>
-            )}
-          </span>
+          <span className={styles.label}>{property.label}</span>
+          <span className="visually-hidden">{WORDS[state]}</span>
+          {state === 'violated' && since !== undefined && (
+            <button
+              type="button"
+              className={styles.since}
+              data-aside
+              onClick={() => onStep(since)}
+              aria-label={`Go to step ${grouped(since)}, where the invariant was violated`}
+            >
+              <span className={styles.word}>step</span>
+              <span className={styles.shortWord}>at</span> {grouped(since)}
+            </button>
+          )}
         </li>
       ))}
     </ul>
