@@ -59,8 +59,8 @@ export const verbs: Readonly<Record<string, Verb>> = {
   linearizable: {
     ...ofFile,
     does: [
-      'checks whether a history is linearizable. Give one JSON line per operation, with the fields client, do (put, get, cas),',
-      'key, value, expect, ok, call and return; or two events per operation, as JSON, EDN or Maelstrom’s history.txt.',
+      'checks whether a history is linearizable. Give one JSON line per operation, with the fields "client", "do" (put, get, or cas for compare-and-set),',
+      '"key", "value", "expect", "ok", "call" and "return"; or two events per operation, as JSON, EDN or Maelstrom’s history.txt.',
       '"return": null means that the outcome is unknown; "ok": false with a return time means that the operation had no effect',
     ],
     options: async () => (await import('./linearizable.ts')).linearizableOptions,

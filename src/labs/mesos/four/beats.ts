@@ -32,7 +32,7 @@ export const fourBeats: PageBeats = {
     {
       rest: 'bursts/20',
       claim:
-        'A larger Hadoop partition would not help: now *2 MPI tasks wait* while one of Hadoop’s machines is idle.',
+        'Later the demand is reversed: *2 MPI tasks wait* while one of Hadoop’s machines is idle. No fixed split suits both moments.',
       check: [
         { path: 'static.waiting.Hadoop', equals: 0 },
         { path: 'static.waiting.MPI', equals: 2 },

@@ -29,7 +29,7 @@ export const sharingBeats: PageBeats = {
     {
       rest: '180/nothing',
       claim:
-        'Now there are eight notebooks. The master keeps offering them 54 agents, which they decline, so *Hadoop starves* with only 9 agents.',
+        'Eight idle notebooks have the lowest shares, so the master keeps offering them the free agents. *Hadoop starves*: it has only 9 agents.',
       check: [
         { path: 'offered', equals: 54 },
         { path: 'Hadoop', equals: 9 },

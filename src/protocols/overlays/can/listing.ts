@@ -30,7 +30,7 @@ export const canListing: readonly Procedure[] = [
   procedure('repair', 'n.repair()', {
     probe: 'probe every neighbor',
     wait: 'let a node with a lower ID go first',
-    ring: 'expanding ring search for owners',
+    ring: 'ask farther nodes who owns the zone',
     vacant: 'for each zone without an owner',
     takeover: '  its smallest neighbor takes over',
     forget: 'remove neighbors that timed out',

@@ -20,7 +20,7 @@ export function leaderListing(ackAfter: number): readonly Procedure[] {
       name: 'lead',
       signature: 'leader.request(k, v, t)',
       lines: [
-        line('lead.if', 'if t < term: reject'),
+        line('lead.if', 'if sender’s term < term: reject'),
         line('write.refuse', 'if write fails: return refused'),
         ...(ackAfter === 0
           ? [
@@ -40,7 +40,7 @@ export function leaderListing(ackAfter: number): readonly Procedure[] {
       name: 'follow',
       signature: 'follower.forward(k, v, t, i)',
       lines: [
-        line('follow.if', 'if t < term: reject'),
+        line('follow.if', 'if sender’s term < term: reject'),
         line('follow.store', 'if newer: store[k] = (v, t, i)'),
         line('follow.ack', 'return stored'),
       ],
