@@ -314,7 +314,7 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
   const expectation = fields({
     property: about('The name of one of the lab’s invariants.', text(60)),
     outcome: about(
-      'The expected status of the invariant at the end of the run. If the invariant has nothing to check, both "holds" and "undecided" are accepted.',
+      'The expected status of the invariant at the end of the run. If the run gives it nothing to check, such as no reads, both "holds" and "undecided" are accepted.',
       v.picklist(['holds', 'violated', 'undecided']),
     ),
   })
