@@ -56,7 +56,7 @@ export const dragPreview = {
   reordered: /arrives (after|before)/,
   lost: 'is lost',
   rejoins: (node: number) => `${node} to identifier`,
-  readsFrom: (replica: string) => `again, from ${replica}`,
+  readsFrom: (replica: string) => ` from ${replica}.`,
   taskOverAgent: 'If you place H1 on S1',
   taskOnAgent: 'You will launch H1 on S1',
   noTaskPlaced: 'Place tasks on the offered agents',

@@ -69,7 +69,7 @@ function crossedText(one: Precedence, other: Precedence): string {
 /** One operation stands between two of another value, the last of which is a get. */
 function between({ done: before, next: middle }: Precedence, { next: last }: Precedence): string {
   const get = nameOf(last, before, middle)
-  return `The value ${textOf(middle)} replaced ${textOf(last)}, because ${done(before)} before ${nameOf(middle, before)} began. Yet ${get} began after both and returned ${textOf(last)}.`
+  return `Value ${textOf(middle)} replaced ${textOf(last)}, because ${done(before)} before ${nameOf(middle, before)} began. Yet ${get}, after both, returned ${textOf(last)}.`
 }
 
 /** Says which of two values came first, and why. */
