@@ -84,8 +84,8 @@ describe('the command line (SCENARIOS, Command line)', { timeout: 0 }, () => {
     expect(wrong.stderr).toMatch(/^FreshRead: .*FreshReads/m)
     expect(wrong.stderr).toMatch(/^--losses: .*\b0\b.*\b255.*many/m)
     expect(wrong.stderr).toMatchInlineSnapshot(`
-      "FreshRead: is no property of this lab. Did you mean FreshReads?
-      --losses: expected an integer 0..255, got many
+      "FreshRead: this lab has no such invariant. Did you mean FreshReads?
+      --losses: expected an integer from 0 to 255, got many
       "
     `)
   })

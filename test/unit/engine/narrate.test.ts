@@ -98,7 +98,7 @@ describe('narration of steps that no role explains', () => {
         "B crashes and stops responding.",
         "one from A is lost, because B is down.",
         "B recovers with the state that it had before the crash.",
-        "C starts the requested action.",
+        "C starts an action of the scenario.",
       ]
     `)
   })
@@ -116,10 +116,10 @@ describe('narration of steps that no role explains', () => {
       [
         "A network partition splits the nodes into 2 groups. Messages between the groups are lost.",
         "The network partition heals, so all nodes can communicate again.",
-        "A starts the requested action.",
+        "A starts an action of the scenario.",
         "A timer fires at A.",
         "The simulated clock advances by 2.5 s.",
-        "A starts the requested action.",
+        "A starts an action of the scenario.",
         "B receives question.",
         "A receives answer.",
       ]

@@ -36,7 +36,7 @@ test('what means nothing for a run tells no orders apart', () => {
 
 test('the sentence says what comes of how many orders, or that it is all the same', () => {
   expect(told([future(['new']), future(['new']), future(['old'], ['Fresh'])])).toMatchInlineSnapshot(
-    `"Three messages are in flight. The result is “new” in 2 of the 6 delivery orders, and “old” in 1."`,
+    `"Three messages are in flight. The result is “new” in 2 of the 6 delivery orders, and “old” in the other 1."`,
   )
   expect(told([future([]), future([], ['Fresh'])])).toMatchInlineSnapshot(
     `"Three messages are in flight. In 1 of the 6 delivery orders, “Gets are fresh” is violated."`,

@@ -170,7 +170,7 @@ describe('a parameter that is changed in a branch', () => {
     expect(delays().length).toBeLessThan(3)
     expect(notices()).toMatchObject([{ kind: 'info' }])
     expect(notices()[0].title).toMatchInlineSnapshot(
-      `"Some of the scenario’s scripted actions on messages were removed"`,
+      `"Some of the scenario’s own actions on messages were removed"`,
     )
   })
 })

@@ -77,7 +77,7 @@ describe('the address of an experiment', () => {
     expect(asked.wrong?.lines).toHaveLength(2)
     expect(asked.wrong?.lines).toMatchInlineSnapshot(`
       [
-        "Color: is not a parameter of chord/coin; its parameters are tosses, side, fairCoin, seed.",
+        "Color: is not a parameter of the experiment chord/coin. Use one of these parameters: tosses, side, fairCoin, seed.",
         "Tosses: must be a whole number from 1 to 1,000.",
       ]
     `)

@@ -98,7 +98,7 @@ test('M4 (CS162 slide 52): the same work in short tasks lets small jobs in and e
   const arrival_us = loadOf('coarse').bursts.find(({ at_s }) => at_s > 0).at_s * 1e6
   expect(momentOf(outcomes[0], arrival_us).waiting.MPI).toBe(2)
   expect(sentenceAt(outcomes, arrival_us)).toMatchInlineSnapshot(
-    `"In the coarse-grained run, 2 MPI tasks must wait until a long Hadoop task ends. Short tasks free a machine every few seconds."`,
+    `"In the coarse-grained run, 2 MPI tasks must wait until a long Hadoop task ends. With short tasks, a machine becomes free every few seconds."`,
   )
   expect(sentenceAt(outcomes, 201e6)).toMatchInlineSnapshot(
     `"All tasks have finished. Total time: fine-grained 153 s, coarse-grained 201 s."`,

@@ -43,7 +43,7 @@ describe('100 agents shared over time (CS162 slide 62)', () => {
     const applied = [{ remedy: 'quota', at_s: 180 }] as const
     expect(plain[180].counts.Hadoop).toBeLessThan(10)
     expect(sentenceOf(plain[180], [], 180)).toMatchInlineSnapshot(
-      `"Hadoop has 9 agents and 1,014 waiting tasks. Another 54 agents were just offered to notebooks, which declined them."`,
+      `"Hadoop has 9 agents and 1,014 waiting tasks. Another 54 agents were offered to Spark notebooks, which declined them."`,
     )
     expect(sentenceOf(plain[180], applied, 180)).toMatchInlineSnapshot(
       `"From 180 s on: Hadoop has a quota of 50 agents. Hadoop has 9 agents and 1,014 waiting tasks."`,

@@ -131,7 +131,7 @@ describe('words about the sizes', () => {
       [
         "W + R > N: read and write quorums overlap in at least 1 replica.",
         "W + R > N: read and write quorums overlap in at least 5 replicas.",
-        "W + R ≤ N: the quorums need not overlap, so a read can be stale.",
+        "W + R ≤ N: overlap is not guaranteed, so a read can be stale.",
       ]
     `)
   })

@@ -28,7 +28,7 @@ test('S1: the first year in which a pass takes longer than a day follows from si
   expect(firstYearShort({ ...doubling, rate_mb_s: 10 }, 'toRead', 1)).toBe(2010)
   expect(firstYearShort({ ...doubling, data_percent: 0 }, 'toRead', 1)).toBeUndefined()
   expect(sentenceOf({ ...doubling, data_percent: 0 })).toMatchInlineSnapshot(
-    `"In 2020, one machine needs 2.8 hours to scan 1 TB of data. The scan takes at most a day through 2030."`,
+    `"In 2020, one machine needs 2.8 hours to scan 1 TB of data. Even in 2030, a scan takes at most a day."`,
   )
 })
 
@@ -36,7 +36,7 @@ test('S1: a faster disk postpones that year from 2020 to 2022, and 200 machines 
   const faster = { ...START, rate_mb_s: STOPS.rate_mb_s[STOPS.rate_mb_s.indexOf(START.rate_mb_s) + 1] }
   expect([START, faster].map((place) => firstYearShort(place, 'toRead', 1))).toEqual([2020, 2022])
   expect(sentenceOf(START)).toMatchInlineSnapshot(
-    `"In 2020, one machine needs 1.2 days to scan 48 TB of data. The scan first takes more than a day in *2020*."`,
+    `"In 2020, one machine needs 1.2 days to scan 48 TB of data. From *2020* on, a scan takes more than a day."`,
   )
   const { together_s } = standingIn({ ...faster, machines: 200 }, faster.year)
   expect(together_s / 60).toBeCloseTo(4.2, 1)

@@ -141,7 +141,7 @@ describe('the lease of a primary (GFS, SOSP 2003, section 3.1; FACTS: 60 s)', ()
     const time = (lease: typeof first) => recording.steps[(lease?.sentStep ?? 1) - 1]?.time_us ?? 0
     expect(time(second) - time(first)).toBeGreaterThan(60e6)
     expect(narrationOf(stepOnLine(recording, 'findPrimary.wait'))).toMatchInlineSnapshot(
-      `"The namenode must wait until the lease of d0 on blk_1 expires. It tells the client to retry in 33 s."`,
+      `"The namenode must wait until the lease on blk_1, held by d0, expires. It tells the client to retry in 33 s."`,
     )
     const { properties, appends: done } = resultOf(scenario)
     expect(done).toMatchObject([{ offset: 40 }, { offset: 48 }])

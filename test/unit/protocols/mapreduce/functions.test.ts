@@ -78,7 +78,7 @@ describe('functions of the user’s own', () => {
     expect(outputPairs(result)).toEqual([['mon', 225]])
     expect(numbersIn(result.why)).toEqual([225, 200])
     expect(result.why).toMatchInlineSnapshot(
-      `"The combiner changes the result: key "mon" gets 225 with the combiner and 200 without it. A combiner must not change the result. For example, an average of averages ignores how many values each one covers: emit the sum and the count instead."`,
+      `"The combiner changes the result: key "mon" gets 225 with the combiner and 200 without it. A combiner must not change the result. For example, an average of averages is wrong when the groups have different sizes. To compute an average, emit the sum and the count instead."`,
     )
     expect(result.properties.OutputIsDirectCount).toBe('violated')
     expect(result.stuck).toHaveLength(1)

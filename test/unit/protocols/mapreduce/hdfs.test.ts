@@ -181,7 +181,7 @@ describe('lost copies are made up for (H3; FACTS, LowRedundancyBlocks)', () => {
     const scenario = hdfs([...files, { do: 'crash', node: 'd2' }, rest(30), { do: 'recover', node: 'd2' }])
     const recording = record(scenario)
     expect(narrationOf(stepOnLine(recording, 'report.surplus'))).toMatchInlineSnapshot(
-      `"The namenode marks datanode d2 alive again. The namenode finds a surplus replica of blk_1 on d2, chosen by a tie-break. It tells d2 to delete that replica."`,
+      `"The namenode marks datanode d2 alive again. The namenode finds a surplus replica of blk_1 on d2, one of several equally good choices. It tells d2 to delete that replica."`,
     )
     const { blocks, properties } = resultOf(scenario)
     for (const { replicas } of blocks) expect(replicas).toHaveLength(3)

@@ -269,7 +269,7 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
       `"The master rejects the quota, because role role1 already holds <2 CPU, 2 GB>, which exceeds the limit."`,
     )
     expect(lowered.narration).toMatchInlineSnapshot(
-      `"The master gives role role1 no guarantee and a limit of 3 CPU for future allocations. It rescinds its offer to f3."`,
+      `"The master gives role role1 no guarantee and a limit of 3 CPU for future allocations. It withdraws its offer to f3."`,
     )
     expect(kept.narration).toMatchInlineSnapshot(
       `"The master gives role role1 no guarantee and a limit of 4 CPU for future allocations."`,

@@ -40,7 +40,7 @@ describe('an agent fails', () => {
     const { step, narration } = findStep(scenario, hasMilestone('loseTask(Hadoop, task 1)'))
     expect(step.after).toMatchObject({ queue: ['task 1'], suppressed: false })
     expect(narration).toMatchInlineSnapshot(
-      `"Framework Hadoop learns that task 1 was lost on agent S1, so it requeues the task. It asks the master to resume offers (revive)."`,
+      `"Framework Hadoop learns that task 1 was lost on agent S1, so it puts the task back in its queue. It asks the master to resume offers (revive)."`,
     )
   })
 
@@ -165,7 +165,7 @@ describe('a message is lost', () => {
     )
     expect(step.after.tasks['task 1'].attempt).toBe(8)
     expect(narration).toMatchInlineSnapshot(
-      `"Framework Hadoop discards the rescinded offer. It abandons task 1, because 8 launch attempts came too late."`,
+      `"Framework Hadoop discards the offer, because the master has withdrawn it. It abandons task 1, because 8 launch attempts came too late."`,
     )
   })
 
@@ -220,7 +220,7 @@ describe('a master fails, and another one leads', () => {
     const { step, narration } = findStep(scenario, hasMilestone('becomeLeader(master 2)'))
     expect(Object.values(step.after.agents).map(({ tasks }) => tasks)).toEqual([[], []])
     expect(narration).toMatchInlineSnapshot(
-      `"Master 2 becomes the leader. Its registry lists the agents, but not their tasks. It asks all agents and frameworks to register again."`,
+      `"Master 2 becomes the leader. It has a list of the agents, but not of their tasks. It asks all agents and frameworks to register again."`,
     )
   })
 
@@ -440,7 +440,7 @@ describe('declined, filtered, suppressed', () => {
       passed: [{ framework: 'Idle', because: 'suppressed' }],
     })
     expect(narration).toMatchInlineSnapshot(
-      `"The master registers framework MPI. The master picks MPI, because Idle has suppressed offers. It offers MPI <32 CPU, 40 GB> on S1, S2, S3."`,
+      `"The master registers framework MPI. The master picks MPI, because Idle does not want offers. It offers MPI <32 CPU, 40 GB> on S1, S2, S3."`,
     )
   })
 

@@ -112,7 +112,7 @@ test('a master that offers nothing says that a quota may be why', () => {
   const { master, narration } = findStep(scenario, ({ input }) => input?.do === 'allocate')
   expect(master.offers).toEqual([])
   expect(narration).toMatchInlineSnapshot(
-    `"The master makes no offer in this round, because no framework currently wants the free resources outside the quotas."`,
+    `"The master makes no offer in this round, because no framework currently wants the free resources that are not reserved by a quota."`,
   )
 })
 

@@ -42,7 +42,7 @@ describe('homes a, b, c; acks from b and a hint on d; get from a and c → NIL a
       [
         "The writer gets no reply from a in time. It sends the write to d as a fallback, with a hint (sloppy quorum).",
         "Fallback node d stores x = 1 as a hint, to deliver it to replica a later. It sends an ack to the writer.",
-        "Node d attempts a hinted handoff. It sends the stored value 1 to replica a.",
+        "Node d tries to deliver its hints (hinted handoff). It sends the stored value 1 to replica a.",
         "Node d deletes the hint, because replica a has acknowledged the value 1. The hinted handoff is complete.",
       ]
     `)

@@ -22,7 +22,7 @@ describe('hinted handoff in a strict quorum (Cassandra): a hint is no ack', () =
     ]).toMatchInlineSnapshot(`
       [
         "The writer gets no reply from N3 in time. It asks replica N1 to store the value V14 as a hint.",
-        "The writer learns that replica N1 stores a hint for N3. In a strict quorum, a hint does not count toward W.",
+        "The writer learns that replica N1 stores a hint for N3. The quorum is not sloppy, so a hint does not count toward W.",
         "Node N1 deletes the hint, because replica N3 has acknowledged the value V14. The hinted handoff is complete.",
       ]
     `)
