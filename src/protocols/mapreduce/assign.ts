@@ -17,7 +17,7 @@ import {
   type TaskKind,
   taskOf,
 } from './state.ts'
-import { formatTask } from './words.ts'
+import { formatTask } from './taskNames.ts'
 
 /** A task that was given to a worker. */
 export interface Assigned {

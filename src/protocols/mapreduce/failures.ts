@@ -1,5 +1,5 @@
 import { formatHdfsFailure, type HdfsFailure } from './hdfs/failures.ts'
-import { formatTask } from './words.ts'
+import { formatTask } from './taskNames.ts'
 
 /** The functions of a job, by the names that its scenario gives them. */
 export type FunctionName = 'map' | 'combine' | 'reduce'

@@ -16,7 +16,8 @@ import type {
   TrackedWorker,
 } from './state.ts'
 import { attemptId, taskOf } from './state.ts'
-import { formatTask, formatTasks } from './words.ts'
+import { formatTask } from './taskNames.ts'
+import { formatTasks } from './words.ts'
 
 type Received<K extends JobMessage['kind']> = Extract<JobMessage, { kind: K }>
 

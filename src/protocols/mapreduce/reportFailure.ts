@@ -2,7 +2,7 @@ import { change, node, say } from '../../engine/kernel/role.ts'
 import { type FailureCode, formatFailureCode } from './failureCodes.ts'
 import type { MapReduceContext } from './settings.ts'
 import { type AttemptId, MASTER } from './state.ts'
-import { formatTask } from './words.ts'
+import { formatTask } from './taskNames.ts'
 
 /** Tells the master that an attempt has failed. */
 export function reportFailure(attempt: AttemptId, why: FailureCode, ctx: MapReduceContext): void {

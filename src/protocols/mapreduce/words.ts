@@ -1,5 +1,6 @@
 import { pairsIn } from './pairs.ts'
 import type { Pair, Partition } from './state.ts'
+import { taskNoun, taskNumber } from './taskNames.ts'
 import { shownValue, toText } from './text.ts'
 
 /** How many pairs a capsule or a sentence shows. */
@@ -32,12 +33,6 @@ export function briefly(piece: Pick<Partition, 'data' | 'records'>): string {
   const text = pairsText(piece)
   return text.length > MAX_BRIEF_LENGTH ? counted(piece.records, 'pair') : text
 }
-
-const taskNoun = (id: string) => (id.startsWith('m') ? 'map task' : 'reducer')
-const taskNumber = (id: string) => String(Number.parseInt(id.slice(1), 10))
-
-/** The task of a task id or an attempt id: "map task 2" for `m2` and `m2.1`, "reducer 0" for `r0`. */
-export const formatTask = (id: string) => `${taskNoun(id)} ${taskNumber(id)}`
 
 /** "map tasks 0 and 2", "map task 1 and reducer 0". */
 export function formatTasks(ids: readonly string[], shown = 3): string {

@@ -41,7 +41,7 @@ import {
   type ReduceAttempt,
   type WorkerState,
 } from './state.ts'
-import { formatTask } from './words.ts'
+import { formatTask } from './taskNames.ts'
 
 /** So often a worker tries to make itself known to a master that does not answer. */
 const MAX_REGISTRATIONS = 10

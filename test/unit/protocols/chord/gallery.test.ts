@@ -150,7 +150,7 @@ test.each(['two-rings', 'two-rings-corrected', 'no-ring', 'no-ring-corrected'])(
   (name) => {
     const { summary } = publicScenario(`chord-broken-${name}`)
     expect(summary).toMatchSnapshot()
-    expect(summary).toMatch(name.endsWith('corrected') ? /Zave 2017/ : /Zave 2012, At(Most|Least)OneRing/)
+    expect(summary).toMatch(name.endsWith('corrected') ? /Zave 2017/ : /Zave 2012/)
     expect(summary.length).toBeLessThanOrEqual(140)
   },
 )
