@@ -39,7 +39,7 @@ export const fanOut: Experiment = {
       kind: 'number',
       name: 'hedge',
       meaning:
-        'When to send a second (hedged) request to a slow shard. The value 0.95 means after the time in which 95% of a shard’s replies arrive. The value 1 means never.',
+        'How long to wait before sending a second (hedged) request to a slow shard. For example, 0.95 waits for the shard’s 95th percentile latency. The value 1 turns hedging off.',
       default: 0.95,
       min: 0.01,
       max: 1,

@@ -28,7 +28,7 @@ export const FAN_OUT_SWEEPS: readonly Sweep[] = [
       { figure: 'plainMean_ms', name: 'without hedging' },
       { figure: 'mean_ms', name: 'with hedging' },
     ],
-    x: { label: 'Number of shards, k (10 ms each on average)', scale: 'log10' },
+    x: { label: 'Number of shards, k (mean shard latency 10 ms)', scale: 'log10' },
     y: { label: 'Mean latency (ms)', scale: 'linear', from: 0 },
     reference: [
       {

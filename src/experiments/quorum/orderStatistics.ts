@@ -19,7 +19,12 @@ export const orderStatistics: Experiment = {
   parameters: [
     count('n', 'Number of replicas that receive the request.', 3, 100),
     count('k', 'Number of replies to wait for.', 2, 100),
-    count('legs', 'Number of one-way delays per request; a round trip has 2.', 2, 20),
+    count(
+      'legs',
+      'Number of messages sent one after another to get one reply. A round trip has 2: the request and the reply.',
+      2,
+      20,
+    ),
     count('trials', 'Number of simulated operations.', 100_000, 1_000_000),
     SEED,
   ],

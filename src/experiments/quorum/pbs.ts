@@ -48,7 +48,7 @@ export const pbs: Experiment = {
       kind: 'choice',
       name: 'fit',
       meaning:
-        'Distribution of message delays: exponential, or based on measurements at LinkedIn (SSD and DISK) or Yammer (YMMR). WAN adds a 75 ms wide-area network delay to DISK.',
+        'Distribution of message delays. SSD and DISK are based on measurements at the company LinkedIn, and YMMR at the company Yammer. WAN is DISK plus a 75 ms wide-area network delay.',
       default: 'exponential',
       options: FITS,
     },

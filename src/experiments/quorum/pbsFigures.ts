@@ -27,7 +27,7 @@ const fresh = (fit: string, value: number): PublishedFigure => ({
  * of many estimates. So with 50,000 trials a step, DISK comes to 45 ms, where the percentile is 52 ms.
  */
 const LOW =
-  'the paper’s estimate is too low, because its simulator stops at the first time t at which enough sampled reads are fresh by chance'
+  'the paper’s estimate is too low: its simulator tries longer and longer times t, and a lucky random sample can make it stop too early'
 const until = (fit: string, w: number, value: number): PublishedFigure => ({
   figure: 't999_ms',
   value,

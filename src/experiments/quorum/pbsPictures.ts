@@ -40,7 +40,7 @@ export const PBS_SWEEPS: readonly Sweep[] = [
       { figure: 'freshAt0', name: 'fresh at t = 0' },
       { figure: 'exactFreshAt0', name: 'exact' },
     ],
-    x: { label: 'Rate for write requests (1/ms); other rates are 1', scale: 'log10' },
+    x: { label: 'Write speed (1 / mean delay); other delays: 1 ms', scale: 'log10' },
     y: { ...SHARE_OF_GETS, from: 0 },
     reference: [
       {

@@ -43,7 +43,7 @@ export function CutAction({
       fields={[
         {
           name: 'side',
-          label: 'Select the nodes on one side, or draw a line across the figure',
+          label: 'Select the nodes on one side of the partition, or draw a line between nodes',
           kind: 'set',
           options: all,
           initial: half.join(','),

@@ -12,9 +12,9 @@ const READS = {
 const VERSIONS = { timestamp: 'Timestamps', vectorClock: 'Vector clocks' } as const
 const QUORUMS = {
   strict: 'Strict quorum',
-  hints: 'Strict, hinted handoff',
+  hints: 'Strict + hinted handoff',
   sloppy: 'Sloppy quorum',
-  handoff: 'Sloppy, hinted handoff',
+  handoff: 'Sloppy + hinted handoff',
 } as const
 const UNREACHABLE = { refuse: 'Fail (consistent)', answerLocal: 'Respond (available)' } as const
 const SCHEMES = { quorum: 'Quorum consensus', leader: 'Single leader', everyone: 'Unordered writes' } as const

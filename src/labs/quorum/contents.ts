@@ -169,7 +169,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     {
       id: 'leaders',
       title: 'Asynchronous vs. synchronous leader',
-      hint: 'The same crash in both, side by side',
+      hint: 'Compare how each handles a leader crash',
       runs: ['/quorum/quorum-leader-lost', '/quorum/quorum-leader-kept'],
     },
     experiments('Measure staleness and latency'),

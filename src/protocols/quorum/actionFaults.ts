@@ -70,20 +70,21 @@ function nameFaults(
       replicas.has(action[field]) ? [] : [fault(at(field), 'the name of a replica', action[field], replicas)],
     )
     if (faults.length > 0 || action.with !== action.node) return faults
-    return [fault(at('with'), 'a replica other than "node"', action.with)]
+    return [fault(at('with'), 'a different replica from the one in the field "node"', action.with)]
   }
   if (action.do === 'partition') {
     return groupFaults(
       action.groups as readonly (readonly Name[])[],
       ['actions', index, 'groups'],
-      (name) => (isKnown(name) ? undefined : 'the name of a replica, or of a client that an action uses'),
+      (name) =>
+        isKnown(name) ? undefined : 'the name of a replica, or of a client that appears in another action',
       [...replicas, ...clients],
     )
   }
   // A client that is named by hand may come and crash between the planned actions.
   if (action.node === undefined || isKnown(action.node) || action.at_step !== undefined) return []
   return [
-    fault(at('node'), 'the name of a replica, or of a client that an action uses', action.node, [
+    fault(at('node'), 'the name of a replica, or of a client that appears in another action', action.node, [
       ...replicas,
       ...clients,
     ]),

@@ -118,7 +118,7 @@ export const quorumConfigSchema = fields({
   ),
   handoff_ms: v.optional(
     about(
-      'How many milliseconds a node waits before it first tries to deliver a hint. The wait doubles after each attempt, and the node makes at most 12 attempts.',
+      'How many milliseconds a node waits before it first tries to deliver a hint. The waiting time doubles after each attempt, and the node makes at most 12 attempts.',
       atLeast(1, 1e6),
     ),
     500,
@@ -139,7 +139,7 @@ export const quorumConfigSchema = fields({
   ),
   antiEntropy_s: v.optional(
     about(
-      'How often, in seconds, each replica compares its data with another replica (anti-entropy). It picks a different replica each time, in turn. A run has at most 2000 of these rounds.',
+      'How often, in seconds, each replica compares its data with another replica (anti-entropy). It takes the other replicas in turn. A run has at most 2000 of these rounds.',
       atLeast(0.01, 1e6),
     ),
   ),
@@ -167,7 +167,7 @@ export const quorumConfigSchema = fields({
 
 const beside = v.optional(
   about(
-    'The replica whose side a client joins during a network partition, if the partition does not list that client. Without this field, such a client reaches no node.',
+    'If a network partition does not list this client, the client joins the same side as the replica named here. Without this field, an unlisted client cannot reach any node.',
     replica,
   ),
 )

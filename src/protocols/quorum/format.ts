@@ -125,7 +125,7 @@ function tooMuchWork(actions: readonly Action[], config: QuorumConfig, sound: So
   const found = [
     ...tooMany(
       compared,
-      'as the number of antiEntropy actions × (Merkle tree leaves + keys)',
+      'for the product: antiEntropy actions × (Merkle tree leaves + keys)',
       comparisons * hashed,
     ),
     ...(config.antiEntropy_s === undefined
@@ -135,17 +135,17 @@ function tooMuchWork(actions: readonly Action[], config: QuorumConfig, sound: So
   if (found.length > 0 || !isCount(n, 'n', sound)) return found
   const reached = sloppy === true ? nodes.length : n
   const words = sloppy === true ? 'nodes' : 'n'
-  const tooLong = tooMany(work, `as the number of operations × ${words}`, count * reached)
+  const tooLong = tooMany(work, `for the product: number of operations × ${words}`, count * reached)
   if (tooLong.length > 0) return tooLong
   const tooConcurrent =
     config.versions === 'vectorClock'
       ? tooMany(
           concurrent,
-          'as the number of writes to one key × n, when vector clocks are used',
+          'for the product: writes to one key × n (a limit for vector clocks)',
           mostPuts(asking) * n,
         )
       : []
-  return [...tooConcurrent, ...tooMany(copies, 'as the number of keys × n', keys * n)]
+  return [...tooConcurrent, ...tooMany(copies, 'for the product: number of keys × n', keys * n)]
 }
 
 /** How many puts the key has that has most of them. */

@@ -186,8 +186,8 @@ function returns(
     ? ', which are concurrent versions'
     : differ(op.answers)
       ? scheme === 'everyone' || code.formOf('get.return') === 'first'
-        ? ', the first to arrive'
-        : ', the newest'
+        ? ', the first value to arrive'
+        : ', the newest value'
       : ''
   ctx.announce?.({
     line: 'get.return',

@@ -83,7 +83,7 @@ export function offerHints(n: ReplicaState, quorum: Quorum, ctx: ReplicaContext)
   if (last.length > 0) {
     const homes = [...new Set(last.map(({ home }) => home))]
     ctx.explain?.({
-      says: say`Node ${node(ctx.self)} makes its ${change(`last of ${MAX_TRIES} attempts`)} to reach ${replicaNames(homes)}`,
+      says: say`Node ${node(ctx.self)} makes the ${change(`last of ${MAX_TRIES} attempts`)} to reach ${replicaNames(homes)}`,
     })
   } else ctx.explain?.({ says: say`Node ${node(ctx.self)} tries to deliver its hints (hinted handoff)` })
   ctx.announce?.({

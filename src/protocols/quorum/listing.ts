@@ -35,10 +35,10 @@ function put({ versions, sloppy, hintedHandoff, unreachable }: Options): Procedu
     signature: 'client.put(k, v)',
     lines: [
       line('put.send', `send write(k, v, ${version}) to all N`),
-      ...(sloppy ? [line('put.standIn', 'for silent replica h: use fallback')] : []),
+      ...(sloppy ? [line('put.standIn', 'replica h times out: use a fallback')] : []),
       line('put.wait', 'wait for W acks'),
       line('put.ok', 'return ok'),
-      ...(hintedHandoff && !sloppy ? [line('put.hint', 'for silent replica h: store a hint')] : []),
+      ...(hintedHandoff && !sloppy ? [line('put.hint', 'replica h times out: store a hint')] : []),
       line('put.failed', `if more than ${sloppy ? '#nodes' : 'N'} − W refuse: fail`),
       ...(unreachable === 'answerLocal' ? [line('put.local', 'on timeout with ≥ 1 ack: return ok')] : []),
       line('put.timeout', 'on timeout: return unavailable'),
@@ -53,7 +53,7 @@ function write({ versions, sloppy, hintedHandoff }: Options): Procedure {
     signature: 'replica.write(k, v, t)',
     lines: [
       line('write.refuse', 'if write fails: return refused'),
-      ...(sloppy || hintedHandoff ? [line('write.hint', 'if meant for h: add hint(h, k, v, t)')] : []),
+      ...(sloppy || hintedHandoff ? [line('write.hint', 'if for replica h: add hint(h, k, v, t)')] : []),
       line('write.if', isByClock ? 'if no version in store[k] ≥ t' : 'if t > store[k].t'),
       line('write.store', isByClock ? 'add (v, t); drop versions < t' : 'store[k] = (v, t)', 2),
       line('write.ack', 'return ack'),
@@ -68,20 +68,20 @@ function get({ read, versions, sloppy, unreachable }: Options): Procedure {
     signature: 'client.get(k)',
     lines: [
       line('get.send', 'send read(k) to replicas'),
-      ...(sloppy ? [line('get.standIn', 'for silent replica h: use fallback')] : []),
+      ...(sloppy ? [line('get.standIn', 'replica h times out: use a fallback')] : []),
       line('get.wait', 'wait for R responses'),
       ...(read === 'blockingRepair'
         ? [
             line('get.differ', 'if responses differ'),
-            line('get.repair', 'send the newest to the others', 2),
+            line('get.repair', 'send newest value to the others', 2),
             line('get.acks', 'wait until W replicas have it', 2),
           ]
         : []),
       ...(read === 'writeBack'
-        ? [line('get.repair', 'write the newest back to all N'), line('get.acks', 'wait for W acks')]
+        ? [line('get.repair', 'write newest value back to all N'), line('get.acks', 'wait for W acks')]
         : []),
       line('get.return', `return ${found}`),
-      ...(read === 'asyncRepair' ? [line('get.repair', 'send the newest to stale replicas')] : []),
+      ...(read === 'asyncRepair' ? [line('get.repair', 'send newest value to stale replicas')] : []),
       line('get.timeout', 'on timeout: ask remaining replicas'),
       ...(unreachable === 'answerLocal' ? [line('get.local', 'on last timeout: return newest so far')] : []),
       line(
@@ -125,8 +125,8 @@ const SYNC: readonly Procedure[] = [
       line('sync.if', 'if hashes[x] ≠ tree[x] for some x'),
       line('sync.down', 'return the hashes of x’s children', 2),
       line('sync.leaf', 'at a leaf: return its keys and values', 2),
-      line('sync.same', 'else: return in sync'),
-      line('sync.merge', 'on values: keep newer, send ours back'),
+      line('sync.same', 'else: return “in sync”'),
+      line('sync.merge', 'merge values; send back our newer ones'),
     ],
   },
 ]

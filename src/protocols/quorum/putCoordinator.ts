@@ -62,7 +62,7 @@ export function put(
   waitForHomes(op, quorum, ctx)
   waitToLeaveHints(op, quorum, ctx)
   client.operations.push(op)
-  const clock = version.clock === undefined ? '' : ` with clock ${clockText(version.clock)}`
+  const clock = version.clock === undefined ? '' : ` with vector clock ${clockText(version.clock)}`
   ctx.announce?.({
     line: 'put.send',
     value: replicas.length <= 3 ? replicas.join(', ') : `${replicas.length} replicas`,

@@ -91,7 +91,7 @@ function write(n: ReplicaState, message: Storing, from: Name, quorum: Quorum, ct
   const { operation, key: k, copy } = message
   if (refuses(n, k, copy, ctx)) {
     ctx.send(from, { kind: 'refused', operation })
-    ctx.explain?.({ sends: say`replies ${call('refused')} to ${clientName(from)}` })
+    ctx.explain?.({ sends: say`sends a ${call('refusal')} to ${clientName(from)}` })
     return
   }
   const home = message.kind === 'write' ? message.home : undefined

@@ -68,7 +68,7 @@ export const explorePage = {
   chosenPairFigure: byRole('img', /^The selected pair/),
   matrix: byRole('slider', 'All pairs of a write quorum and a read quorum'),
   simulate: button(/^Simulate /),
-  withinInterval: text(/The formula is within/),
+  withinInterval: text(/The formula’s result is within/),
   lostReplicaExamples: (scope: Scope) => scope.locator('[aria-labelledby="why-more"]').getByRole('button'),
   stepThrough: byRole('link', 'Step through a write and a read with these quorums'),
 }

@@ -108,8 +108,8 @@ function Pairs({ choice, sets }: { choice: Choice; sets: ReturnType<typeof setMa
           </p>
           <Matrix n={n} lost={lost} sets={sets} at={at} onChoose={setAt} />
           <p className={styles.note}>
-            Each row is a write quorum, and each column is a read quorum. A cell shows how many replicas in
-            both quorums have the new value. A cell with ✕ means a stale read.
+            Each row is a write quorum, and each column is a read quorum. A cell shows how many replicas
+            belong to both quorums and have the new value. A cell with ✕ means a stale read.
           </p>
         </>
       ) : (

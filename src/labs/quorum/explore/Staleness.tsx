@@ -55,7 +55,7 @@ export function Staleness({ system, sets }: { system: System; sets: SetMatrix | 
           <tr data-way="stepwise">
             <th scope="row">Stepwise</th>
             <td>
-              Builds the read quorum one replica at a time, with {PAIRS} samples per replica
+              Simulates adding one replica at a time to the read quorum, with {PAIRS} samples per replica
               {summary && <small>95% interval: ± {numberText(1.96 * (summary.stepwiseError ?? 0))}</small>}
             </td>
             <td>{summary ? numberText(summary.stepwise ?? 0) : '–'}</td>
@@ -64,8 +64,8 @@ export function Staleness({ system, sets }: { system: System; sets: SetMatrix | 
             <tr data-way="mean">
               <th scope="row">Average</th>
               <td>
-                Any {lost} of the {n} replicas may lose a disk. The rows above assume the worst case, in which
-                every lost disk is in the write quorum.
+                Disks are lost at random, on {lost} of the {n} replicas. The rows above assume the worst case,
+                in which every lost disk is in the write quorum.
               </td>
               <td>{numberText(meanMissAfterLosses(n, w, r, lost))}</td>
             </tr>
@@ -96,5 +96,5 @@ function statusText(drawing: Drawing): string {
   if (drawing.state !== 'done') return ''
   const { simulated = 0, simulatedLow = 0, simulatedHigh = 0, probability = 0 } = drawing.summary
   const isIn = probability >= simulatedLow && probability <= simulatedHigh
-  return `The simulation gives ${numberText(simulated)}. The formula is ${isIn ? 'within' : 'outside'} its 95% confidence interval.`
+  return `The simulation gives ${numberText(simulated)}. The formula’s result is ${isIn ? 'within' : 'outside'} the simulation’s 95% confidence interval.`
 }

@@ -38,7 +38,7 @@ export function readChoice(rest: string): ReadChoice {
   const query = new URLSearchParams(rest)
   const faults = [...query.keys()]
     .filter((name) => !Object.hasOwn(NAMES, name) && name !== 'show')
-    .map((name) => `This page has no setting named “${name.slice(0, 30)}”.`)
+    .map((name) => `This page has no setting named “${name.slice(0, 30)}”. Remove it from the link.`)
   const number = (
     name: keyof typeof NAMES,
     standard: number,

@@ -53,7 +53,7 @@ function OfGet({
       row="Value"
       replicas={replicas}
       replies={get.answers.map(({ from, copy }) => ({ from, text: valueText(copy) }))}
-      result={isRepairing ? 'Newest is on' : get.status === 'pending' ? 'Newest so far' : 'Read returns'}
+      result={isRepairing ? 'Newest value on' : get.status === 'pending' ? 'Newest so far' : 'Read returns'}
       outcome={
         isRepairing ? (
           <b>{progress(get.repair?.acks.length ?? 0, get.repair?.need ?? 0, 'replica')}</b>
@@ -91,7 +91,7 @@ function OfPut({
       row="Ack"
       replicas={replicas}
       replies={replies}
-      result={put.status === 'pending' ? 'So far' : 'Write returns'}
+      result={put.status === 'pending' ? 'Received' : 'Write returns'}
       outcome={isNews ? <mark>{text}</mark> : <b>{text}</b>}
     />
   )

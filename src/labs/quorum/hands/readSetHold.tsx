@@ -19,7 +19,7 @@ const listed = (names: readonly Name[]) =>
 /** The way to the read set by the menu of its client. */
 export const MOVE_READ_SET: MenuItem = {
   label: 'Move the read quorum',
-  hint: 'You can also drag its outline to other replicas',
+  hint: 'Repeat the read on other replicas. You can also drag the dashed outline',
   run: () => takeHold({ grip: 'read' }),
 }
 

@@ -167,12 +167,12 @@ function verdictText(verdict: KeyVerdict, operations: readonly HistoryOperation[
     case false:
       return whyText(verdict.violation, operations)
     case null:
-      return `The checker stopped at its limit of ${verdict.bound.toLocaleString('en')} search states.`
+      return `The linearizability check stopped without a result after ${verdict.bound.toLocaleString('en')} search states.`
   }
 }
 
 function orderText(count: number): string {
   if (count === 0) return 'No operation has completed yet.'
   if (count === 1) return 'A history with only one operation has no ordering conflict.'
-  return `In the order numbered 1 to ${count}, every read returns the latest write.`
+  return `If the operations take effect in the numbered order (1 to ${count}), every read returns the latest write.`
 }

@@ -140,7 +140,7 @@ function OfKey({ history }: { history: KeyHistory }) {
           ? reasonOf(history)
           : verdict.linearizable
             ? 'If the operations take effect in the numbered order, every read returns the latest write.'
-            : `The checker stopped at its limit of ${verdict.bound.toLocaleString('en')} search states. The command-line tool has a higher limit.`}
+            : `The check stopped without a result after ${verdict.bound.toLocaleString('en')} search states. The command-line tool has a higher limit.`}
       </p>
       <div ref={box} className={styles.figure}>
         <HistoryFigure

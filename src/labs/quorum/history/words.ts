@@ -63,13 +63,13 @@ export function violationText(operations: readonly ConflictOperation[]): string 
 function crossedText(one: Precedence, other: Precedence): string {
   if (one.next === other.done) return between(one, other)
   if (other.next === one.done) return between(other, one)
-  return `${firstOf(one)} ${firstOf(other)} Both cannot be true.`
+  return `${firstOf(one)} ${firstOf(other)} These two orders contradict each other.`
 }
 
 /** One operation stands between two of another value, the last of which is a get. */
 function between({ done: before, next: middle }: Precedence, { next: last }: Precedence): string {
   const get = nameOf(last, before, middle)
-  return `Value ${textOf(middle)} replaced ${textOf(last)}, because ${done(before)} before ${nameOf(middle, before)} began. Yet ${get}, after both, returned ${textOf(last)}.`
+  return `Value ${textOf(middle)} replaced ${textOf(last)}, because ${done(before)} before ${nameOf(middle, before)} began. Yet ${get} began after both operations and returned ${textOf(last)}.`
 }
 
 /** Says which of two values came first, and why. */

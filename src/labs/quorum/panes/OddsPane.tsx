@@ -17,14 +17,14 @@ export function OddsPane() {
     <section className={styles.pane} aria-label="Chance of a stale read">
       <header className={styles.head}>
         <h2>Chance of a stale read</h2>
-        <span>{why === undefined ? 'if only W replicas are written' : 'not applicable'}</span>
+        <span>{why === undefined ? 'if writes reach only W replicas' : 'not applicable'}</span>
       </header>
       {why === undefined ? (
         <>
           <div className={styles.table}>
             <HeatTable n={n} w={w} r={r} />
             <p className={styles.caption}>{missText(n, w, r)}</p>
-            <p className={`${styles.caption} ${styles.more}`}>Scroll down for charts over time</p>
+            <p className={`${styles.caption} ${styles.more}`}>Scroll down for latency and freshness charts</p>
           </div>
           <Plots config={config} network={scenario.network} />
         </>

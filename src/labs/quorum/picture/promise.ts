@@ -29,7 +29,7 @@ export function promiseOf(sizes: Sizes, conditions: readonly string[] = []): Siz
   if (scheme === 'leader') return leaderPromise(n, followersFirst(sizes))
   if (scheme === 'everyone') {
     const text = 'Writes have no versions, so quorums cannot guarantee the latest value.'
-    return { on: 'No order', text, kept: false }
+    return { on: 'Unordered', text, kept: false }
   }
   const kept = w + r > n
   return { on: `${w} + ${r} ${kept ? '>' : '≤'} ${n}`, text: verdictText(n, w, r, conditions), kept }
@@ -80,9 +80,9 @@ export function formatOverlapOutcome(outcome: OverlapOutcome): string {
     case 'overlap':
       return `W + R ≤ N, but this time the quorums happen to overlap in ${who(outcome.replies)}.`
     case 'disjointButFresh':
-      return `W + R ≤ N: no overlap, but ${who(outcome.replies)} received the value ${value} in time.`
+      return `The quorums do not overlap, but ${who(outcome.replies)} got the value ${value} before responding.`
     case 'disjoint':
-      return `W + R ≤ N: this read quorum does not overlap the write quorum of ${value}.`
+      return `W + R ≤ N: this read quorum does not overlap the write quorum that stored ${value}.`
   }
 }
 

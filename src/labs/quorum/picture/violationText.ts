@@ -23,7 +23,7 @@ export function violationText(
     case 'SetsOverlap':
       return 'Quorums do not overlap'
     case 'NoInventedValues':
-      return 'A read returned an invented value'
+      return 'A read returned a value never written'
     case 'EveryPutOnWReplicas':
       return where.length === 1
         ? `Key ${cut(String(where[0]), KEY)} is on too few replicas`

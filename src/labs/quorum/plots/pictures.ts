@@ -32,7 +32,7 @@ export function answeredPicture(drawn: Drawn | undefined): Picture {
     const { points } = own
     curves.push(
       isAlone
-        ? { ...now, name: 'every R', points, labelAt: timeOf(points, 1), before: true }
+        ? { ...now, name: 'same for all R', points, labelAt: timeOf(points, 1), before: true }
         : { ...now, name: `R = ${own.r}`, points },
     )
   }

@@ -113,7 +113,7 @@ function serve(
   const copy: Copy = { value: put.value, version }
   if (refuses(n, k, copy, ctx)) {
     ctx.send(from, { kind: 'refused', operation })
-    ctx.explain?.({ sends: say`replies ${call('refused')} to ${clientName(from)}` })
+    ctx.explain?.({ sends: say`sends a ${call('refusal')} to ${clientName(from)}` })
     return
   }
   const entry: Entry = {
@@ -210,7 +210,7 @@ function follow(
     says: isNews
       ? say`Follower ${node(ctx.self)} updates ${key(k)} ${change(`from ${valueText(old)} to ${valueText(copy)}`)}`
       : say`Follower ${node(ctx.self)} keeps the value ${valueText(old)} for ${key(k)}, which is already up to date`,
-    sends: say`replies ${call('stored')} to the leader ${node(from)}`,
+    sends: say`sends an ${call('ack')} to the leader ${node(from)}`,
   })
 }
 

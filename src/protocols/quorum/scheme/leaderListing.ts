@@ -42,7 +42,7 @@ export function leaderListing(ackAfter: number): readonly Procedure[] {
       lines: [
         line('follow.if', 'if sender’s term < term: reject'),
         line('follow.store', 'if newer: store[k] = (v, t, i)'),
-        line('follow.ack', 'return stored'),
+        line('follow.ack', 'return “stored”'),
       ],
     },
     {

@@ -49,7 +49,7 @@ export function takeOver(
   ctx.announce?.({
     line: 'take.collect',
     value: `term ${term}`,
-    says: say`Replica ${node(ctx.self)} is the next leader in line, so it ${change(`starts the failover to term ${term}`)}`,
+    says: say`Replica ${node(ctx.self)} ${change(`starts the failover`)} to become the leader of term ${term}`,
     ...(others.length > 0 ? { sends: say`asks ${replicaNames(others)} for the latest value` } : {}),
     milestone: milestones.startFailover(self),
   })

@@ -77,7 +77,7 @@ export function hashesArrive(
       line: 'sync.down',
       value: `${children.length} hashes`,
       says,
-      sends: say`sends the ${call(`${children.length} hashes`)} one level below`,
+      sends: say`sends the ${call(`${children.length} hashes`)} of the next tree level`,
     })
     return
   }
@@ -114,7 +114,7 @@ function agree(
   ctx.announce?.({
     line: 'sync.same',
     says: say`Replica ${node(ctx.self)} finds that its hash matches the hash from ${node(to)}, so their data is the same`,
-    sends: say`replies ${call('in sync')}`,
+    sends: say`replies ${call('“in sync”')}`,
     ...(periodic ? { routine: true as const } : { milestone: milestones.inSync(ctx.self, to) }),
   })
 }
@@ -184,7 +184,7 @@ export function copiesArrive(
     sends:
       missing.length > 0
         ? say`sends ${call(counted(missing.length, 'newer value'))} back to ${node(from)}`
-        : say`has no newer values for ${node(from)}, so it replies ${call('in sync')}`,
+        : say`has no newer values for ${node(from)}, so it replies ${call('“in sync”')}`,
   })
 }
 
