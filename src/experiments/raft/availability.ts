@@ -29,7 +29,7 @@ export const availability: Experiment = {
     amount('repair_s', 'Mean time until a crashed server recovers.', 10, 3600, 0.1),
     amount(
       'patience_ms',
-      'How long a client waits for a reply in total. Each time a tenth of this time passes, the client tries the next server.',
+      'The deadline: the total time that a client waits for a reply. The client waits 10% of this time for each server, then tries the next server.',
       300,
       10_000,
       50,

@@ -24,7 +24,7 @@ export const election: Experiment = {
   name: 'raft/election',
   title: 'Time without a leader',
   summary:
-    'How long a cluster has no leader after its leader crashes, and how much randomness the election timeouts need.',
+    'Measures how long a cluster has no leader after its leader crashes, and how much randomness the election timeouts need.',
   parameters: [
     count('servers', 'Number of servers, including the leader that crashes.', 5, MOST_SERVERS, 3),
     ...timing(5),
@@ -74,7 +74,7 @@ export const election: Experiment = {
   ],
   charts: [
     {
-      title: 'Trials with a new leader within x ms',
+      title: 'Trials that elect a leader within a given time',
       kind: 'line',
       x: { ...TIME, scale: 'linear', from: 0 },
       y: { label: 'Fraction of trials', scale: 'linear', from: 0, to: 1 },
@@ -87,7 +87,7 @@ export const election: Experiment = {
       title: 'Election time vs. randomness of the timeout',
       parameter: 'spread_ms',
       values: [0, 1, 5, 25, 50, 150],
-      x: { label: 'Random spread of the election timeout (ms)', scale: 'linear' },
+      x: { label: 'Maximum random extra timeout (ms)', scale: 'linear' },
     },
     {
       ...CURVES,

@@ -32,7 +32,7 @@ export function comeBack(node: Address, { frame }: Picture): Deed {
       run: () => perform({ do: 'crash', node }) && perform({ do: 'recover', node }),
     }
   return s.role !== 'client' && s.isPaused
-    ? item('Resume', 'Continue with the state from before the pause', { do: 'recover', node })
+    ? item('Resume', 'Let the paused server continue with its state unchanged', { do: 'recover', node })
     : item('Recover', 'Start again with the state saved on disk', { do: 'recover', node })
 }
 
@@ -43,7 +43,7 @@ export const stop = (node: Address): Deed =>
 export function nodeActions(node: Address, picture: Picture): MenuItem[] {
   const s = picture.frame.state(node) as RaftState
   if (picture.frame.status(node) !== 'up') return [comeBack(node, picture)]
-  const crash = item('Crash', 'Stop the node; a server keeps only what is on its disk', { do: 'crash', node })
+  const crash = item('Crash', 'Stop the node; a server loses all state that is not saved on disk', { do: 'crash', node })
   const who = s.role === 'client' ? { client: node } : { via: node }
   const value = nextValue(picture)
   const put = item('Put', `Write x = ${value}`, { do: 'put', key: 'x', value, ...who })
@@ -75,7 +75,7 @@ export function timeActions({ frame, config }: Picture): MenuItem[] {
   return [
     item(
       'Freeze timers',
-      'Timers stop firing. Use each server’s menu to start elections and send entries.',
+      'Stop all heartbeats and timeouts. Then use each server’s menu to start elections and send entries.',
       { do: 'hold' },
       steps,
     ),

@@ -83,7 +83,7 @@ export function clientRole({
       c.requests.push({ operation: ctx.begin(asked), asked, via: command.via })
       if (c.requests.length > 1)
         return ctx.explain?.({
-          says: say`Client ${node(ctx.self)} queues ${requestWords(asked)}, because its request ${c.seq} is still pending`,
+          says: say`Client ${node(ctx.self)} queues ${requestWords(asked)}, because it is still waiting for the reply to request ${c.seq}`,
         })
       ctx.explain?.({
         line: 'client.send',
@@ -119,7 +119,7 @@ export function clientRole({
         if (leaderId !== null) send(c, leaderId, ctx)
       } else
         ctx.explain?.({
-          says: say`Client ${node(ctx.self)} ignores this reply, because the request is no longer pending`,
+          says: say`Client ${node(ctx.self)} ignores this reply, because it is no longer waiting for the result of that request`,
         })
     },
     onTimer(c, _retry, ctx) {

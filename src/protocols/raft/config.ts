@@ -115,7 +115,7 @@ export const raftConfigSchema = fields({
     'joint',
   ),
   held: v.optional(
-    about('Whether the run starts with all timers frozen, as after the action "hold".', v.boolean()),
+    about('Whether the run starts with all timers frozen. The "hold" action has the same effect.', v.boolean()),
     false,
   ),
 })
@@ -160,8 +160,8 @@ export const raftActionSchema = v.variant('do', [
     'replicate',
     'The leader sends the next log entry to one follower. If there is no entry to send, the leader sends a heartbeat.',
     {
-      node: about('The leader.', name),
-      to: about('The follower.', name),
+      node: about('The leader that sends the entry.', name),
+      to: about('The follower that receives the entry.', name),
     },
   ),
   action('snapshot', 'A server replaces the log entries that it has applied with a snapshot.', {
@@ -173,7 +173,7 @@ export const raftActionSchema = v.variant('do', [
     { node: about('The server to pause.', name) },
   ),
   action('hold', 'Freezes all timers. The leader then sends entries only on a "replicate" action.', {}),
-  action('release', 'Restarts the timers after "hold".', {}),
+  action('release', 'Restarts the timers that a "hold" action has frozen.', {}),
   ...commonActions(name),
 ])
 

@@ -129,7 +129,7 @@ function whyNot(turn: Turn, request: Candidacy, candidate: string): string | und
   if (!code.has('vote.complete')) return undefined
   const { what, its, own } = compareLogs(s, request)
   ctx.explain?.({ line: 'vote.complete', value: `${what} ${its} ≥ ${own}`, outcome: its >= own })
-  return its >= own ? undefined : `its own log is more up-to-date (last ${what} ${own} > ${its})`
+  return its >= own ? undefined : `its own log is more up-to-date (last entry’s ${what} ${own} > ${its})`
 }
 
 /** Ongaro's dissertation, §9.6: the answer binds nobody and changes nothing. */
@@ -187,7 +187,7 @@ export function onVote(
   if (wins) win(turn, `has ${votes}`)
   else
     ctx.explain?.({
-      says: say`${kind === 'vote' ? 'Candidate' : 'Server'} ${node(self)} ${voteGranted ? 'receives' : 'is denied'} the ${ballot} of ${node(voter)}. It has ${voteGranted ? change(votes) : votes}, which is not enough to win`,
+      says: say`${kind === 'vote' ? 'Candidate' : 'Server'} ${node(self)} ${voteGranted ? 'receives' : 'does not get'} the ${ballot} of ${node(voter)}. It has ${voteGranted ? change(votes) : votes}, which is not enough to win`,
     })
 }
 
@@ -205,7 +205,7 @@ function win(turn: Turn, because: string): void {
   ctx.explain?.({ line: 'count.next', value: String(lastLogIndex(s) + 1) })
   if (settings.noop || s.campaign.noop) {
     append(s, { command: { do: 'noop' } })
-    ctx.explain?.({ ...(settings.noop && { line: 'count.noop' }), sends: say`appends a no-op` })
+    ctx.explain?.({ ...(settings.noop && { line: 'count.noop' }), sends: say`appends a no-op entry` })
   }
   resetTimer(turn)
   broadcast(turn, 'count.tell')

@@ -70,7 +70,7 @@ export function exploring(
       'The search runs one election at a time, so it cannot find violations that need two elections at once.',
       `The search starts at most ${terms} new terms.`,
       hasUnheard
-        ? 'A candidate’s RequestVote reaches either all servers or the smallest possible majority. Only majorities of consecutive servers are tried.'
+        ? 'A candidate’s RequestVote reaches either all servers or the smallest possible majority. The search tries only majorities of servers that are next to each other in the server list.'
         : 'A candidate’s RequestVote reaches every server that is running and reachable.',
       `Of the scenario’s remaining actions, only ${isOfClients ? 'client requests' : 'membership changes'} are tried.`,
     ],

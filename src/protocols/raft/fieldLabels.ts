@@ -20,7 +20,7 @@ export const fieldLabels: Readonly<Record<string, string>> = {
   serial: 'request ID',
   seq: 'sequence number',
   do: 'type',
-  loyalty: 'timer for trusting the leader',
+  loyalty: 'timer until the leader is suspected',
   isHeld: 'timers frozen',
   isPaused: 'paused',
   lastIncludedIndex: 'last included index',

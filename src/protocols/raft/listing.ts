@@ -9,7 +9,7 @@ const older = 'if term < currentTerm: reply false'
 
 const NEXT_CONFIGURATION = {
   joint: 'append C(old,new)',
-  single: 'append C(new): one server differs',
+  single: 'append C(new): add/remove one server',
   direct: 'append C(new) directly',
 } as const
 
@@ -34,7 +34,7 @@ export function listingOf({ preVote, readIndex, noop, membership }: RaftConfig):
       ? [
           procedure('probe', 'on PreVote', {
             loyal: 'if the leader is alive: reply false',
-            grant: 'grant if its term and log qualify',
+            grant: 'grant if term and log are up-to-date',
           }),
         ]
       : []),
@@ -57,7 +57,7 @@ export function listingOf({ preVote, readIndex, noop, membership }: RaftConfig):
       send: 'send AppendEntries to all',
     }),
     procedure('send', 'replicate to follower f', {
-      snapshot: 'if compacted: send InstallSnapshot',
+      snapshot: 'if entry discarded: send the snapshot',
       entries: 'send entries from nextIndex[f]',
     }),
     procedure('append', 'on AppendEntries', {

@@ -54,7 +54,7 @@ export function broadcast(turn: Turn, line: string): void {
     sends:
       others.length === 0
         ? say`sends ${withArticle(words as string)} to its followers`
-        : say`updates its followers`,
+        : say`sends AppendEntries to its followers`,
   })
 }
 

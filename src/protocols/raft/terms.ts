@@ -54,7 +54,7 @@ export function heedTerm(turn: Turn, term: number, procedure: string): string {
   const isNewer = term > s.currentTerm
   ctx.explain?.({ line: `${procedure}.newer`, value: `${term} > ${s.currentTerm}`, outcome: isNewer })
   if (!isNewer) return ''
-  const words = s.role === 'leader' ? `steps down on seeing term ${term}` : `moves to term ${term}`
+  const words = s.role === 'leader' ? `becomes a follower in term ${term}` : `moves to term ${term}`
   s.currentTerm = term
   s.votedFor = null
   becomeFollower(turn)

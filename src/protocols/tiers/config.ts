@@ -16,7 +16,7 @@ export const tiersConfigSchema = fields({
   ),
   fanOut: v.optional(
     about(
-      'The fan-out k: the number of shards that each hold one part of a page. It cannot exceed the number of shards.',
+      'The fan-out k: each page has k parts, stored on k different shards. k cannot exceed the number of shards.',
       integer(1, MOST.shards),
     ),
     1,

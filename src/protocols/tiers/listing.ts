@@ -4,7 +4,7 @@ import type { TiersConfig } from './config.ts'
 
 export const listing = ({ hedge_ms, replicas, updates }: TiersConfig): Procedure[] => [
   procedure('answer', 'web.request(key)', {
-    ask: 'get(key) from a replica of k shards',
+    ask: 'send get(key) to each of k shards',
     wait: 'wait for all k parts',
     ...(hedge_ms > 0 && replicas > 1 && { hedge: `  after ${hedge_ms} ms: send hedged request` }),
     retry: '  on timeout: try the next replica',
@@ -35,7 +35,7 @@ export const listing = ({ hedge_ms, replicas, updates }: TiersConfig): Procedure
     return: 'return row',
   }),
   procedure('db', 'database', {
-    read: 'read: seek (twice if the row moved)',
+    read: 'read: fetch the row from disk',
     write: 'write: append a new version',
     scan: 'scan: return all rows',
   }),

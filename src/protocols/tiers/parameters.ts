@@ -14,7 +14,7 @@ export function parameters({ config }: Scenario): Record<string, string> {
     cacheSize: `a cache size of ${cacheSize}`,
     warm: warm ? 'warm caches' : 'cold caches',
     skew: `a popularity skew of ${skew}`,
-    slow: slow === 0 ? 'no slow replies' : `${oddsText(slow)} replies slow`,
+    slow: slow === 0 ? 'no slow replies' : `slow replies (${oddsText(slow)})`,
     hedge: hedge_ms > 0 ? `hedging after ${hedge_ms} ms` : 'no hedging',
     updates: updates === 'wait' ? 'updates that wait for all replicas' : 'background updates',
   }

@@ -107,7 +107,7 @@ export const jobs: TiersRole<JobsState> = {
     ctx.explain?.({
       line: 'rebuild.scan',
       says: say`The ${node(ctx.self)} node starts a background job to rebuild the index`,
-      sends: say`sends ${call('scan')} to the database`,
+      sends: say`sends a ${call('scan')} request to the database to read all rows`,
     })
   },
   onMessage(state, message, _, ctx) {
@@ -126,7 +126,7 @@ export const jobs: TiersRole<JobsState> = {
     ctx.explain?.({
       line: 'rebuild.publish',
       says: say`The ${node(ctx.self)} node finishes the background job`,
-      sends: say`sends the result to the ${node(INDEX)} with ${call('publish')}`,
+      sends: say`sends the rebuilt index to the ${node(INDEX)} node in a ${call('publish')} message`,
     })
   },
   onRecover(state, ctx) {

@@ -11,7 +11,7 @@ export function Outcomes({ stories, place }: { stories: Stories; place: Place })
   return (
     <div className={styles.outcomes}>
       <h2 data-aside>
-        In (c), {ENTRY} is on {copiesText(c)} servers. Is it committed?
+        In panel (c), {ENTRY} is on {copiesText(c)} servers. Is it committed?
       </h2>
       <table aria-label="The four outcomes">
         <thead>

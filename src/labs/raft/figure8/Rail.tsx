@@ -65,7 +65,7 @@ function Votes({ story }: { story: Story }) {
   return (
     <Section title={`Which servers vote for ${candidate} in term ${term}?`}>
       <p>
-        A server refuses to vote if its last log entry has a higher term than the last log entry of{' '}
+        A server refuses its vote if its last log entry has a higher term than the last log entry of candidate{' '}
         {candidate}.
       </p>
       <table className={styles.votes}>

@@ -43,7 +43,7 @@ export function sentenceOf(story: Story, panel: Panel): string {
     case 'b':
       return `${first} crashes. ${leader} is elected leader of term ${term} and appends *a different entry* at index ${DISPUTED.index}.`
     case 'c':
-      return `${leader} wins term ${term} and replicates ${ENTRY} to ${copies}. ${wasCommitted ? 'Without the current-term rule, it is *treated as committed*' : 'The entry is from an older term, so it is *not committed*'}.`
+      return `${leader} wins term ${term} and replicates ${ENTRY} to ${copies}. ${wasCommitted ? 'The current-term rule is disabled, so the entry is *treated as committed*' : 'The entry is from an older term, so it is *not committed*'}.`
     case 'd':
       return `${first} crashes, and ${leader} overwrites ${ENTRY}. ${wasCommitted ? '*A committed entry is lost*' : 'The entry was *never committed*'}, and ${consequenceOf(story, part)}.`
     case 'e':

@@ -37,8 +37,8 @@ export function DelugeRail({ place, onChange }: { place: Place; onChange(to: Par
             ['Disk read speed', `${bytesText(now.rate_bytes_s)}/s`],
             ['Scan time, 1 machine', timeText(now.alone_s), now.toRead > 1],
             [`Scan time, ${machinesText(machines)}`, timeText(now.together_s), now.toRead > machines],
-            ['Machines needed to store it', countText(now.toHold)],
-            ['Machines to read it in a day', countText(now.toRead)],
+            ['Machines to store the data', countText(now.toHold)],
+            ['Machines for a 1-day scan', countText(now.toRead)],
           ]}
         />
       </Section>

@@ -16,7 +16,7 @@ export function Playing({ whose, crowds, label }: { whose: Whose; crowds: readon
       </Button>
       {state === 'failed'
         ? 'The load test failed to run.'
-        : (sent > 0 || state === 'playing') && `${numberText(sent)} of ${numberText(all)} sent`}
+        : (sent > 0 || state === 'playing') && `${numberText(sent)} of ${numberText(all)} requests sent`}
     </p>
   )
 }

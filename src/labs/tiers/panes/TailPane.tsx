@@ -43,8 +43,8 @@ export function TailPane() {
       </TwinTable>
       <p>
         {missed > 0
-          ? `The prediction 1 − (1 − p)^k ignores cache misses. Here ${percentText(missed)} of the reads are cache misses, which add latency.`
-          : 'The prediction 1 − (1 − p)^k ignores crashes and cache misses.'}
+          ? `Each of k replies is slow with probability p. The prediction 1 − (1 − p)^k ignores cache misses (here ${percentText(missed)} of the reads).`
+          : 'Each of k replies is slow with probability p. The prediction 1 − (1 − p)^k ignores crashes and cache misses.'}
       </p>
       <Playing whose="published" crowds={examples} label="Measure k = 100 and 2,000" />
       <div className={styles.curves}>

@@ -20,7 +20,7 @@ export const rentBeats: PageBeats = {
       ],
       question: 'What happens if you buy fewer machines?',
       notes:
-        'The loads and prices are examples. You pay for owned machines in advance, and for rented machines as you use them. A rented hour costs 2.5 times as much as an owned hour, but renting is still cheaper here.',
+        'The loads and prices are examples. You pay for owned machines in advance, and for rented machines as you use them. Per hour, a rented machine costs 2.5 times as much as an owned machine, but renting is still cheaper here.',
     },
     {
       rest: at({ owned: 24 }),
@@ -31,7 +31,7 @@ export const rentBeats: PageBeats = {
     {
       rest: at({ show: 'even' }),
       claim:
-        '*Utility computing* means pay as you go. At these prices, owning a machine is cheaper only if it is busy more than 40% of the time.',
+        '*Utility computing* means “pay as you go”: you rent by the hour. Here, owning a machine is cheaper only if it is busy over 40% of the time.',
       check: [{ path: 'breakEven', equals: 0.4 }],
       question: 'For which kinds of load are the machines busy more than 40% of the time?',
     },

@@ -24,7 +24,7 @@ export function loadSentence(load: Load, { peak, mean, owned, turnedAway }: Cost
   if (owned < peak)
     return `${need} If you own ${owned} and rent none, ${shareText(turnedAway)} of the requests are rejected.`
   const times = roundedText(owned / mean)
-  return `${need} If you own ${owned === peak ? 'enough for the peak' : owned}, you pay for ${times === '1' ? 'about as much as' : `${times} times what`} you use.`
+  return `${need} If you own ${owned === peak ? 'enough for the peak' : owned}, you pay for ${times === '1' ? 'about as many machine-hours as' : `${times} times as many machine-hours as`} you use.`
 }
 
 export const breakEvenText = ({ breakEven }: Costs): string =>

@@ -27,7 +27,7 @@ export const stacksBeats: PageBeats = {
     {
       rest: 'part=mr&without=mr',
       claim:
-        'Without HadoopMR, only *Hive and Pig* stop working. Storm, Impala and Giraph run their tasks without it.',
+        'Without HadoopMR, only *Hive and Pig* stop working. Storm, Impala and Giraph do not use HadoopMR.',
       check: [{ path: 'stopped', equals: ['hive', 'pig'] }],
       question: 'Which components stop working without Spark Core?',
       notes:
@@ -36,7 +36,7 @@ export const stacksBeats: PageBeats = {
     {
       rest: 'part=spark&without=spark',
       claim:
-        'In BDAS, Spark Core runs the tasks of the other processing components. Without it, *8 components* stop working.',
+        'In BDAS, Spark Core runs the tasks of the other processing components. Without Spark Core, *8 components* stop working.',
       check: [{ path: 'stopped.length', equals: 8 }],
     },
     {
