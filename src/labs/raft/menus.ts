@@ -43,7 +43,10 @@ export const stop = (node: Address): Deed =>
 export function nodeActions(node: Address, picture: Picture): MenuItem[] {
   const s = picture.frame.state(node) as RaftState
   if (picture.frame.status(node) !== 'up') return [comeBack(node, picture)]
-  const crash = item('Crash', 'Stop the node; a server loses all state that is not saved on disk', { do: 'crash', node })
+  const crash = item('Crash', 'Stop the node; a server loses all state that is not saved on disk', {
+    do: 'crash',
+    node,
+  })
   const who = s.role === 'client' ? { client: node } : { via: node }
   const value = nextValue(picture)
   const put = item('Put', `Write x = ${value}`, { do: 'put', key: 'x', value, ...who })

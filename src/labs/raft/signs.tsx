@@ -15,7 +15,8 @@ export const raftSigns: readonly Sign[] = [
       </g>
     ),
     name: 'Election timeout',
-    means: 'The arc shows the time left until the timeout. The leader has no election timeout, so it has a bold ring instead.',
+    means:
+      'The arc shows the time left until the timeout. The leader has no election timeout, so it has a bold ring instead.',
   },
   {
     drawing: [12, 22, 32, 42, 52].map((x) => (

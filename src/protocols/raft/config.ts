@@ -115,7 +115,10 @@ export const raftConfigSchema = fields({
     'joint',
   ),
   held: v.optional(
-    about('Whether the run starts with all timers frozen. The "hold" action has the same effect.', v.boolean()),
+    about(
+      'Whether the run starts with all timers frozen. The "hold" action has the same effect.',
+      v.boolean(),
+    ),
     false,
   ),
 })

@@ -18,7 +18,8 @@ export function Sources() {
         <p>
           The data size in 2010 is an example. All growth rates stay constant, which is optimistic for disks.
           Moore’s law doubles the number of transistors every two years. Each machine has one disk, and n
-          machines read n times as fast, so a full scan takes D / (n × r), where D is the data size and r is the read speed.
+          machines read n times as fast, so a full scan takes D / (n × r), where D is the data size and r is
+          the read speed.
         </p>
       </Section>
       <Section title="Comparison with the slide">
