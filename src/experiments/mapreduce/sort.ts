@@ -89,7 +89,13 @@ export function sortExperiment(
       }
       const most = numberOf(values, 'workers') - numberOf(values, 'slow') - 1
       return numberOf(values, 'killed') > Math.max(0, most)
-        ? [aboveLimit('killed', `${Math.max(0, most)} with this number of workers`, values.killed)]
+        ? [
+            aboveLimit(
+              'killed',
+              `${Math.max(0, most)} with these numbers of workers and stragglers`,
+              values.killed,
+            ),
+          ]
         : []
     },
     async run(values, control) {

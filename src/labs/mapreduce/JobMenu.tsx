@@ -11,12 +11,12 @@ const PARTITIONERS: readonly { value: Partitioner; words: string; hint: string }
   {
     value: 'hash',
     words: 'String hash',
-    hint: 'The reducer is the key’s hash (Java’s String.hashCode) modulo the number of reducers.',
+    hint: 'A key goes to reducer hash(key) mod the number of reducers. The hash is Java’s String.hashCode.',
   },
   {
     value: 'text',
     words: 'Hadoop Text hash',
-    hint: 'The reducer is the hash of the key’s bytes modulo the number of reducers, as in Hadoop.',
+    hint: 'A key goes to reducer hash(key) mod the number of reducers. The hash is Hadoop’s Text.hashCode.',
   },
   {
     value: 'firstLetter',

@@ -74,7 +74,9 @@ export function TextMenu() {
           />
         </label>
         {hasOwnFunctions && mapOf(config) === 'pairs' && (
-          <p className={styles.hint}>With text input, map receives (file, line) instead of (key, value).</p>
+          <p className={styles.hint}>
+            If you enter text, your map function receives (file, line) instead of (key, value).
+          </p>
         )}
         {config && countsWords(config) && (
           <>

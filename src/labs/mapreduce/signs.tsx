@@ -54,7 +54,7 @@ export const mapReduceSigns: readonly Sign[] = [
         />
       </>
     ),
-    name: 'Page icons',
+    name: 'Document icons',
     means: 'Replicas of an HDFS block. A replica is green and dashed while it is being written',
   },
 ]

@@ -32,11 +32,11 @@ const name = v.pipe(
     /^[A-Za-z][\w.-]{0,23}$/,
     'a name that starts with a letter and has at most 24 letters, digits, periods, underscores or hyphens',
   ),
-  v.check((text) => !(text in {}), 'a name that is not reserved'),
+  v.check((text) => !(text in {}), 'a different name (this name is reserved by JavaScript)'),
 )
 const workerName = v.pipe(
   name,
-  v.check((text) => !isTaken(text), 'a name that is not reserved'),
+  v.check((text) => !isTaken(text), 'a different name (this name is reserved by the simulator)'),
 )
 const fileName = v.pipe(
   name,
@@ -91,7 +91,7 @@ const input = choice(
       }),
     ),
     about(
-      'Key-value pairs for the map tasks to emit.',
+      'The input as key-value pairs instead of text.',
       fields({
         pairs: v.pipe(
           v.array(v.pipe(v.array(pair), v.maxLength(LIMITS.pairs, `at most ${LIMITS.pairs} pairs`))),
@@ -197,7 +197,7 @@ export const mapReduceConfigSchema = fields({
   job: v.optional(about('The job to run: word count, or your own functions.', job), 'wordcount'),
   words: v.optional(
     about(
-      'How the word count divides text into words. With "asTheyStand", it divides at whitespace, so "It" and "it," are different words. With "plain", it ignores case and punctuation. "plain" also finds words in languages without spaces, but these words can differ between browsers and Node.js versions.',
+      'How the word count divides text into words. With "asTheyStand", it divides at whitespace, so "It" and "it," are different words. With "plain", it ignores case and punctuation. "plain" also handles languages without spaces, such as Chinese, but the result can depend on the browser or Node.js version.',
       v.picklist(['asTheyStand', 'plain']),
     ),
   ),
@@ -265,7 +265,7 @@ const ownActions = [
   action('submit', 'The client writes the input to HDFS and submits the job.', {}),
   action(
     'resubmit',
-    'The client runs a failed job again. If it does not know the job’s result, it asks the master. If it could not submit the job earlier because it was down, it submits the job now.',
+    'The client runs a failed job again. If the client does not know whether the job failed, it asks the master. If the client was down and never submitted the job, it submits the job now.',
     {},
   ),
   action('slow', 'Changes the speed of a worker. Work that has already started is not affected.', {
@@ -280,7 +280,7 @@ const ownActions = [
   }),
   action(
     'write',
-    'Writes a new HDFS file. The simulator fills the file with lines that show their own byte offset.',
+    'Writes a new HDFS file. The simulator fills the file with sample text, in which each line shows its position in bytes.',
     {
       client: user,
       file: about('The name of the file.', fileName),

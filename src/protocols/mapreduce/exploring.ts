@@ -38,7 +38,7 @@ export function exploring({ config }: Scenario): Exploring<MapReduceState, MapRe
     essence: (state) => essence(state, settings),
     allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'worker',
     rules: [
-      'In this check, only workers can crash. There is no limit on the number of heartbeats.',
+      'The model checker crashes only workers. It does not limit the number of heartbeats.',
       ...(settings.hdfsAlone
         ? []
         : [

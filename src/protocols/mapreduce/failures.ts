@@ -22,12 +22,12 @@ export type Failure =
 
 const LIMIT_TEXTS: Readonly<Record<SandboxLimit, string>> = {
   steps: 'stopped after too many steps, probably in an infinite loop',
-  work: 'stopped, because it exceeds the limit on computation',
-  memory: 'stopped, because it exceeds the memory limit',
+  work: 'stopped, because the function does too much computation',
+  memory: 'stopped, because the function uses too much memory',
   nesting: 'stopped, because a value is nested too deeply',
-  output: 'stopped, because it exceeds the limit on output size',
-  stack: 'stopped, because its recursion is too deep',
-  time: 'stopped, because it exceeds the time limit',
+  output: 'stopped, because the function returns too much data',
+  stack: 'stopped, because the function’s recursion is too deep',
+  time: 'stopped, because the function takes too long',
 }
 
 export function formatFailure(failure: Failure): string {
@@ -37,7 +37,7 @@ export function formatFailure(failure: Failure): string {
     case 'noWorkers':
       return 'all workers are marked dead'
     case 'outputUnavailable':
-      return 'the reducers cannot fetch its output'
+      return 'the reducers cannot fetch the map task’s output'
     case 'taskFailed':
       return `${formatTask(failure.task)} failed ${failure.times} times: ${formatFailure(failure.cause)}`
     case 'functionThrew':

@@ -4,7 +4,7 @@ export const fieldLabels: Readonly<Record<string, string>> = {
   why: 'failure reason',
   tries: 'retries',
   tick: 'heartbeat round number',
-  heard: 'round in which the last heartbeat arrived',
+  heard: 'round number of the last heartbeat received',
   epoch: 'restart count',
   id: 'ID',
 
@@ -29,7 +29,7 @@ export const fieldLabels: Readonly<Record<string, string>> = {
   split: 'input split',
   fileBytes: 'file size',
   hosts: 'workers that store the split',
-  earlier: 'attempts in earlier runs',
+  earlier: 'attempts in earlier runs of the job',
   fetchFailures: 'number of failed fetches',
   winner: 'successful attempt',
   locality: 'data locality',
@@ -44,7 +44,7 @@ export const fieldLabels: Readonly<Record<string, string>> = {
   combineOutputRecords: 'combiner output records',
   inputGroups: 'distinct keys',
   shuffledBytes: 'bytes shuffled',
-  stringLines: 'lines whose value is text that looks like a number',
+  stringLines: 'output lines with a number stored as a string',
 
   // A worker's tasks.
   slow: 'slowdown factor',
@@ -69,7 +69,7 @@ export const fieldLabels: Readonly<Record<string, string>> = {
   balancing: 'balancer',
   until: 'lease expiry time',
   stamp: 'block version (generation stamp)',
-  isFirst: 'is the first lease',
+  isFirst: 'is the first lease on this block',
   idle: 'balancer rounds without a block move',
   meanUse: 'mean disk usage',
   sourceUse: 'disk usage of the source datanode',

@@ -36,7 +36,7 @@ export function startJob(
       says: say`The ${node(ctx.self)} has already accepted this job`,
       sends: isOver
         ? say`tells the ${node(CLIENT)} how the job ended`
-        : say`confirms this to the ${node(CLIENT)} again`,
+        : say`sends the ${node(CLIENT)} another confirmation`,
     })
     return
   }

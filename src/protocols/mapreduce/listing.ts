@@ -91,8 +91,8 @@ const APPEND: readonly Procedure[] = [
 /** Hadoop's balancer. */
 const BALANCE: readonly Procedure[] = [
   procedure('balance', 'namenode.rebalance()', [
-    ['pair', 'match full with empty datanodes'],
-    ['racks', 'keep each block in as many racks'],
+    ['pair', 'pair full and empty datanodes'],
+    ['racks', 'never reduce a block’s rack count'],
     ['copy', 'source.copy(block, target)'],
     ['delete', 'then source.delete(block)'],
     ['end', 'repeat until disk use is even'],
@@ -148,7 +148,7 @@ export const LISTING: readonly Procedure[] = [
   ]),
   procedure('map', 'worker.map(m, split)', [
     ['read', '(3) lines = read(split)'],
-    ['finish', 'if last line continues: read the rest'],
+    ['finish', 'if last line is partial: read the rest'],
     ['map', 'for each word: emit(word, 1)'],
     ['combine', 'combine the values of each key'],
     ['write', '(4) write R partitions to local disk'],

@@ -67,7 +67,7 @@ export function mapGoesOn(w: WorkerState, a: MapAttempt, settings: Settings, ctx
       line: 'map.finish',
       value: 'the line continues',
       outcome: true,
-      says: say`It needs the next block to finish the last line`,
+      says: say`The split’s last line continues in the next block`,
     })
     const blockEnd = (Math.floor(end / settings.blockBytes) + 1) * settings.blockBytes
     readOn(a.read, Math.min(end + BUFFER_BYTES, blockEnd, split.fileBytes), settings, ctx)
@@ -112,7 +112,7 @@ function emitted(a: MapAttempt, { shape }: Settings, ctx: MapReduceContext): Exp
   }
   const says =
     pairs.length === 0
-      ? say`Worker ${node(ctx.self)} runs map task ${a.task}, which ${change('emits no pairs')}${records.length === 0 ? ', because it has no input line of its own' : ''}`
+      ? say`Worker ${node(ctx.self)} runs map task ${a.task}, which ${change('emits no pairs')}${records.length === 0 ? ', because no line starts in its input split' : ''}`
       : say`Map task ${a.task} on worker ${node(ctx.self)} ${change(`emits ${counted(pairs.length, 'pair')}`)}: ${emittedText(pairs)}`
   return { line: 'map.map', value: counted(pairs.length, 'pair'), says }
 }

@@ -192,7 +192,7 @@ export function copiedTwice({ copied, id }: ReduceAttempt): readonly string[] {
 const NO_JOB = undecided('no job yet')
 const FAILED = vacuous('the job has failed')
 
-const NO_DIRECT_COUNT = undecided('the functions fail in a sequential run')
+const NO_DIRECT_COUNT = undecided('your functions fail even on one machine')
 
 function whenComplete({ files, reducers, wrong, expected }: Output, holds: boolean): Verdict {
   if (reducers === 0) return NO_JOB
@@ -242,7 +242,7 @@ export const mapReduceProperties = propertySuite<MapReduceState, Survey>(survey,
   },
   {
     name: 'NoDataThroughNamenode',
-    label: 'No file data passes the namenode',
+    label: 'File data bypasses the namenode',
     meaning:
       'File data moves only between clients and datanodes; the namenode handles only metadata (GFS, section 2.3).',
     kind: 'always',

@@ -208,7 +208,7 @@ export function receivePiece(
   const { fetching } = a
   if (fetching?.map !== map || fetching.attempt !== attempt) {
     ctx.explain?.({
-      says: say`Reducer ${a.task} on ${node(ctx.self)} ignores this late reply with the output of map task ${map}, because it no longer expects it`,
+      says: say`Reducer ${a.task} on ${node(ctx.self)} ignores the output of map task ${map}, because this reply arrived too late`,
     })
     return
   }

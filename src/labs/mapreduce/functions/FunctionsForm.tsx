@@ -124,7 +124,7 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
       </div>
       {!isSameDraft(draft, running) && (
         <p className={menu.hint}>
-          These changes have not been run yet, so the download does not contain them.
+          To include your changes in the download, first choose “Run these functions”.
         </p>
       )}
     </div>

@@ -27,7 +27,7 @@ export function BlockWhy({
       <p className={styles.why}>
         {lack.live === 0
           ? 'No live datanode has a replica. The block is unavailable until a datanode that stores it recovers.'
-          : 'This block is waiting for a new replica. One datanode must be free to send the block, and another must have space for it.'}
+          : 'This block is waiting for a new replica. Re-replication needs an available datanode to send the block and a datanode with space to store it.'}
       </p>
     )
   }

@@ -102,7 +102,7 @@ function Bar({
   )
 }
 
-/** "The combiner shrinks 25 pairs to 13 before the shuffle." */
+/** "The combiner merges 25 pairs into 13." */
 function noteOf({ with: combined, without, combiner, fetched }: ShuffledBytes): string {
   if (without.pairs === 0) return 'No map task has finished yet.'
   const number = (value: number) => value.toLocaleString('en')
@@ -111,6 +111,6 @@ function noteOf({ with: combined, without, combiner, fetched }: ShuffledBytes): 
     return `Fetched so far: ${number(fetched)} B. The map output has ${number(counted.pairs)} ${combiner ? 'combined pairs' : 'pairs'}.`
   }
   return combiner
-    ? `The combiner shrinks ${number(without.pairs)} pairs to ${number(combined.pairs)}.`
-    : `A combiner would shrink ${number(without.pairs)} pairs to ${number(combined.pairs)}.`
+    ? `The combiner merges ${number(without.pairs)} pairs into ${number(combined.pairs)}.`
+    : `A combiner would merge ${number(without.pairs)} pairs into ${number(combined.pairs)}.`
 }

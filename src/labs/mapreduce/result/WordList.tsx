@@ -100,7 +100,7 @@ export function WordList({
         <div className={styles.pinned} style={{ height: PINNED }}>
           <p>
             {place < first
-              ? 'Higher in the list'
+              ? 'Selected word (higher in the list)'
               : `${(place - Math.round((top + height - PINNED) / ROW)).toLocaleString('en')} more`}
           </p>
           <Row word={chosen} scale={scale} isChosen onChoose={() => goTo(place)} />

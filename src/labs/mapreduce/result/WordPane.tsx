@@ -117,8 +117,8 @@ function Forms({
   return (
     <section className={styles.forms}>
       <header>
-        <h3>{mode === 'plain' ? 'Counted as one word' : 'Forms counted separately'}</h3>
-        {mode === 'plain' && <span>Exact forms</span>}
+        <h3>{mode === 'plain' ? 'Counted as one word' : 'Spellings counted separately'}</h3>
+        {mode === 'plain' && <span>By spelling</span>}
       </header>
       <dl>
         {named.map(([form, times]) => (
@@ -129,7 +129,7 @@ function Forms({
         ))}
         {others > 0 && (
           <div className={styles.others}>
-            <dt>Other forms</dt>
+            <dt>Other spellings</dt>
             <dd>{others.toLocaleString('en')}</dd>
           </div>
         )}

@@ -17,7 +17,7 @@ export const scanBeats: PageBeats = {
         { path: 'percent', equals: 1 },
         { path: 'seeking_days', equals: 35 },
       ],
-      question: 'Could rewriting all records be faster?',
+      question: 'Is it faster to rewrite all the records?',
     },
     {
       rest: at({ percent: 100 }),

@@ -7,10 +7,10 @@ export function comparison(update: Update): readonly string[] {
   const [seeking, scanning] = [seeking_s(update), scanning_s(update)]
   const factor = roundedText(Math.max(seeking / scanning, scanning / seeking))
   const wins =
-    factor === '1' ? 'about the same' : `${factor} times as ${seeking > scanning ? 'fast' : 'slow'}`
+    factor === '1' ? 'about the same time' : `${factor} times as ${seeking > scanning ? 'fast' : 'slow'}`
   return [
     `Updating ${numberText(update.percent)}% of the records by random access takes ${timeText(seeking)}.`,
     `A sequential scan of all records takes ${timeText(scanning)}: ${wins}.`,
-    `The scan is faster if more than ${roundedText(turningPoint(update))}% change.`,
+    `The scan is faster if more than ${roundedText(turningPoint(update))}% of the records change.`,
   ]
 }

@@ -209,8 +209,8 @@ function acknowledge(
     value: failed === null ? 'stored' : `${failed} timed out`,
     sends:
       failed !== null
-        ? say`reports the failure to ${isOwn ? 'the local writer' : asObject(before)}`
-        : say`sends an acknowledgment to ${isOwn ? 'the local writer' : asObject(before)}`,
+        ? say`reports the failure to ${isOwn ? 'the writer on the same machine' : asObject(before)}`
+        : say`sends an acknowledgment to ${isOwn ? 'the writer on the same machine' : asObject(before)}`,
   })
 }
 

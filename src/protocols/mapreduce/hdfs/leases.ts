@@ -100,7 +100,7 @@ export function findPrimary(
           ? say`The ${node(ctx.self)} chooses ${node(primary)} as the primary of ${info.id}`
           : say`The ${node(ctx.self)} finds that ${node(primary)} holds the lease on ${info.id}`,
     }),
-    sends: say`replies ${call(`${info.id}, primary ${primary}`)}`,
+    sends: say`replies with the block ID and its primary: ${call(`${info.id}, primary ${primary}`)}`,
   })
 }
 

@@ -162,7 +162,7 @@ function complete(
     value: isFirst ? file : `${file} exists`,
     says: isFirst
       ? say`The ${node(ctx.self)} ${change(`closes ${file}`)} and records its blocks in the metadata`
-      : say`The ${node(ctx.self)} has already closed ${file} and keeps that first version`,
+      : say`The ${node(ctx.self)} has already closed ${file}, so it leaves the file unchanged`,
     sends: say`replies to ${asObject(from)}`,
   })
 }
@@ -200,7 +200,7 @@ function locate(
         : say`The ${node(ctx.self)} looks up the ${nthBlock(index)} of ${file} in its metadata`,
     sends:
       block === null
-        ? say`tells ${asObject(from)} that it does not exist`
+        ? say`tells ${asObject(from)} that the ${isGone ? 'file' : 'block'} does not exist`
         : say`replies with the block ID and locations: ${call(`${block} on ${locations.join(', ') || 'no live datanode'}`)}`,
   })
 }

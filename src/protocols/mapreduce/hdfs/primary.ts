@@ -258,7 +258,7 @@ export function giveBack(d: Datanode, { block }: Received<'revoke'>, ctx: MapRed
   if (stamp === null || Object.values(d.ordered ?? {}).some((ordered) => ordered.block === block)) {
     ctx.announce?.({
       routine: true,
-      says: say`Datanode ${node(ctx.self)} cannot return the lease on ${block} now`,
+      says: say`Datanode ${node(ctx.self)} cannot return the lease on ${block}, because ${stamp === null ? 'it does not hold the lease' : 'an append is still in progress'}`,
     })
     return
   }
@@ -309,7 +309,7 @@ function answer(
     line: 'order.return',
     value: isDone ? (isFull ? 'full' : `${offset}`) : 'failed',
     sends: isDone
-      ? say`replies ${call(isFull ? `${block} is full` : `appended at offset ${offset ?? 0}`)} to ${asObject(user)}`
+      ? say`tells ${asObject(user)} that ${isFull ? '' : 'the record was '}${call(isFull ? `${block} is full` : `appended at offset ${offset ?? 0}`)}`
       : say`tells ${asObject(user)} that the append failed`,
   })
   delete d.ordered?.[writer]

@@ -25,12 +25,12 @@ export function formatPlacementReason(reason: PlacementReason): string {
 export const SURPLUS_TEXTS: Readonly<Record<SurplusReason, string>> = {
   overdue: 'whose heartbeat is overdue',
   leastFreeSpace: 'which has the least free space',
-  tie: 'one of several equally good choices',
+  tie: 'chosen from several equally suitable datanodes',
 }
 
 export function formatMoveReason({ from, to, reason }: Move): string {
   const { sourceUse, targetUse, meanUse, isSameRack } = reason
-  return `${from} is ${percent(sourceUse)} full and ${to} is ${percent(targetUse)} full; the average is ${percent(meanUse)}${isSameRack ? '. Both are in the same rack' : ''}`
+  return `${from} is ${percent(sourceUse)} full and ${to} is ${percent(targetUse)} full; the average is ${percent(meanUse)}${isSameRack ? '. Both datanodes are in the same rack' : ''}`
 }
 
 export function formatBalancerOutcome(outcome: BalancerOutcome): string {

@@ -43,10 +43,10 @@ function isRepairComing(world: World<MapReduceState>, cluster: Cluster): boolean
 
 /** Whether every block has its copies. While the namenode makes up for lost ones, nobody can say. */
 export function replicated(world: World<MapReduceState>, cluster: Cluster): Verdict {
-  if (Object.keys(cluster.namenode.files).length === 0) return vacuous('no closed file yet')
+  if (Object.keys(cluster.namenode.files).length === 0) return vacuous('no complete file yet')
   const where = underReplicated(cluster)
   if (where.length > 0 && isRepairComing(world, cluster)) {
-    return { ...undecided('repair pending'), where }
+    return { ...undecided('awaiting re-replication'), where }
   }
   return holdsUnless(where)
 }

@@ -55,7 +55,7 @@ export function grantWriteLease(open: OpenFile, holder: Address, ctx: MapReduceC
   ctx.explain?.({
     line: 'allocate.lease',
     value: `${holder}`,
-    says: say`The ${node(ctx.self)} creates ${open.file} and ${change('grants a lease')}`,
+    says: say`The ${node(ctx.self)} creates ${open.file} and ${change('grants the writer a lease')}`,
   })
 }
 

@@ -68,17 +68,17 @@ export const rackWords = (name: string) => (name.startsWith('rack') ? name : `ra
 export function sentenceOf(reason: PlacementReason): string {
   switch (reason.kind) {
     case 'writer':
-      return 'The writer runs on this datanode.'
+      return 'This datanode is on the machine that writes the file.'
     case 'fallback':
       return 'No datanode is available in the preferred rack, and this datanode has free space.'
     case 'roundRobin':
       return 'The datanodes take turns (round robin), and this datanode is next.'
     case 'sameRack':
-      return `It is in the same rack as ${reason.node}, so the transfer stays inside that rack.`
+      return `This datanode is in the same rack as ${reason.node}, so the transfer stays inside that rack.`
     case 'otherRack':
-      return 'It is in a different rack, so the block survives a rack failure.'
+      return 'This datanode is in a different rack, so the block survives a rack failure.'
     case 'fewestReplicas':
-      return 'Its rack has the fewest replicas of this block.'
+      return 'This datanode’s rack has the fewest replicas of this block.'
   }
 }
 

@@ -64,7 +64,7 @@ function usesOf(
       .map(({ writer, file, phase, why, data }) => {
         const revoked = phase === 'done' ? undefined : revokedLeases?.[writer]
         if (revoked?.cause === 'expired') {
-          const detail = `closed at ${revoked.bytes} of ${data.length} bytes`
+          const detail = `closed after ${revoked.bytes} of ${data.length} bytes`
           return numbered(writer, {
             file,
             isOver: true,
