@@ -153,7 +153,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'forward-otherwise',
-    title: 'Step forward in the other mode (Key steps or All messages)',
+    title: 'Next message (in Key steps mode) or key step (in All messages mode)',
     group: 'steps',
     keys: ['Shift+ArrowRight'],
     repeats: true,
@@ -162,7 +162,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'back-otherwise',
-    title: 'Step back in the other mode (Key steps or All messages)',
+    title: 'Previous message (in Key steps mode) or key step (in All messages mode)',
     group: 'steps',
     keys: ['Shift+ArrowLeft'],
     repeats: true,
@@ -354,7 +354,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     id: 'follow-nothing',
-    title: 'Stop following the selected word',
+    title: 'Stop following the word in MapReduce',
     group: 'view',
     keys: ['Escape'],
     run: () => useView.getState().follow(undefined),

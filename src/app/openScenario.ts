@@ -53,10 +53,10 @@ export async function openScenario(
       useNotices.getState().show({
         kind: 'info',
         ofPlace: true,
-        title: 'This run has changed since the file was saved',
+        title: 'Could not reproduce the saved run exactly',
         lines: placed.strays.map(
           ({ at_step }) =>
-            `The file has an action at step ${at_step}, but the event before that action no longer occurs.`,
+            `The action at step ${at_step} was saved after an event that no longer occurs, so its effect may differ.`,
         ),
       })
     }

@@ -120,10 +120,10 @@ function sayThatRunHasChanged(step: number | undefined): void {
   useNotices.getState().show({
     kind: 'info',
     ofPlace: true,
-    title: 'This run has changed since the link was created',
+    title: 'Could not reproduce the linked run exactly',
     lines: [
       step === undefined
-        ? 'Actions that were added by hand may now happen at a different step.'
+        ? 'Manual actions, such as a crash, may now happen at a different step.'
         : `The link points to an event that no longer occurs. You are seeing step ${cursor} instead.`,
     ],
   })

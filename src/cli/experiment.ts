@@ -10,7 +10,8 @@ import { Progress } from './progress.ts'
 /** What every experiment takes beside its own parameters. */
 const SWEEP: Readonly<Record<string, Option>> = {
   sweep: {
-    means: 'the number of the parameter sweep (a series of runs) to perform; prints one result per line',
+    means:
+      'which parameter sweep to run, by number; a sweep repeats the experiment with different values and prints one result per line',
   },
 }
 

@@ -115,7 +115,7 @@ export async function scenarioFrom(
   const placed = placeActions(protocolOf(scenario.lab), scenario)
   for (const { at_step, at_event = 'its message' } of placed.strays) {
     console.error(
-      `The run has changed: the event ${at_event} no longer occurs, so the action that followed it stays at step ${at_step}.`,
+      `Could not reproduce the saved run exactly: an action was saved after the event ${at_event}, which no longer occurs. The action stays at step ${at_step}.`,
     )
   }
   return placed.scenario

@@ -59,9 +59,7 @@ export function nameOf({ milestones, broken }: Outcome, all: readonly Outcome[])
   if (broken.length > 0)
     return `${broken.map((label) => `“${label}”`).join(', ')} ${broken.length === 1 ? 'is' : 'are'} violated`
   if (all.length === 1) return 'the same result'
-  return all.some((other) => other.broken.length > 0)
-    ? 'no invariant is violated'
-    : 'none of the other outcomes'
+  return all.some((other) => other.broken.length > 0) ? 'no invariant is violated' : 'no notable event'
 }
 
 /** Letters of a name that a sentence of two lines has room for, beside another one. */

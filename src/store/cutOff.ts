@@ -7,9 +7,7 @@ export function cutOff(all: readonly Address[], side = ''): boolean {
   const chosen = side === '' ? [] : side.split(',')
   const rest = all.filter((name) => !chosen.includes(String(name)))
   if (chosen.length > 0 && rest.length > 0) return perform({ do: 'partition', groups: [rest, chosen] })
-  const lines = [
-    chosen.length === 0 ? 'Choose at least one node.' : 'Leave at least one node on the other side.',
-  ]
+  const lines = [chosen.length === 0 ? 'Choose at least one node.' : 'Leave at least one node unselected.']
   useNotices.getState().show({ kind: 'error', title: 'A network partition needs nodes on both sides', lines })
   return false
 }

@@ -95,9 +95,9 @@ function sayItFailed(error: unknown): void {
 }
 
 const LEFT_OUT: Readonly<Record<LeftOut, string>> = {
-  byHand: 'Your actions on messages were removed',
-  allOfScript: 'The scenario’s own actions on messages were removed',
-  someOfScript: 'Some of the scenario’s own actions on messages were removed',
+  byHand: 'Your actions on messages (such as drops) were removed',
+  allOfScript: 'The scenario’s actions on messages (such as drops) were removed',
+  someOfScript: 'Some of the scenario’s actions on messages (such as drops) were removed',
 }
 
 /** Says that actions on messages were left out, and whose they were. */

@@ -16,7 +16,7 @@ export function Machines({ pictures }: { pictures: readonly Picture[] }) {
     <div
       className={styles.row}
       role="img"
-      aria-label={`${machines.length} machines from the labs above, of which ${down} crashed`}
+      aria-label={`${machines.length} machines that run the labs above; ${down} of them crashed`}
     >
       {shown.map(({ key, name, up }) => (
         <svg key={key} viewBox="0 0 32 42" className={up ? styles.up : styles.down} aria-hidden="true">

@@ -48,7 +48,7 @@ const lecture1: Lecture = {
     {
       rows: ['Q4'],
       slides: 'W + R = N + 2',
-      question: 'Is the write still lost if quorums overlap in two replicas?',
+      question: 'Can a write be lost if quorums overlap in two replicas?',
       place: at('quorum', 'quorum-lost-copy-overlap'),
       isPair: true,
     },
@@ -340,7 +340,7 @@ const lecture2: Lecture = {
     },
     {
       rows: ['K5'],
-      question: 'How does Raft handle the same crash?',
+      question: 'Does Raft lose a write when the leader crashes?',
       place: at('raft', 'raft-leader-kept'),
     },
     {

@@ -58,8 +58,8 @@ export function Speaker() {
 const KEYS = [
   { keys: ['ArrowLeft', 'ArrowRight'], words: 'Back, forward' },
   { keys: ['r'], words: 'QR code' },
-  { keys: ['Shift+ArrowRight'], words: 'One step in the other mode' },
-  { keys: ['b'], words: 'Switch mode' },
+  { keys: ['Shift+ArrowRight'], words: 'Next message (Key steps mode)' },
+  { keys: ['b'], words: 'Key steps / All messages' },
 ] as const
 
 /** The keys of steps work here as in the window that presents. */

@@ -53,7 +53,7 @@ export function CommonTimeline({ pairing, position, known, onGo }: Props) {
   return (
     <section className={styles.timeline} aria-label="Timeline">
       <div className={styles.buttons}>
-        <StepButtons moves={moves} milestone="divergence or action">
+        <StepButtons moves={moves} milestone="action or point where the runs diverge">
           <PlayButton playing={playing} onClick={play} />
         </StepButtons>
       </div>

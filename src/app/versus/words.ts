@@ -35,7 +35,7 @@ export function summaryOf(
   const counts = [counted(checks.length, 'invariant'), counted(nodes.length, 'node')].flat().join(' and ')
   const none =
     isPartial || sides[0].lab.id !== sides[1].lab.id
-      ? 'At this step, each invariant that both runs check has the same status in both.'
+      ? 'At this step, the runs agree on every invariant that they both check.'
       : 'At this step, no node or invariant differs.'
   const now =
     counts === ''

@@ -33,7 +33,10 @@ export function watched(state: unknown): { readonly copy: unknown; readonly read
     if (!isCompound(value)) return value
     const met = new Set<string | symbol>()
     const meet = (copy: Compound, name: string | symbol) => {
-      if (--left < 0) throw new RangeError('The event handler reads too many state fields to be traced')
+      if (--left < 0)
+        throw new RangeError(
+          'The causes of this step cannot be traced, because its code reads too many state fields',
+        )
       if (typeof name === 'string' && !met.has(name)) {
         const part = nothingRead()
         met.add(name)

@@ -8,7 +8,7 @@ const LIMIT_REASONS: Readonly<Record<Limit, string>> = {
   depth: 'the search reached its depth limit',
   memory: 'the search reached its memory limit',
   settling: 'an operation did not finish',
-  timers: 'the result depends on more timeouts than the search allows',
+  timers: 'the search reached its limit on the number of timeouts',
 }
 
 /** The result of a search that has found no violation. It claims no more than the search has checked. */
@@ -24,5 +24,5 @@ export function formatNoViolation(explored: Explored): string {
   const reachable = formatCount(states, 'reachable state')
   if (temporarilyFalse)
     return `The invariant can be temporarily false, but it cannot stay false (${reachable}).`
-  return `No violation in the ${reachable}.${waitsForTimers ? ' Runs with more timeouts were not checked.' : ''}`
+  return `No violation in the ${reachable}.${waitsForTimers ? ' The search limits the number of timeouts, so some runs were not checked.' : ''}`
 }

@@ -75,7 +75,7 @@ export function counterexampleOf<S, M, T, C>(
   return {
     ...scenario,
     title: `${scenario.title}: counterexample to “${found?.label}”`.slice(0, 120),
-    summary: `This is the shortest run of “${scenario.title}” that violates the invariant “${found?.label}”. The model checker tried every order of ${question.settles ? 'whole operations' : 'events'}.`,
+    summary: `This is the shortest run of “${scenario.title}” that violates the invariant “${found?.label}”. The model checker ${question.settles ? 'ran the operations one at a time, in every possible order' : 'tried every order of events'}.`,
     expect: [{ property: property as string, outcome: 'violated' }],
   }
 }
@@ -126,7 +126,7 @@ export function rulesOf<S, M, T, C>({
           `Nodes ${alike.join(', ')} are interchangeable. Two states count as one if they differ only by swapping these nodes.`,
         ]
       : []),
-    `If a random choice has more than ${MOST_CHOICES} possible outcomes, as a message delay does, only one outcome is tried.`,
+    `If a random value, such as a message delay, has more than ${MOST_CHOICES} possible outcomes, the search tries only one of them.`,
     ...rules,
   ]
 }

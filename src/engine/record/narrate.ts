@@ -54,10 +54,10 @@ function sendsOf<S>(step: Step<S>): Sentence | undefined {
 /** What the kernel knows of a step that no role explains. Ends with a full stop. */
 function whatHappened<S>(step: Step<S>, names: Names): Sentence {
   const at = step.node as Address
-  const message = () => call(names.label(step.input))
+  const message = () => describeMessage(names.label(step.input), step.from as Address)
   switch (step.kind) {
     case 'message':
-      return say`${subject(at)} receives ${message()}.`
+      return say`${subject(at)} receives the message ${quoted(names.label(step.input))}.`
     case 'lost':
       return whatLossMeans(step, names)
     case 'timer':
@@ -75,19 +75,19 @@ function whatHappened<S>(step: Step<S>, names: Names): Sentence {
     case 'advance':
       return say`The simulated clock advances by ${String((step.input as number) / 1e6)} s.`
     case 'drop':
-      return say`The message ${message()} from ${named(step.from as Address)} is dropped, so it never arrives.`
+      return say`${message()} is dropped, so it never arrives.`
     case 'delay':
-      return say`The message ${message()} from ${named(step.from as Address)} is delayed.`
+      return say`${message()} is delayed.`
     case 'duplicate':
-      return say`The message ${message()} from ${named(step.from as Address)} is duplicated, so it will arrive twice.`
+      return say`${message()} is duplicated, so it will arrive twice.`
     case 'deliver':
-      return say`The message ${message()} is delivered immediately.`
+      return say`${message()} is delivered immediately.`
   }
 }
 
 function whatLossMeans<S>(step: Step<S>, names: Names): Sentence {
   const from = step.from as Address
-  const lost = say`${call(names.label(step.input))} from ${named(from)} is lost, because ${whyNot(step)}.`
+  const lost = say`${describeMessage(names.label(step.input), from)} is lost, because ${whyNot(step)}.`
   const means = names.lossMeans?.(step.input, from)
   return means === undefined ? lost : [...lost, ' ', ...means, '.']
 }
@@ -104,12 +104,27 @@ function whyNot<S>(step: Step<S>): Sentence {
   return step.lost === 'partition' ? say`a network partition separates it from ${at}` : say`${at} is down`
 }
 
-/** A numeric address needs its noun; a name such as S1 does not. */
-const named = (address: Address): Sentence =>
-  typeof address === 'number' ? ['node ', node(address)] : [node(address)]
+/** An address that is only an identifier, such as 58, a, S1 or 2b. */
+const IDENTIFIER = /^(\w|\w*\d\w*)$/
+/** An address that is itself the noun for its node. */
+const ROLE_NAME = /^(client|reader|writer|master|namenode|jobtracker)$/
 
-const subject = (address: Address): Sentence =>
-  typeof address === 'number' ? ['Node ', node(address)] : [node(address)]
+/** A node with its noun or article: "node S1", "the writer". A proper name such as Hadoop needs neither. */
+export function named(address: Address, isSentenceStart = false): Sentence {
+  if (typeof address === 'number' || IDENTIFIER.test(address))
+    return [isSentenceStart ? 'Node ' : 'node ', node(address)]
+  if (ROLE_NAME.test(address)) return [isSentenceStart ? 'The ' : 'the ', node(address)]
+  return [node(address)]
+}
+
+const subject = (address: Address): Sentence => named(address, true)
+
+/** A label such as 1 or ok is quoted, so that it does not read as part of the sentence. A call needs no quotes. */
+const quoted = (label: string): Sentence => (/[("“]/.test(label) ? [call(label)] : ['“', call(label), '”'])
+
+/** A message as the subject of a sentence: The message “1” from the writer. */
+export const describeMessage = (label: string, from: Address): Sentence =>
+  say`The message ${quoted(label)} from ${named(from)}`
 
 /** The clauses of a kind that the notes have, as one; undefined where there are none. */
 function joined(notes: readonly Note[], kind: 'says' | 'sends', between: string): Sentence | undefined {

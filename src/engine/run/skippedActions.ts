@@ -15,7 +15,7 @@ export function formatSkippedActions(skipped: readonly SkippedAction[], max: num
     const reason =
       step === undefined
         ? 'the run ended before the action’s start time'
-        : `the node or message that it needs was not available after step ${step}`
+        : `the node or message that the action needs was not available after step ${step}`
     return `${formatAction(action, index)} was skipped: ${reason}.`
   })
   return skipped.length > max

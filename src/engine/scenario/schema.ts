@@ -314,7 +314,7 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
   const expectation = fields({
     property: about('The name of one of the lab’s invariants.', text(60)),
     outcome: about(
-      'The expected status of the invariant at the end of the run. If the run gives it nothing to check, such as no reads, both "holds" and "undecided" are accepted.',
+      'The expected status of the invariant at the end of the run. If the invariant has nothing to check, for example in a run without reads, both "holds" and "undecided" are accepted.',
       v.picklist(['holds', 'violated', 'undecided']),
     ),
   })
@@ -369,7 +369,7 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     ),
     choices: v.optional(
       about(
-        'Fixes the outcomes of the first random choices that nodes make. Each entry selects one outcome, counted from 0. Later choices depend on the seed.',
+        'Sets the outcomes of the first random choices that nodes make. Each entry is the index of an outcome, starting at 0. Later choices depend on the seed.',
         v.pipe(
           v.array(integer(0, 1_000_000)),
           v.maxLength(LIMITS.actions, `at most ${LIMITS.actions} choices`),

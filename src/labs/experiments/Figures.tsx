@@ -68,5 +68,5 @@ function nameInSweep({ sweeps = [] }: Experiment, figure: string): string | unde
 /** Where a published value comes from, and why this run may come to another one. */
 function sourceWords({ source, differs, note }: Published): string {
   if (differs.length === 0) return note === undefined ? source : `${source}; ${note}`
-  return `${source}; this run uses other values for these parameters: ${differs.map(parameterTitle).join(', ')}`
+  return `${source}; this run differs from that source in these parameters: ${differs.map(parameterTitle).join(', ')}`
 }

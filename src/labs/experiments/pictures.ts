@@ -61,7 +61,7 @@ function cutOffLine(sweep: Sweep, { results }: Entry): Reference[] {
     {
       name: 'cut-off',
       points: [0, -1].map((end) => [Number(sweep.values.at(end)), at]),
-      source: `${means}. These points lie above the cut-off and are not shown: ${beyond.join('; ')}`,
+      source: `${means}. Measuring stops at this limit, so these points are not shown: ${beyond.join('; ')}`,
     },
   ]
 }

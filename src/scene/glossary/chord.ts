@@ -15,7 +15,7 @@ export const chordTerms: Glossary = {
   'finger table|finger':
     'A node’s table of shortcuts. Finger i of node n is the first node at or after n + 2^i, so a lookup needs O(log N) hops among N nodes.',
   'closest preceding finger|closest preceding node':
-    'The finger that comes closest to a key without passing it. A lookup is forwarded to this node.',
+    'The node in the finger table that lies closest before a key on the ring. A lookup for the key is forwarded to this node.',
   churn: 'The continual change in a system’s membership as nodes join and leave.',
   'virtual node':
     'One of several ring positions held by the same machine. Virtual nodes spread the load more evenly.',

@@ -7,12 +7,12 @@ export const clusterscopeTerms: Glossary = {
   run: 'The sequence of steps that results from a scenario. The same scenario always gives the same run.',
   step: 'One event of a run, such as the arrival of a message, a timer that fires or a crash.',
   'key step':
-    'A step at which a lecture stops, with a headline that explains it. Scenario files call key steps beats.',
+    'A step at which a lecture stops, with a headline that explains it. In scenario files, key steps are called “beats”.',
   'background event':
     'A routine step that changes nothing important, such as a regular heartbeat. It is skipped when you step through a run.',
   seed: 'The number that determines all random choices in a run.',
   fingerprint: 'A hash of all steps of a run. Two runs with the same fingerprint behaved identically.',
-  milestone: 'A labeled step on the timeline, such as the end of a join.',
+  milestone: 'An important step that is labeled on the timeline, such as the step in which a node crashes.',
   frame: 'The state of all nodes and messages after one step.',
   branch:
     'A variant of a run that starts when you change something, such as dropping a message. The original run is kept.',
@@ -24,7 +24,7 @@ export const clusterscopeTerms: Glossary = {
     'A condition on the state of the whole system. Clusterscope checks each invariant after every step.',
   'temporarily false':
     'The status of an invariant that is allowed to be false while the protocol is still working, for example during a join.',
-  violated: 'The status of an invariant that is false although it must always be true.',
+  violated: 'An invariant is violated if it is false at a step where it must be true.',
   'model checker':
     'A tool that tries every possible order of events to find a violation of an invariant. Limits, such as a maximum number of crashes, keep the search finite.',
   'reachable state':

@@ -11,7 +11,7 @@ export const mesosTerms: Glossary = {
   'allocation module':
     'The replaceable part of the Mesos master that chooses which framework receives the next offer.',
   'dominant share':
-    'The largest of a framework’s shares of the cluster’s resources. With 20% of the CPUs and 50% of the memory, its dominant share is 50%.',
+    'A framework’s largest share of any one resource. A framework with 20% of the CPUs and 50% of the memory has a dominant share of 50%.',
   'DRF|dominant resource fairness':
     'Dominant resource fairness: the policy that offers resources to the framework with the smallest dominant share.',
   'static partitioning':
@@ -27,7 +27,7 @@ export const mesosTerms: Glossary = {
     'To ask the master to stop sending offers, usually because the framework has no waiting tasks.',
   revive: 'To ask the master for offers again. Reviving also clears the framework’s filters.',
   rescind: 'To withdraw an offer that the framework has not yet answered.',
-  role: 'In Mesos, a group of frameworks that share one allocation.',
+  role: 'In Mesos, a group of frameworks that receives one share of the cluster’s resources.',
   quota:
     'The amount of resources that is guaranteed to a role. Only the remaining resources are divided by fair sharing.',
   weight:

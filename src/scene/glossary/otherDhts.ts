@@ -16,9 +16,9 @@ export const otherDhtTerms: Glossary = {
   'surrogate routing|surrogate':
     'Tapestry’s rule for a missing digit: if no node has the required digit, the route continues with the next digit that exists.',
   'k-bucket|bucket':
-    'In Kademlia, a list of up to k contacts in one range of distances, such as 4 to 7 or 8 to 15. Buckets in the nearest subtree may hold more than k contacts.',
+    'In Kademlia, a list of up to k contacts in one range of distances, such as 4 to 7 or 8 to 15. The buckets for the closest nodes may hold more than k contacts.',
   'nearest subtree':
-    'In Kademlia, the smallest subtree that surrounds a node and contains at least k nodes. The node keeps all nodes of this subtree as contacts.',
+    'In Kademlia, the smallest subtree of identifiers that contains a given node and has at least k nodes. The given node knows every node in this subtree.',
   contact: 'In Kademlia, another node that a node knows and can query.',
   'XOR distance|XOR':
     'Kademlia’s distance between two identifiers: their bitwise exclusive or, read as a number.',

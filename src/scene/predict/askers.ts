@@ -41,7 +41,7 @@ export const askCondition: Asker = (step, trace) => {
     step.notes.some((note) => note.line === id && note.outcome === outcome)
   return {
     kind: 'condition',
-    asks: say`${occasionOf(step, trace)} ${condition.keyword === 'wait' ? 'Can it stop waiting' : 'Is this condition true'}: ${call(condition.text)}?`,
+    asks: say`${occasionOf(step, trace)} ${condition.keyword === 'wait' ? 'Is this wait condition now true' : 'Is this condition true'}: ${call(condition.text)}?`,
     choices: [
       { label: 'Yes', isRight: comesTo(true) },
       { label: 'No', isRight: comesTo(false) },

@@ -1,7 +1,7 @@
 import type { Causes, Writer } from '../../engine/causes/causes.ts'
 import { valueAt } from '../../engine/causes/reads.ts'
-import { call, type Note, node, plain, type Sentence, say, wrong } from '../../engine/kernel/role.ts'
-import { findLine, type Names, narrate } from '../../engine/record/narrate.ts'
+import { type Note, plain, type Sentence, say, wrong } from '../../engine/kernel/role.ts'
+import { describeMessage, findLine, type Names, named, narrate } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutine, type Step } from '../../engine/record/step.ts'
 import type { Procedure } from '../../engine/run/protocol.ts'
@@ -62,7 +62,12 @@ export function* causesOf(run: Asking, asked: AnyStep, hanging: Partial<Link> = 
     }
     const obstacle = causes.obstacle(step)
     if (obstacle)
-      yield { ...linkOf(run, obstacle), of: step.index, kind: 'state', how: `Made step ${step.index} wait` }
+      yield {
+        ...linkOf(run, obstacle),
+        of: step.index,
+        kind: 'state',
+        how: `Caused the message loss in step ${step.index}`,
+      }
     yield* missedBy(run, step)
     const writers = causes.writers(step).filter((writer) => !told.has(writer.step))
     const own = writers.filter((writer) => writer.step.node === step.node)
@@ -123,7 +128,7 @@ function* missedBy(run: Asking, step: AnyStep): Story {
       of: step.index,
       kind: 'missed',
       how: 'Sent a message that did not arrive in time',
-      sentence: say`${call(run.names.label(record.message))} from ${node(record.from)} to ${node(record.to)} ${fate}.`,
+      sentence: say`${describeMessage(run.names.label(record.message), record.from)} to ${named(record.to)} ${fate}.`,
       otherwise,
     }
   }

@@ -122,7 +122,7 @@ function FuturesOf({ opened }: { opened: Opened }) {
       {tried && !presenting && (
         <p className={styles.note}>
           {someFindOther &&
-            'A hollow mark means that the receiver handles this message differently than in the current run. '}
+            'A message is drawn hollow if its receiver handles it differently than in the current run. '}
           Only these {tried.travellers.length} messages are reordered
           {tried.others > 0 && `, out of ${tried.travellers.length + tried.others} in flight`}. Later messages
           have their usual delays.

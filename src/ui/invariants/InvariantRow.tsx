@@ -42,7 +42,7 @@ export function InvariantRow({
 }) {
   const target = nextTurn(turns, cursor)
   const unchanging = verdict.isUndecided
-    ? 'Nothing happens in this run that this invariant could check.'
+    ? 'This invariant has nothing to check in this run.'
     : UNCHANGING[status]
   const hint = target === undefined ? unchanging : formatTurn(target, turns)
   return (

@@ -56,7 +56,7 @@ export function InvariantSummary({ rows }: { rows: readonly Row[] }) {
             <b>
               {violated.length > 0
                 ? 'Invariant violated:'
-                : 'With your change, this invariant ends up false:'}
+                : 'With your change, this invariant is false at the end:'}
             </b>{' '}
             {first.label}
             {reported.length > 1 && ` (and ${reported.length - 1} more)`}

@@ -53,7 +53,7 @@ export function eventWords(step: Step<unknown>, names: Names): string {
     case 'message':
       return `${node} receives “${names.label(step.input)}”`
     case 'lost':
-      return `${names.label(step.input)} from ${from} is lost`
+      return `message “${names.label(step.input)}” from ${from} is lost`
     case 'timer':
       return `a timer fires at ${node}`
     case 'command':
@@ -69,13 +69,13 @@ export function eventWords(step: Step<unknown>, names: Names): string {
     case 'advance':
       return 'time passes'
     case 'drop':
-      return `${names.label(step.input)} is dropped`
+      return `message “${names.label(step.input)}” is dropped`
     case 'delay':
-      return `${names.label(step.input)} is delayed`
+      return `message “${names.label(step.input)}” is delayed`
     case 'duplicate':
-      return `${names.label(step.input)} is duplicated`
+      return `message “${names.label(step.input)}” is duplicated`
     case 'deliver':
-      return `${names.label(step.input)} is delivered now`
+      return `message “${names.label(step.input)}” is delivered now`
   }
 }
 
