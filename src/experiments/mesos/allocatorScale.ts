@@ -30,7 +30,7 @@ export const allocatorScale: Experiment = {
     'Measures how long the master takes to offer all agents to frameworks. Also counts how often the master compares two frameworks to decide which one gets an agent.',
   parameters: [
     count('agents', 'Number of agents to allocate in one round.', 2000, 50_000),
-    count('frameworks', 'Number of frameworks. This setting affects the summary numbers.', 200, 1000),
+    count('frameworks', 'Number of frameworks that share the agents.', 200, 1000),
     { ...SEED, meaning: 'Random seed that determines the sizes of the agents.' },
   ],
   figures: {

@@ -79,7 +79,7 @@ export const delayScheduling: Experiment = {
       parameter: 'wait_s',
       values: WAITS_s,
       figures: [{ figure: 'local', name: 'measured' }],
-      x: { label: 'Maximum wait for a local agent (s)', scale: 'linear', from: 0 },
+      x: { label: 'Maximum wait for data locality (s)', scale: 'linear', from: 0 },
       y: { label: 'Fraction of tasks that are local', scale: 'linear', from: 0, to: 1 },
       // It says above 90 % of the first.
       reference: [

@@ -23,8 +23,8 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     },
     {
       name: 'mesos-blue-file',
-      title: 'Data locality: the blue file',
-      keywords: 'delay scheduling waiting reject offer',
+      title: 'Waiting for data locality',
+      keywords: 'delay scheduling blue file reject offer',
     },
     { name: 'mesos-jobs-and-tasks', title: 'Frameworks, jobs, tasks and executors', keywords: 'offers' },
     {

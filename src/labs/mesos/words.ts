@@ -143,7 +143,7 @@ export const PASSED = {
   suppressed: 'suppressed',
   filtered: 'declined',
   quota: 'at quota limit',
-  kept: 'behind a quota',
+  kept: 'blocked by a quota',
 } as const
 
 /** Whom an offer went to, and how it stood beside the others: "to MPI (0%); Hadoop 20%". Who was passed over with the reason. */

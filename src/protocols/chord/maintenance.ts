@@ -49,7 +49,7 @@ export function maintenance(settings: ChordSettings) {
     ctx.send(successor, { kind: 'askPredecessor', request })
     ctx.explain?.({
       line: 'stabilize.ask',
-      sends: say`asks its successor, node ${node(successor)}, for node ${successor}’s predecessor`,
+      sends: say`asks its successor, node ${node(successor)}, for ${successor}’s predecessor`,
     })
   }
 
@@ -174,7 +174,7 @@ export function maintenance(settings: ChordSettings) {
     })
     ctx.explain?.({
       line: 'reconcile.ask',
-      sends: say`asks node ${node(successor)} to send its successor list`,
+      sends: say`asks for node ${node(successor)}’s successor list`,
     })
   }
 

@@ -120,6 +120,7 @@ function note(a: ReduceAttempt, source: Source, ctx: MapReduceContext): void {
 
 /** Fetches the next piece; when every piece is here, sorts. A piece on the own disk needs no network. */
 function copyNext(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: MapReduceContext): void {
+  const localPieces: Partition[] = []
   while (a.phase === 'copying' && a.fetching === null && a.queue.length > 0) {
     const map = a.queue.shift() as number
     const { attempt, worker, bytes } = a.sources[map] as Source
@@ -127,11 +128,8 @@ function copyNext(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: Map
     if (worker === null) continue
     if (piece !== undefined) {
       take(a, map, attempt, worker, piece)
-      ctx.explain?.({
-        line: 'reduce.fetch',
-        value: briefly(piece),
-        says: say`It reads ${change(briefly(piece))} from its local disk`,
-      })
+      localPieces.push(piece)
+      ctx.explain?.({ line: 'reduce.fetch', value: briefly(piece) })
     } else if (worker === ctx.self) {
       a.stalled.push(map)
       reportLoss(a, map, attempt, true, ctx)
@@ -147,6 +145,11 @@ function copyNext(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: Map
       })
     }
   }
+  const [first] = localPieces
+  if (first !== undefined)
+    ctx.explain?.({
+      says: say`It reads ${change(localPieces.length === 1 ? briefly(first) : `${localPieces.length} map outputs`)} from its local disk`,
+    })
   const needed = settings.lines.beginsEarly ? 1 : a.sources.length
   if (a.phase !== 'copying' || a.fetching !== null || a.copied.length < needed) return
   a.phase = 'sorting'

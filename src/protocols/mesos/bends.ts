@@ -5,7 +5,7 @@ export const bends: readonly Bend[] = [
   { line: 'register.agent', instead: { twice: 'master: count the resources twice' } },
   { line: 'accept.book', canGo: true },
   { line: 'decline.back', canGo: true },
-  { line: 'decline.filter', instead: { forever: 'filter: never re-offer them to f' } },
+  { line: 'decline.filter', instead: { forever: 'never offer them to f again' } },
   { line: 'status.free', canGo: true },
   { line: 'update.requeue', canGo: true },
   { line: 'rescind.back', canGo: true },

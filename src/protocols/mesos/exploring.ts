@@ -36,7 +36,7 @@ export function exploring(
     allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'agent',
     rules: [
       'Only agents can crash; masters and frameworks cannot.',
-      'Agents can send reports, and the master can check for failed agents, any number of times. Acknowledgments and other confirmations are delivered immediately.',
+      'There is no limit on how often agents send reports or the master checks for failed agents. Acknowledgments and other confirmations are delivered immediately.',
     ],
   }
 }

@@ -7,7 +7,7 @@ export const fieldLabels: Readonly<Record<string, string>> = {
   allocator: 'allocation module',
   answers: 'replies that the master has not confirmed',
   by: 'reason for the choice',
-  calls: 'leader announcements',
+  calls: 'announcements of a new leader',
   cpus: 'CPUs',
   decision_us: 'decision time (µs)',
   doubts: 'tasks unknown to the master',

@@ -5,7 +5,7 @@ import { RELEASED_LABELS } from './releasedLabels.ts'
 export const milestones = defineMilestones(
   {
     offer: (framework: Address) => `Offer to ${framework}`,
-    rescindOffer: (framework: Address) => `Offer to ${framework} rescinded`,
+    rescindOffer: (framework: Address) => `Offer to ${framework} withdrawn`,
     awaitUser: (framework: Address) => `${framework} awaits your answer`,
     accept: (framework: Address) => `${framework} accepts`,
     decline: (framework: Address) => `${framework} declines`,
@@ -19,7 +19,7 @@ export const milestones = defineMilestones(
     offerPartition: (framework: Address) => `${framework} gets its partition`,
     conflict: (framework: Address) => `Conflict for ${framework}`,
     shareState: (count: number, ...firstFrameworks: string[]) =>
-      `State sent to ${firstFrameworks.join(', ')}${count > firstFrameworks.length ? ` and ${count - firstFrameworks.length} more` : ''}`,
+      `Cluster state sent to ${firstFrameworks.join(', ')}${count > firstFrameworks.length ? ` and ${count - firstFrameworks.length} more` : ''}`,
   },
   RELEASED_LABELS,
 )

@@ -106,7 +106,12 @@ function whyWaits(name: string, world: Cluster): Diagnosis {
     if (host !== undefined) return help(say`${says}, which ${host.why}`, host.label, host.action)
     // Reports go on, and after some that are missing the agent is given up; then the master knows how it stands.
     const seconds = ((MISSING_REPORTS + 2) * master.report_us) / 1e6
-    return help(says, 'Ask the master', { do: 'advance', seconds }, { do: 'revive', framework: name })
+    return help(
+      says,
+      'Wait, then request offers',
+      { do: 'advance', seconds },
+      { do: 'revive', framework: name },
+    )
   }
   if (!f.registered || f.suppressed || master.frameworks[name]?.suppressed !== false) return askAgain(name)
   const agents = activeAgents(master)

@@ -71,7 +71,10 @@ function launched(m: Jobtracker, slot: string, worker: string, ctx: StackContext
 function lost(m: Jobtracker, slot: string, machine: string, settings: Settings, ctx: StackContext): void {
   const hasRun = m.slots[slot] === machine
   if (slot in m.slots) m.slots[slot] = null
-  ctx.explain?.({ line: 'slots.lost', says: say`The ${node(ctx.self)} hears that task ${slot} is lost` })
+  ctx.explain?.({
+    line: 'slots.lost',
+    says: say`The ${node(ctx.self)} learns from Mesos that task ${slot} was lost`,
+  })
   // Alone, only silence makes it give a worker up: here it has not waited for that.
   const { announce } = ctx
   const told: Note = {

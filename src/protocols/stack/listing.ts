@@ -14,7 +14,7 @@ const ADDED: Readonly<Record<PartName, readonly Procedure[]>> = {
     }),
   ],
   mesos: [],
-  chord: [procedure('introduce', 'owner.replicas(key)', { name: 'return itself and N − 1 successors' })],
+  chord: [procedure('introduce', 'owner.replicas(key)', { name: 'return owner and its N − 1 successors' })],
   quorum: [
     procedure('place', 'store.request(word)', {
       lookup: 'replicas = lookup(hash(word))',
@@ -22,7 +22,7 @@ const ADDED: Readonly<Record<PartName, readonly Procedure[]>> = {
       again: 'on timeout: retry',
     }),
     procedure('share', 'replica.synchronize()', {
-      send: 'send own keys to the successors',
+      send: 'send my keys to my successors',
       keep: 'store any missing keys',
     }),
   ],

@@ -1,9 +1,9 @@
-import { say } from '../../engine/kernel/role.ts'
+import { type Sentence, say } from '../../engine/kernel/role.ts'
 import { MASTER } from '../mapreduce/state.ts'
 import type { MesosMessage } from '../mesos/messages.ts'
 import type { milestones } from '../mesos/milestones.ts'
 import type { MesosState } from '../mesos/state.ts'
-import { type AnyRole, around, withoutMilestones } from './handovers.ts'
+import { type AnyRole, around, type StackContext, withoutMilestones } from './handovers.ts'
 import { HADOOP, MAPREDUCE } from './names.ts'
 
 const KEPT_MILESTONES: readonly (keyof typeof milestones)[] = ['markDead']
@@ -15,7 +15,9 @@ export function mesosRole(lab: AnyRole): AnyRole {
     const count = () =>
       state.role === 'agent' ? state.tasks.length : state.role === 'framework' ? state.queue.length : 0
     const before = count()
-    asAlone(withoutMilestones(ctx, KEPT_MILESTONES))
+    const layerContext = withoutMilestones(ctx, KEPT_MILESTONES)
+    if (message?.kind === 'revive') withBriefRevive(layerContext, asAlone)
+    else asAlone(layerContext)
     // What was repeated or came too late has added no task.
     if (count() <= before) return
     if (message?.kind === 'runTask' && message.launch.framework === HADOOP)
@@ -25,4 +27,21 @@ export function mesosRole(lab: AnyRole): AnyRole {
     else return
     ctx.explain?.({ sends: say`notifies the jobtracker` })
   })
+}
+
+/** Says "Offers to Hadoop resume" only if no offer follows in the same step: both do not fit in two lines. */
+function withBriefRevive(ctx: StackContext, run: (ctx: StackContext) => void): void {
+  const { explain } = ctx
+  if (explain === undefined) return run(ctx)
+  let pending: Sentence | undefined
+  run({
+    ...ctx,
+    explain(note) {
+      const { says, ...rest } = note
+      const isRevive = note.line === 'revive.note'
+      if (says !== undefined) pending = isRevive ? says : undefined
+      explain(isRevive ? rest : note)
+    },
+  })
+  if (pending !== undefined) explain({ says: pending })
 }

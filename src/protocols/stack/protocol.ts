@@ -82,7 +82,7 @@ export const stack: LabProtocol<unknown, Envelope, unknown, unknown> = {
     allows: (action) => action.do !== 'crash',
     timing: (timer) => (['mapped', 'worked'].includes(Object(timer).kind) ? 'work' : 'periodic'),
     rules: [
-      'The model checker does not try timeouts or additional crashes here. To check them, open each layer in its own lab.',
+      'The model checker does not try timeouts or additional crashes here. To check those cases, open each layer in its own lab.',
     ],
   }),
   label: ({ part, body, isHandover }) =>

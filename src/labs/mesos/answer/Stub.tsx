@@ -53,7 +53,7 @@ export function Stub({
         </tbody>
       </table>
       <fieldset className={styles.refuse}>
-        <legend>Do not offer these again for</legend>
+        <legend>Block these resources for</legend>
         {times.map((seconds) => (
           <button
             key={seconds}

@@ -73,7 +73,7 @@ export function TimeBar({
       <p className={styles.work}>
         {count(() => true, ' or ')} tasks, {work_s} s of work.
         <br />
-        Utilization = {work_s} / ({outcomes[0]?.machines.length} × makespan)
+        Utilization = {work_s} / ({outcomes[0]?.machines.length} × total time)
       </p>
     </section>
   )

@@ -32,7 +32,7 @@ export const fourBeats: PageBeats = {
     {
       rest: 'bursts/20',
       claim:
-        'Later the demand is reversed: *2 MPI tasks wait* while one of Hadoop’s machines is idle. No fixed split suits both moments.',
+        'Later the demand is reversed: *2 MPI tasks wait* while one of Hadoop’s machines is idle. No fixed partition fits a changing load.',
       check: [
         { path: 'static.waiting.Hadoop', equals: 0 },
         { path: 'static.waiting.MPI', equals: 2 },
@@ -95,13 +95,13 @@ export const fourBeats: PageBeats = {
     {
       rest: 'slow/16',
       claim:
-        'With shared state, two frameworks can choose the same machine. This is a *conflict* (red ×), and the slower one must retry.',
+        'With shared state, two frameworks can choose the same machine. This is a *conflict* (red ×), and the slower framework must retry.',
       check: [{ path: 'sharedState.conflicts', equals: 6 }],
     },
     {
       rest: 'slow/49',
       claim:
-        'Offered machines stay locked while MPI slowly decides. The whole run takes *49 s* with Mesos but 25 s with a global scheduler.',
+        'MPI decides slowly, and offered machines stay locked meanwhile. The run takes *49 s* with Mesos but 25 s with a global scheduler.',
       check: [
         { path: 'mesos.makespan_s', equals: 49 },
         { path: 'global.makespan_s', equals: 25 },

@@ -49,7 +49,7 @@ function wasteOf(
     const [only] = full
     const best =
       only !== undefined && full.length === 1
-        ? ` Only the “${WORDS[only[0]].name}” row uses all machines.`
+        ? ` Only the “${WORDS[only[0]].name}” architecture keeps all machines busy.`
         : ''
     return `With static partitioning, ${many(late, `${other} task waits`, `${other} tasks wait`)} while ${idle} of ${owner}’s machines ${idle === 1 ? 'is' : 'are'} idle.${best}`
   }

@@ -33,8 +33,8 @@ export function Remedies({
   const canApply = tried !== undefined && futures[tried] !== undefined
   return (
     <section className={styles.remedies} aria-labelledby="remedies">
-      <h2 id="remedies">Remedies for Hadoop</h2>
-      <p className={styles.unit}>Hadoop’s agents (next-minute average)</p>
+      <h2 id="remedies">Ways to help Hadoop</h2>
+      <p className={styles.unit}>Average agents for Hadoop, next minute</p>
       <ul className={styles.list}>
         {[undefined, ...REMEDIES].map((remedy) => {
           const done = applied.find((one) => one.remedy === remedy)
@@ -72,7 +72,7 @@ export function Remedies({
       </div>
       <p className={styles.why}>
         {now_s < earliest_s
-          ? `You can try a remedy from ${earliest_s} s onward.`
+          ? `You can make a change from ${earliest_s} s onward.`
           : REASONS[tried ?? last?.remedy ?? 'nothing']}
       </p>
     </section>

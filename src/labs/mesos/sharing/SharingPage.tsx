@@ -90,7 +90,7 @@ export function SharingPage({ rest, keep }: PageProps) {
                   <svg width="26" height="14" aria-hidden="true">
                     <path className={styles.future} d="M0 7H26" />
                   </svg>
-                  Hadoop with the selected remedy
+                  Hadoop with the selected change
                 </li>
               )}
             </ul>

@@ -9,7 +9,7 @@ export const USE_WORDS: Readonly<Record<Use, string>> = {
 }
 
 export const REMEDY_WORDS: Readonly<Record<Remedy, string>> = {
-  refuse: `Notebooks filter offers for ${LONGER_s} s`,
+  refuse: `Notebooks block offers for ${LONGER_s} s`,
   suppress: 'Idle notebooks suppress offers',
   quota: `Hadoop has a quota of ${QUOTA} agents`,
 }
@@ -17,7 +17,7 @@ export const REMEDY_WORDS: Readonly<Record<Remedy, string>> = {
 /** Why it helps, or does not. */
 export const REASONS: Readonly<Record<Remedy | 'nothing', string>> = {
   nothing:
-    'Free agents go to the framework with the lowest share, usually an idle notebook. The notebook declines them, but gets new offers only 5 s later.',
+    'Free agents go to the framework with the lowest share, usually an idle notebook. The notebook declines them, but after just 5 s it is offered them again.',
   refuse: `A notebook that declines an agent is not offered it again for ${LONGER_s} s. Once all notebooks have declined, the offers go to Hadoop.`,
   suppress: 'An idle Spark notebook receives no offers until it has tasks to run.',
   quota: `Hadoop gets offers first until it has ${QUOTA} agents. The notebooks keep declining the other agents.`,

@@ -49,7 +49,7 @@ export function StatePane() {
           )
         })}
       {node === MASTERS[layer] && (
-        <Field title="Seen as alive" name={FIELDS[layer][2] ?? ''} wraps>
+        <Field title="Believed alive" name={FIELDS[layer][2] ?? ''} wraps>
           {machines
             .filter(({ name }) => countsOn(frame, layer, name))
             .map(({ name, isUp }) => (isUp ? name : `${name} (crashed)`))

@@ -76,7 +76,7 @@ function reasons({ frame, config: { parts } }: Picture, { noticed }: Failure): R
   const step = taken(noticed.get('mapreduce'), frame.cursor)
   const pings = `${parts.mapreduce.timeout_s} s`
   const waiting = isRunning(jobIn(frame))
-    ? `Waits for Mesos or a ${pings} timeout`
+    ? `Needs a Mesos report or ${pings} timeout`
     : 'Pings workers only during a job'
   return {
     mapreduce:
@@ -86,7 +86,7 @@ function reasons({ frame, config: { parts } }: Picture, { noticed }: Failure): R
           ? 'Mesos reported a lost task'
           : `Pings timed out after ${pings}`,
     mesos: `Waits for 5 missed reports, ${parts.mesos.report_interval_s} s apart`,
-    hdfs: `Waits ${parts.mapreduce.datanode_timeout_s} s, as repair is expensive`,
+    hdfs: `Waits ${parts.mapreduce.datanode_timeout_s} s, since copying is costly`,
     chord: `Probes neighbors every ${parts.chord.stabilize_s} s`,
     quorum: 'Learns of crashes from Chord',
   }

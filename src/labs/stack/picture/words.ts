@@ -97,7 +97,7 @@ function chainWords({ chain, machines }: Picture): Partial<Record<Layer, Lines>>
       `Task ${task} is assigned to ${machine}`,
       block
         ? `it reads its block ${isLocal ? 'from the local disk' : 'over the network'}`
-        : 'it sums its partition of every map output',
+        : 'it sums the counts from all map tasks',
     ],
     mesos: [`Mesos offered ${machine}`, cellWords('mesos', own)],
     ...(block && {

@@ -267,7 +267,7 @@ function shutdown(
   }
   ctx.explain?.({
     line: 'shutdown.kill',
-    says: say`Agent ${node(ctx.self)} was dropped by the master, so it ${change(`kills ${countOf(a.tasks)}`)}`,
+    says: say`Agent ${node(ctx.self)} was removed from the cluster by the master, so it ${change(`kills ${countOf(a.tasks)}`)}`,
   })
   if (!stop && a.session < MAX_SESSIONS) return beginSession(a, ctx, false)
   for (const task of a.tasks) ctx.reply(task.operation, { state: 'lost' })

@@ -106,5 +106,5 @@ export function askAgain(f: FrameworkState, says: Sentence, ctx: MesosContext): 
 
 const askWords = ({ scheduler }: FrameworkState) =>
   scheduler === undefined
-    ? say`asks the master to resume offers (revive)`
+    ? say`asks the master for offers (revive)`
     : say`tells the master that it has waiting tasks`

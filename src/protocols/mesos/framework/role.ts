@@ -199,7 +199,7 @@ function rescinded(f: FrameworkState, offer: number, ctx: MesosContext): void {
   })
   if (failed.length > 0) {
     ctx.explain?.({
-      says: say`It abandons ${change(shortList(failed))}, because ${MAX_ATTEMPTS} launch attempts came too late`,
+      says: say`It abandons ${change(shortList(failed))}, because ${MAX_ATTEMPTS} attempts to launch used offers that were no longer open`,
     })
   }
   if (back.length > 0 || f.scheduler === 'global') wantOffers(f, ctx)

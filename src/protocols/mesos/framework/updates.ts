@@ -79,7 +79,7 @@ function apply(
   ctx.announce?.({
     line: 'update.requeue',
     value: name,
-    says: say`Framework ${node(ctx.self)} learns that ${name} was lost on agent ${where}, so it ${change('puts the task back in its queue')}`,
+    says: say`Framework ${node(ctx.self)} learns that ${name} was lost on agent ${where}, so it ${change('queues the task again')}`,
     milestone: milestones.loseTask(ctx.self, name),
   })
   wantOffers(f, ctx)

@@ -87,7 +87,7 @@ function turnAway(m: MasterState, agent: string, session: number, ctx: MesosCont
   const stop = m.agents[agent]?.state === 'removed'
   ctx.send(agent, { kind: 'shutdownAgent', session, stop })
   ctx.explain?.({
-    says: say`${theMaster(ctx.self)} has already dropped agent ${node(agent)} from the cluster`,
+    says: say`${theMaster(ctx.self)} has already removed agent ${node(agent)} from the cluster`,
     sends: stop ? say`tells ${node(agent)} to shut down` : say`tells ${node(agent)} to register again`,
   })
 }

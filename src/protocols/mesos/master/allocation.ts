@@ -189,7 +189,7 @@ function explainOffer(
 
 /** Why this framework and not the next one: ", which has the lowest dominant share (0% vs. Hadoop’s 20%)". */
 function whyNext(module: AllocationModule, precedence: Precedence | undefined): string {
-  if (precedence === undefined) return ', the only framework so far'
+  if (precedence === undefined) return ', the only framework'
   const { by, first, second } = precedence
   const isWeighted = module !== allocators.priority && (first.weight !== 1 || second.weight !== 1)
   if (by === 'figure')
@@ -210,7 +210,7 @@ function whyOthersNot(passed: readonly PassedOver[]): string {
     silent.length > 0 && `${shortList(silent)} ${wants}`,
     sated.length > 0 && `${shortList(sated)} ${has}`,
     full.length > 0 && `${shortList(full)} ${may}`,
-    last.length > 0 && `a quota takes priority over ${shortList(last)}`,
+    last.length > 0 && `the resources are reserved by a quota, so ${shortList(last)} cannot have them`,
   ].filter((reason) => reason !== false)
   return `, because ${reasons.join(' and ')}`
 }
@@ -302,7 +302,7 @@ export function filterEnds(m: MasterState, framework: string, filter: number, ct
     value: framework,
     says:
       open.length === 0
-        ? say`${theMaster(ctx.self)} removes an expired filter (a temporary block on offers) for ${node(framework)}, but still cannot offer it any more agents`
+        ? say`${theMaster(ctx.self)} stops blocking offers of resources that ${node(framework)} declined, but has nothing new to offer ${framework}`
         : say`${theMaster(ctx.self)} has waited long enough and may again offer ${node(framework)} the resources that ${framework} declined on ${open.length === 1 ? `agent ${open[0]}` : `${open.length} agents`}`,
     ...(isIdle ? { routine: true as const } : {}),
   })

@@ -37,5 +37,7 @@ export function takenWhole(
       m.frameworks[one.framework]?.suppressed === false &&
       dominantShare(plus(one.allocated, open), clusterTotal(m)).dominant < own,
   )
-  return behind === undefined ? undefined : ', more than its fair share (DRF only picks who gets an offer)'
+  return behind === undefined
+    ? undefined
+    : ', more than its fair share, as DRF does not limit an offer’s size'
 }

@@ -82,7 +82,7 @@ export const masterRole = (lines: Lines): Role<MasterState, MesosMessage, MesosT
     if (timer.kind === 'session') return session(m, ctx)
     if (!m.leading || ('epoch' in timer && timer.epoch !== m.epoch)) {
       ctx.announce?.({
-        says: say`${theMaster(ctx.self)} ignores an old timer that it set when it was the leader earlier`,
+        says: say`${theMaster(ctx.self)} ignores a timer left over from its earlier time as the leader`,
         routine: true,
       })
       return
