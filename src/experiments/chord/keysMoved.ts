@@ -22,7 +22,8 @@ export const keysMoved: Experiment = {
   figures: {
     modulo: 'Mean fraction of keys that move with modulo hashing.',
     consistent: 'Mean fraction of keys that move with consistent hashing.',
-    theory: 'The fraction of keys that the new node should get: 1 / (N + 1), if N nodes existed before.',
+    theory:
+      'The fraction of keys that the new node should get: 1 / (N + 1), where N is the number of nodes before the join.',
   },
   parameters: [
     count('nodes', 'Number of nodes before the new node joins.', 100, 100_000),
@@ -52,7 +53,7 @@ export const keysMoved: Experiment = {
       reference: [
         {
           name: 'N / (N + 1)',
-          source: 'a key stays only if its remainder does not change',
+          source: 'with modulo hashing, a key stays on its node only if its remainder does not change',
           points: SIZES.map((nodes) => [nodes, nodes / (nodes + 1)]),
         },
         {

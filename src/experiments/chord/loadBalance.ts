@@ -18,7 +18,7 @@ const GAMMA = [
   { shape: 10, p1: 0.413, p99: 1.878 },
   { shape: 20, p1: 0.5541, p99: 1.592 },
 ]
-const ARCS = 'gamma distribution (the sum of several gaps between random points)'
+const ARCS = 'gamma distribution (the total size of a machine’s key ranges, if identifiers are random)'
 
 /** Identifiers of all machines together, at most: a ring of more takes too long to build. */
 const MOST_IDENTIFIERS = 1_000_000
@@ -119,7 +119,7 @@ export const loadBalance: Experiment = {
           ? [
               {
                 name: SERIES.exponential,
-                source: 'the distribution of gaps between random points',
+                source: 'the distribution of key range sizes, if node identifiers are random',
                 points: exponential(),
               },
             ]

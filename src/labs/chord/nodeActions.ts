@@ -11,9 +11,12 @@ const UPKEEP: Readonly<Partial<Record<Maintenance, { readonly label: string; rea
   fixFingers: { label: 'Fix fingers', hint: 'Refresh every entry of the finger table' },
   checkPredecessor: {
     label: 'Check predecessor',
-    hint: 'Ping the predecessor and clear the pointer if there is no reply',
+    hint: 'Ping the predecessor. If it does not reply, set the predecessor pointer to nil.',
   },
-  reconcile: { label: 'Reconcile', hint: 'Rebuild the successor list from the successor’s list' },
+  reconcile: {
+    label: 'Reconcile',
+    hint: 'Rebuild this node’s successor list from the list that its successor keeps',
+  },
   update: { label: 'Update', hint: 'Remove dead nodes from the front of the successor list' },
 }
 
@@ -41,7 +44,7 @@ function otherWays(node: Id, world: World<ChordState>, scenario: Scenario): Menu
   return [
     {
       label: `Look up key ${key} with ${other}s`,
-      hint: 'Compare the number of hops with fingers and with successors',
+      hint: 'Compare how many hops the lookup takes with finger tables and with successors only',
       run: () => perform({ do: 'lookup', key, from: node, routing: other }),
     },
   ]
@@ -71,7 +74,7 @@ export function nodeButtons(node: Id, world: World<ChordState>): MenuItem[] {
     },
     {
       label: 'Leave',
-      hint: 'Transfer the keys, tell the neighbors and leave the ring',
+      hint: 'Transfer this node’s keys to its successor, inform its neighbors and leave the ring',
       run: () => perform({ do: 'leave', node }),
     },
     {

@@ -125,7 +125,7 @@ const ownActions = [
   action('create', 'A new node creates a ring with itself as the only member.', { node }),
   action(
     'stabilize',
-    'The node asks its successor, “Who is your predecessor?” If the answer is a closer node, that node becomes the successor. The node then notifies its successor.',
+    'The node asks its successor, “Who is your predecessor?” If that predecessor lies between the two nodes, it becomes the new successor. The node then notifies its successor.',
     {
       node: nodeOrAll,
     },
@@ -154,7 +154,12 @@ const ownActions = [
   action('lookup', 'Finds the node that is responsible for a key.', {
     from,
     key,
-    routing: v.optional(about('The routing for this lookup only. The default is `config.routing`.', routing)),
+    routing: v.optional(
+      about(
+        'Whether this lookup follows successor pointers or uses finger tables. The default is `config.routing`.',
+        routing,
+      ),
+    ),
   }),
   get,
   put,

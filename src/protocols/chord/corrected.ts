@@ -86,7 +86,7 @@ export function correctedMaintenance(
     ctx.send(x, { kind: 'askSuccessors', request })
     ctx.explain?.({
       line: 'sfp.query',
-      says: say`It learns that node ${node(x)} is closer`,
+      says: say`It learns of a closer successor, node ${node(x)}`,
       sends: say`first asks node ${node(x)} for a successor list`,
     })
   }
@@ -149,7 +149,7 @@ export function correctedMaintenance(
     n.deferred = [...(n.deferred ?? []).map((one) => ({ ...one })), deferred]
     ctx.explain?.({
       line: 'defer.wait',
-      says: say`Node ${node(ctx.self)} is waiting for a reply itself, so it will answer node ${node(question.from)} later`,
+      says: say`Node ${node(ctx.self)} is still waiting for a reply to its own request, so it will answer node ${node(question.from)} later`,
     })
     if (question.request === undefined) return
     ctx.send(question.from, { kind: 'wait', request: question.request })

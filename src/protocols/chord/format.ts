@@ -89,7 +89,7 @@ function tableFaults(config: ChordConfig, count: number, sound: Sound): Fault[] 
     faults.push(fault('config.virtualNodes', '1 when `nodes` is a list of identifiers', config.virtualNodes))
   }
   if (config.variant === 'corrected' && successors < 2) {
-    faults.push(fault('config.successors', 'at least 2 in variant "corrected"', successors))
+    faults.push(fault('config.successors', 'at least 2 when `variant` is "corrected"', successors))
   }
   const { maintenance } = config
   if (!sound(['config', 'maintenance']) || typeof maintenance !== 'object' || maintenance === null)

@@ -49,7 +49,7 @@ export function explainHop(
     if (dead.length > 0)
       return owner || routing === 'successor'
         ? say`It tries its next successor`
-        : say`It tries the next best node`
+        : say`It tries the next closest preceding node`
     const subject = say`Node ${node(self)}`
     if (owner)
       return say`${subject} finds that ${sought} lies between itself and its successor, node ${node(next)}`

@@ -126,7 +126,7 @@ const FINGER_LOOKUP: readonly Procedure[] = [
 const BY_SUCCESSORS: ListingLine = {
   id: 'lookup.successor',
   indent: 1,
-  text: 'if successors only: n′ = succ',
+  text: 'if not using fingers: n′ = succ',
 }
 
 /** Stoica et al. 2003, figure 6. */
@@ -191,7 +191,7 @@ const TIMEOUT: Procedure = {
   name: 'timeout',
   signature: 'n.timeout(n′)',
   lines: [
-    { id: 'timeout.retry', indent: 1, text: 'retry with the next best node' },
+    { id: 'timeout.retry', indent: 1, text: 'retry with the next closest node' },
     { id: 'timeout.fail', indent: 1, text: 'if no node is left: report failure' },
   ],
 }
@@ -202,7 +202,7 @@ const REPLICATE: Procedure = {
   lines: [
     { id: 'replicate.send', indent: 1, text: 'send own keys to the successors' },
     { id: 'replicate.keep', indent: 1, text: 'each successor stores replicas' },
-    { id: 'replicate.release', indent: 1, text: 'the next node drops its replicas' },
+    { id: 'replicate.release', indent: 1, text: 'the node after them deletes replicas' },
   ],
 }
 

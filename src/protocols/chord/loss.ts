@@ -8,5 +8,5 @@ import type { ChordMessage } from './messages.ts'
 export function lossMeans(message: ChordMessage, from: Address): Sentence | undefined {
   const isForUser = message.kind === 'query' && message.query.operation !== 0
   if (!isForUser || message.request !== undefined) return undefined
-  return say`Node ${node(from)} has no successor list, so it will not time out and retry`
+  return say`Without successor lists, this protocol has no timeouts, so node ${node(from)} will not retry`
 }

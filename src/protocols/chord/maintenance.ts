@@ -131,10 +131,10 @@ export function maintenance(settings: ChordSettings) {
     else {
       const reason =
         old === candidate
-          ? 'the notify message came from that same node'
+          ? `the notify message came from node ${candidate} itself`
           : onlyWhereNil
-            ? 'the edited code sets a predecessor only if there is none'
-            : `node ${candidate} is not closer`
+            ? 'the edited code never replaces an existing predecessor'
+            : `node ${candidate} does not lie between them`
       ctx.announce?.({
         says: say`Node ${node(ctx.self)} keeps node ${node(old as Id)} as its predecessor, because ${reason}`,
         ...routine,

@@ -10,7 +10,7 @@ export function becauseBetween(id: Id, from: Id, to: Id): string {
 /** Why stabilize() keeps the successor, whose predecessor is `x`. */
 export function whySuccessorStays(x: Id | null, self: Id, isBetween: boolean): string {
   if (x === null) return ', because that node has no predecessor'
-  if (x === self) return ', because it finds no node between them'
+  if (x === self) return `, because that node’s predecessor is already node ${self}`
   return isBetween
     ? `, although node ${x} lies between them`
     : `, because node ${x} does not lie between them`

@@ -120,7 +120,7 @@ function beginsWithBase({ variant, nodes, virtualNodes, successors }: ChordConfi
 }
 
 /** What the page says where Zave's assumption about the ring's size does not hold. */
-const TOO_FEW = 'Zave’s proof needs at least r + 1 nodes'
+const TOO_FEW = 'too few nodes for Zave’s proof'
 
 const NO_KEYS = vacuous('no keys stored')
 const NO_LIVE_NODE = vacuous('no live nodes')
@@ -216,7 +216,7 @@ const properties: readonly ChordProperty[] = [
     name: 'ValidSuccessorList',
     label: 'Successor lists skip no live node',
     meaning:
-      'No successor pointer skips a ring member. Also, if a live node is in one node’s successor list, the next node’s list does not skip it (Zave 2012).',
+      'No successor pointer skips a ring member. Also, no node’s successor list skips a live node that is in the previous node’s list (Zave 2012).',
     kind: 'always',
     check: ofNodes((view) => holdsUnless(skippingLists(view))),
     follow: inMotion(({ ring, skipsKnownNodes }) => ring.isOrdered(false) && !skipsKnownNodes),
@@ -233,7 +233,7 @@ const properties: readonly ChordProperty[] = [
     name: 'SufficientPrincipals',
     label: 'At least r + 1 nodes are never skipped',
     meaning:
-      'At least r + 1 nodes are not skipped by any successor list, where r > 1 is the length of a list. Zave (2017) calls these nodes “principals”. Her proof assumes that the ring starts with that many nodes.',
+      'Zave (2017) calls a node a “principal” if no successor list skips it. Her proof assumes that the ring starts with at least r + 1 principals, where r > 1 is the length of a successor list.',
     kind: 'eventually',
     alwaysIn: (config) => beginsWithBase(config as ChordConfig),
     check: ofNodes(baseOf),

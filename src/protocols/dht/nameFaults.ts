@@ -44,7 +44,7 @@ function outdated([first]: readonly NamedPart[], bits: number): Fault[] {
   return [
     {
       path: 'config.names',
-      text: `${shown(lost)} hashes to identifier ${idOfName(lost, bits)} with ${bits} bits, but that identifier is not used here. Write the names instead of their numbers`,
+      text: `${shown(lost)} hashes to identifier ${idOfName(lost, bits)} with ${bits} bits, but no node or key has that identifier. In the scenario, refer to named nodes and keys by name, not by number`,
     },
   ]
 }

@@ -75,7 +75,7 @@ export function VariantColumn({
         </span>
         {column.notes.length > 0 && (
           <p className={styles.notes} data-aside data-adjustments>
-            Changed for this version: {column.notes.join('; ')}.
+            Changes made to run the scenario in this version: {column.notes.join('; ')}.
           </p>
         )}
       </header>
@@ -92,7 +92,7 @@ export function VariantColumn({
         <p className={styles.rings}>
           <span
             className={styles.members}
-            title={goingOn || 'The rings that you get if you follow each node’s first live successor'}
+            title={goingOn || 'The rings formed by the pointers from each node to its first live successor'}
           >
             <b>{ringsWords(frame)}</b> {ringMembers(frame)}
           </span>

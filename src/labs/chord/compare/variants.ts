@@ -18,7 +18,7 @@ export function characterOf(variant: Variant, successors: number): string {
         : 'Each node keeps one successor and uses no timeouts.'
     case 'paper':
       return successors > 1
-        ? 'This is Zave’s model of the paper. stabilize() updates only the first entry of the successor list, and reconcile() updates the rest.'
+        ? 'The paper’s protocol, as Zave describes it. stabilize() updates only the first entry of the successor list; reconcile() updates the rest.'
         : 'Each node keeps one successor and uses timeouts to detect crashes.'
     case 'corrected':
       return 'A successor list never has an empty entry. A node checks that a new successor is alive before using it.'

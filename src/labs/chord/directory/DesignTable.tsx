@@ -46,7 +46,7 @@ const ROWS: readonly Row[] = [
     label: 'Peak load',
     text: ({ load }) => percent(load.max),
     value: ({ load }) => load.max,
-    note: ({ load }) => `of queries; mean ${percent(load.mean)}`,
+    note: ({ load }) => `of queries; mean load ${percent(load.mean)}`,
   },
   {
     id: 'correct',

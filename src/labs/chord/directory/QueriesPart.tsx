@@ -50,7 +50,7 @@ export function QueriesPart({
             <TroubleButton
               place={place}
               trouble="crashed"
-              title="Crash the first machine on the path of the blue query"
+              title="Crash the first machine on the path of the example query (the blue line)"
               onPlace={onPlace}
             >
               Crash a machine

@@ -10,7 +10,7 @@ export const directoryBeats: PageBeats = {
     {
       rest: 'keys/32/1/14/0/+50-15',
       claim:
-        '*Modulo hashing* (left) divides a key by the number of nodes and uses the remainder. Consistent hashing (right) uses a ring.',
+        '*Modulo hashing* (left) stores a key on node (key mod M) + 1, where M is the number of nodes. Consistent hashing (right) uses a ring.',
       check: [
         { path: 'nodes', equals: 8 },
         { path: 'keys', equals: 32 },

@@ -84,8 +84,8 @@ export function sentenceOf(
   const strawman = say`Modulo hashing moves ${change(`${byModulo} of ${keys.length} keys`)}`
   if (made.do === 'add') {
     const giver = ownerOf(made.id, before) as Id
-    return say`Node ${node(made.id)} joins. ${strawman}. Consistent hashing moves ${change(`${onRing}`)}. Node ${made.id} takes the range ${range} from node ${node(giver)}.`
+    return say`Node ${node(made.id)} joins. ${strawman}; consistent hashing moves ${change(`${onRing}`)}. Node ${made.id} takes over identifiers ${range} from node ${node(giver)}.`
   }
   const taker = ownerOf(made.id, after) as Id
-  return say`Node ${node(made.id)} leaves. ${strawman}. Consistent hashing moves ${change(`${onRing}`)}. Node ${node(taker)} takes the range ${range} from node ${made.id}.`
+  return say`Node ${node(made.id)} leaves. ${strawman}; consistent hashing moves ${change(`${onRing}`)}. Node ${node(taker)} takes over identifiers ${range} from node ${made.id}.`
 }

@@ -108,7 +108,10 @@ export function readPlace(rest: string): ReadPlace {
   const [part, ...values] = rest.split('/')
   if (part === 'keys') return readKeys(values)
   if (part === 'queries') return readQueries(values)
-  return { place: START, faults: ['The link does not name a section of this page.'] }
+  return {
+    place: START,
+    faults: ['The link does not lead to any section of this page, so the first section is shown.'],
+  }
 }
 
 /** A whole number in the digits of an address. */
@@ -133,7 +136,7 @@ function readKeys([count, seed, key, cursor, script = '', ...more]: readonly str
   }
   const changes = readChanges(script, faults)
   const at = number('step', cursor, 0, changes.length, 0)
-  if (more.length > 0) faults.push('The link has extra text at the end.')
+  if (more.length > 0) faults.push('The link has extra text at the end, which was ignored.')
   return { place: { ...START, part: 'keys', keys: { ...place, changes, cursor: at } }, faults }
 }
 
@@ -169,7 +172,8 @@ function readQueries([power, design, state = 'none', ...more]: readonly string[]
   const known = DESIGNS.find((one) => one === design)
   if (known === undefined) faults.push(`The design in the link must be one of: ${DESIGNS.join(', ')}.`)
   const trouble = TROUBLES.find((one) => one === state)
-  if (trouble === undefined || more.length > 0) faults.push('The end of the link is not valid.')
+  if (trouble === undefined || more.length > 0)
+    faults.push('The end of the link is not valid. Check that you copied the whole link.')
   return {
     place: {
       ...START,

@@ -49,7 +49,7 @@ export function LookupPanel({
       ))}
       {mode === 'iterative' && (
         <p className={styles.mode} data-iterative={from}>
-          Iterative lookup: node {from} contacts every hop itself.
+          Iterative lookup: node {from} itself contacts each node on the path.
         </p>
       )}
       {plot && <HopsPlot frame={frame} scenario={scenario} width={plot} />}

@@ -65,7 +65,7 @@ export function moveItems(marks: RingMarks | undefined, id: Id): MenuItem[] {
   return [
     {
       label: 'Move along the ring',
-      hint: 'You can also drag the node to see which keys would move',
+      hint: 'Change the node’s identifier to see which keys would move. You can also drag the node.',
       run: () => takeHold({ node: id }),
     },
   ]
