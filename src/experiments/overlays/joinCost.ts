@@ -31,11 +31,11 @@ export const joinCost: Experiment = {
     chordMessages:
       'Mean number of messages per join, including stabilization and filling the new node’s finger table. Updates to the finger tables of other nodes are not counted.',
     canMessages:
-      'Mean number of messages per join. They find the new node’s zone, split it and update the neighbors.',
+      'Mean number of messages per join. These messages find the new node’s zone, split it and update the neighbors.',
     pastryMessages:
-      'Mean number of messages per join. They travel to the new ID, copy the tables along the path and announce the new node.',
+      'Mean number of messages per join. These messages travel to the new node’s ID, copy the tables along the path and announce the new node.',
     tapestryMessages:
-      'Mean number of messages per join. They travel to the new ID, announce the new node and fill its table. Tapestry’s search for physically close nodes is not simulated.',
+      'Mean number of messages per join. These messages travel to the new node’s ID, announce the new node and fill its table. Tapestry’s search for physically close nodes is not simulated.',
     kademliaMessages:
       'Mean number of messages per join. The new node looks up its own ID and then fills its buckets.',
   },

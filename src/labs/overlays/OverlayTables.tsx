@@ -40,7 +40,7 @@ export function OverlayTables({
         caption={
           shown.length === ids.length
             ? 'All nodes'
-            : `${shown.length} of the ${ids.length.toLocaleString('en')} nodes: those involved in this step, and those that follow them in ID order`
+            : `${shown.length} of the ${ids.length.toLocaleString('en')} nodes: the nodes involved in this step, and the nodes with the next higher IDs`
         }
         titles={['Node', 'Status', whereabouts(subject, own).label, 'Known nodes', 'Stored keys']}
         rows={shown.map((id) => {

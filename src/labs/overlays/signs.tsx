@@ -25,7 +25,7 @@ export const overlaySigns: readonly Sign[] = [
     )),
     name: 'Zones',
     means:
-      'A gray zone belongs to a neighbor. A dashed zone goes to a joining node. A hatched zone has no live owner.',
+      'A gray zone belongs to a neighbor. A dashed zone will be given to a joining node. A hatched zone has no live owner.',
   },
   {
     drawing: <Hops hops={[{ number: 2, path: 'M3 16H60', at: { x: 28, y: 16 } }]} />,
@@ -50,7 +50,8 @@ export const overlaySigns: readonly Sign[] = [
   {
     drawing: digits('difference', 1, 7, 4),
     name: 'Bits',
-    means: 'Filled bits differ from the key. Together they form a binary number: the XOR distance.',
+    means:
+      'The bits of an ID that differ from the key are drawn filled. Together they form a binary number: the XOR distance.',
   },
   {
     drawing: (

@@ -65,7 +65,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       keywords: 'master slaves MPI',
     },
     { name: 'threads-queue', title: 'A shared work queue', group: 'Design patterns' },
-    { name: 'threads-challenge-deadlock', title: 'Deadlock two philosophers', group: 'Challenges' },
+    { name: 'threads-challenge-deadlock', title: 'Make two philosophers deadlock', group: 'Challenges' },
   ],
   pages: [experiments('Count all interleavings of a program')],
   blank: 'threads-new',

@@ -26,7 +26,7 @@ export const FIELD_LABELS: Readonly<Record<string, string>> = {
   low: 'lower bound',
   high: 'upper bound',
   code: 'split history',
-  hearsay: 'nodes known only from other nodes',
+  hearsay: 'nodes reported by other nodes',
   besides: 'extra nodes to contact',
   hasRival: 'another node is repairing',
   turns: 'number of times the repair has waited',

@@ -34,7 +34,7 @@ export interface Forwarder<S> {
 const PATIENCE = 2000
 
 /** The end of `route`, and what the last node does: the same in CAN, Pastry and Tapestry. */
-export const FORWARD_LINES = { forward: 'next.route(key, msg)', retry: 'if next times out: try another' }
+export const FORWARD_LINES = { forward: 'next.route(key, msg)', retry: 'if next times out: try another node' }
 export const DELIVER: Procedure = procedure('deliver', 'n.deliver(key, msg)', {
   serve: 'store or read the key',
   answer: 'reply to the origin of msg',

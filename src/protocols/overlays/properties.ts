@@ -71,7 +71,7 @@ const OF_TABLES: readonly (Property & { readonly name: TableProperty })[] = [
   },
   {
     name: 'NearestSubtreeKnown',
-    label: 'Nearest subtree is known',
+    label: 'Nodes know their nearest subtree',
     meaning:
       'Every node knows all live nodes in its nearest subtree. This is the smallest part of the ID tree around the node with at least k nodes (Maymounkov and Mazières 2002, section 2.4).',
     kind: 'eventually',
@@ -104,7 +104,7 @@ const PROPERTIES: readonly Judged[] = [
   {
     name: 'KeysAtOwners',
     offenderNoun: 'key',
-    label: 'Keys are at their owners',
+    label: 'Keys are on the responsible nodes',
     meaning:
       'If a key exists on any live node, the node responsible for that key has the key or a pointer to it.',
     kind: 'eventually',
@@ -113,7 +113,7 @@ const PROPERTIES: readonly Judged[] = [
   {
     name: 'KeysReplicated',
     offenderNoun: 'key',
-    label: 'Keys are on k closest nodes',
+    label: 'Keys are on the k closest nodes',
     meaning:
       'Each of the k live nodes closest to a stored key has its latest value (Maymounkov and Mazières 2002, section 2.5).',
     kind: 'eventually',

@@ -27,7 +27,7 @@ export const threadsConfigSchema = fields({
   ),
   threads: v.optional(
     about(
-      'The number of threads, such as philosophers or customers. Fixed threads, such as the barber, are not counted.',
+      'The number of threads, such as philosophers or customers. Threads that always exist, such as the barber, are not counted.',
       integer(1, 7),
     ),
   ),

@@ -28,7 +28,7 @@ export const threadsProperties = propertySuite<ThreadsState, Survey>(
       label: 'No livelock',
       kind: 'always',
       meaning:
-        'It never happens that all threads keep releasing their locks and retrying while none of them makes progress.',
+        'The threads never get stuck in a loop in which they all release their locks and retry without making progress.',
       check: ({ livelocked }) => holdsUnless(livelocked),
     },
     {

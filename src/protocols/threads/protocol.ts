@@ -97,7 +97,9 @@ export const threads: LabProtocol<ThreadsState, ThreadsMessage, ThreadsTimer, Th
     confirms: ({ kind }) => kind !== 'mail',
     onlyOrders: (action) => action.do === 'run' || action.do === 'chance',
     allows: (action) => action.node !== MEMORY,
-    rules: ['The search ignores the scenario’s thread order: any thread that is not blocked may run next.'],
+    rules: [
+      'The model checker ignores the order of threads in the scenario: any thread that is not blocked may run next.',
+    ],
   }),
   crashMeans: (name) => say`Thread ${node(name)} is killed. Any locks that it holds are never released`,
   label,

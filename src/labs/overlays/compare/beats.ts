@@ -71,7 +71,7 @@ export const compareBeats: PageBeats = {
         'Half of the nodes crash. Before any repair, *98%* of the lookups are correct in Chord, but only *3%* in CAN.',
       check: all({ 'chord.mean.right': 98, 'can.mean.right': 3 }),
       notes:
-        'About half of CAN’s space now has no owner. Most lookups for the other half also fail, because a CAN node has few neighbors and often none that is alive and closer to the key. The CAN paper describes remedies, but these lookups do not use them.',
+        'About half of CAN’s space now has no owner. Most lookups for keys in the other half also fail. A CAN node has few neighbors, so often no live neighbor is closer to the key. The CAN paper describes remedies, but these lookups do not use them.',
     },
   ],
   async facts(rest) {

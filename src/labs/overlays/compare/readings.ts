@@ -28,7 +28,7 @@ export const READINGS: Readonly<Record<Name, Reading>> = {
   chord: {
     measure: 'Ring distance',
     rule: ({ successors }) =>
-      `Go to the finger or successor (of ${successors}) that most closely precedes the key.`,
+      `Go to the closest node before the key: a finger or one of ${successors} successors.`,
     keyText: String,
     distance(trip, step) {
       const size = 2 ** trip.workload.bits
@@ -54,7 +54,7 @@ export const READINGS: Readonly<Record<Name, Reading>> = {
   },
   tapestry: {
     ...BY_PREFIX,
-    rule: () => 'Match one more digit per hop. If no node fits, try the next digit.',
+    rule: () => 'Match one more digit per hop. If no node has it, try the next value.',
   },
   kademlia: {
     measure: 'XOR distance',

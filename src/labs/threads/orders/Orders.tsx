@@ -92,7 +92,7 @@ function Results({
         </div>
       ))}
       {!all.isListed && all.count !== undefined && all.results.length > 1 && (
-        <p>A random scheduler does not make all interleavings equally likely.</p>
+        <p>With a random scheduler, some interleavings are more likely than others.</p>
       )}
       {!all.isListed && <StateDots all={all} />}
     </>
@@ -126,7 +126,7 @@ function Head({
           aria-label={`Show an interleaving with this result: ${words}`}
           onClick={() => takeOrder(orders[0] ?? [])}
         >
-          Show one
+          Show example
         </Button>
       )}
     </div>

@@ -24,12 +24,12 @@ export const canListing: readonly Procedure[] = [
   }),
   procedure('update', 'on update from node x', {
     yield: 'give up zones that x also owns',
-    neighbour: 'x is a neighbor if zones touch',
-    keys: 'send x the keys in its zone',
+    neighbour: 'x is a neighbor if it borders n',
+    keys: 'send x the keys in x’s zone',
   }),
   procedure('repair', 'n.repair()', {
     probe: 'probe every neighbor',
-    wait: 'let a node with a lower ID go first',
+    wait: 'let a lower-ID node repair first',
     ring: 'ask farther nodes who owns the zone',
     vacant: 'for each zone without an owner',
     takeover: '  its smallest neighbor takes over',

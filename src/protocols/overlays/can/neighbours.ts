@@ -40,7 +40,7 @@ export function sendUpdate(
   if (others.length === 0) return
   const message: OverlayMessage = { kind: 'update', view: viewOf(n), ...more }
   for (const id of others) ctx.send(id, message)
-  ctx.explain?.({ line, sends: say`sends ${call('update')} to ${nodesInWords(others)}` })
+  ctx.explain?.({ line, sends: say`sends an ${call('update')} to ${nodesInWords(others)}` })
 }
 
 /** Forgets dead neighbours whose place is among some zones that have a live holder now. */

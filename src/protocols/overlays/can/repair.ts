@@ -60,7 +60,7 @@ function probe(n: CanState, ids: readonly Id[], line: string, ctx: PeerContext):
   ctx.explain?.({
     line,
     value: nodesInShort(ring),
-    sends: say`sends ${call('probe')} to ${nodesInWords(ring)}${line === 'repair.ring' ? ' farther away' : ''}`,
+    sends: say`sends a ${call('probe')} to ${nodesInWords(ring)}${line === 'repair.ring' ? ' farther away' : ''}`,
   })
 }
 
@@ -158,7 +158,10 @@ function fill(n: CanState, ctx: PeerContext): void {
     line: 'repair.takeover',
     value: `${heir.id}`,
     says: say`It finds no owner for zone ${zoneText(zone)}`,
-    sends: say`sends ${call('takeover')} to ${heir.id === ctx.self ? 'itself' : nodesInWords([heir.id])}, the smallest neighbor`,
+    sends:
+      heir.id === ctx.self
+        ? say`has the smallest adjacent zone, so it will take over`
+        : say`asks the smallest neighbor, ${nodesInWords([heir.id])}, to take over`,
   })
 }
 

@@ -5,7 +5,7 @@ import { procedure } from '../../listing.ts'
 export const kademliaListing: readonly Procedure[] = [
   procedure('lookup', 'n.lookup(key)', {
     best: 'best = k closest contacts of n',
-    while: 'until all in best have replied',
+    while: 'until all nodes in best have replied',
     ask: '  query α of them in parallel',
     silent: '  drop nodes that time out',
     merge: '  best = k closest seen so far',
@@ -21,10 +21,10 @@ export const kademliaListing: readonly Procedure[] = [
   }),
   procedure('seen', 'on any message from node x', {
     append: 'move x to the tail of its k-bucket',
-    relax: 'no size limit in nearest subtree',
-    spare: 'else if full: x is a replacement',
+    relax: 'the closest buckets may exceed size k',
+    spare: 'else if full: keep x as a spare',
     trim: 'trim farther buckets to k contacts',
-    keys: 'send a new x the keys close to it',
+    keys: 'send a new contact x the keys near x',
   }),
   procedure('join', 'n.join(w)', {
     ask: 'add w to a k-bucket; lookup(n)',
@@ -32,7 +32,7 @@ export const kademliaListing: readonly Procedure[] = [
   }),
   procedure('repair', 'n.repair()', {
     probe: 'send PING to every contact',
-    forget: 'if no reply: evict and replace it',
+    forget: 'if no reply: replace the contact',
     refresh: 'lookup(n); refresh the buckets',
     keys: 'republish the stored keys',
   }),

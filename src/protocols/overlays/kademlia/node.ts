@@ -40,7 +40,7 @@ function explainNewContact(
   ctx.explain?.({
     line: 'seen.append',
     value: bucket,
-    says: exceedsK ? say`${takes}, which may exceed k = ${n.rules.k} for very close nodes` : takes,
+    says: exceedsK ? say`${takes}, which is close enough to hold more than ${n.rules.k} contacts` : takes,
   })
   if (exceedsK) ctx.explain?.({ line: 'seen.relax', value: bucket })
   const dropped = before.flatMap((ids, j) => ids.filter((id) => !n.buckets[j]?.includes(id)))
@@ -109,7 +109,7 @@ function find(
   ctx.explain?.({
     line: 'find.nodes',
     value: nodesInShort(nodes),
-    says: say`${me(ctx)} returns its closest contacts to ID ${target}: ${nodes.length === 0 ? 'none' : nodesInWords(nodes)}`,
+    says: say`${me(ctx)} returns its contacts closest to ID ${target}: ${nodes.length === 0 ? 'none' : nodesInWords(nodes)}`,
   })
 }
 
@@ -166,7 +166,7 @@ function shareKeys(n: KademliaState, newcomer: Id, ctx: PeerContext): void {
   if (shared.length > 0)
     ctx.explain?.({
       line: 'seen.keys',
-      sends: say`sends replicas of ${keysInWords(shared)} to node ${node(newcomer)}`,
+      sends: say`sends ${shared.length === 1 ? 'a replica' : 'replicas'} of ${keysInWords(shared)} to node ${node(newcomer)}`,
     })
 }
 

@@ -173,7 +173,7 @@ function storeAt(
     ctx.explain?.({
       line: 'put.send',
       value: nodesInShort(nearest),
-      sends: say`sends ${call(`STORE(${errand.key})`)} to ${nodesInWords(others)}, closest to the key`,
+      sends: say`sends ${call(`STORE(${errand.key})`)} to ${nodesInWords(others)}, which ${others.length === 1 ? 'is among the' : 'are'} closest to the key`,
     })
   return storeEnded(n, search, keepsOne ? [idOf(ctx)] : NONE, ctx)
 }

@@ -7,7 +7,7 @@ import { repairListing } from '../prefix/repair.ts'
 export const pastryListing: readonly Procedure[] = [
   procedure('route', 'n.route(key, msg)', {
     inLeaves: 'if key in range of leaf set L',
-    leaves: '  next = closest of L and n',
+    leaves: '  next = closest to key among L and n',
     shl: 'else l = shared prefix length',
     table: '  next = R[l][digit l of key]',
     rare: '  if nil: next = any closer node',
@@ -20,11 +20,11 @@ export const pastryListing: readonly Procedure[] = [
     ask: 'a.route(n, join)',
     rows: 'R = rows from nodes on the path',
     leaves: 'L = leaf set of the last node',
-    announce: 'send arrived to all in R and L',
+    announce: 'announce n to all nodes in R and L',
   }),
   procedure('arrived', 'n.arrived(x)', {
     learn: 'add x to L and R where it fits',
     keys: 'send x the keys closer to x',
   }),
-  ...repairListing('hand over keys closer to others'),
+  ...repairListing('hand over keys to closer nodes'),
 ]

@@ -55,8 +55,8 @@ function explainHop(n: PastryState, errand: Errand, { next, owner, by }: PastryH
     })
   const says = {
     leaves: say`${me(ctx)} finds ${target} in the range of its leaf set, where node ${node(next)} is closest`,
-    table: say`${me(ctx)} picks node ${node(next)} from routing table row ${l} to match prefix ${prefix} of ${target}`,
-    rare: say`${me(ctx)} has no usable entry for prefix ${prefix}, but node ${node(next)} is closer to ${target}`,
+    table: say`${me(ctx)} picks node ${node(next)} from routing table row ${l} to match the prefix “${prefix}” of ${target}`,
+    rare: say`${me(ctx)} has no usable entry for prefix “${prefix}”, but node ${node(next)} is closer to ${target}`,
   }[by]
   ctx.explain?.({ says })
 }

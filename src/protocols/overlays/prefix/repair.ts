@@ -40,7 +40,7 @@ export const repairListing = (keys: string): Procedure[] => [
   procedure('repair', 'n.repair()', {
     probe: 'probe every known node',
     forget: 'remove nodes that time out',
-    more: 'probe useful nodes from replies',
+    more: 'probe new candidates in the replies',
     learn: 'add the nodes that reply',
     keys,
   }),
@@ -78,7 +78,7 @@ function probe(n: PrefixPeer, ids: readonly Id[], line: string, ctx: PeerContext
   ctx.explain?.({
     line,
     value: nodesInShort(fresh),
-    sends: say`sends ${call('probe')} to ${nodesInWords(fresh)}`,
+    sends: say`sends a ${call('probe')} to ${nodesInWords(fresh)}`,
   })
 }
 

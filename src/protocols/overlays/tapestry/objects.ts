@@ -70,7 +70,7 @@ function explainHop({ rules }: TapestryState, errand: Errand, { next, owner }: H
     value: `${next}`,
     says:
       found === wanted
-        ? say`${me(ctx)} finds node ${node(next)} under digit ${wanted} in routing table row ${row}`
+        ? say`${me(ctx)} picks node ${node(next)}, its entry for digit ${wanted} in routing table row ${row}`
         : say`${me(ctx)} has no usable entry for digit ${wanted} in row ${row}, so it takes the next digit, ${found}`,
   })
 }

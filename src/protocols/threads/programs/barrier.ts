@@ -8,7 +8,7 @@ export const barrier: Program = {
   threads: { called: 'threads', min: 2, usual: 3, max: 4 },
   promise: {
     name: 'SameRound',
-    label: 'Each read gets this round’s value',
+    label: 'Reads see the current round’s value',
     meaning: 'Every thread reads the value that its neighbor wrote in the same round.',
   },
   shared: ({ variant, threads }) => ({

@@ -5,7 +5,7 @@ import { OUTCOME_CODES } from '../releasedCodes.ts'
 /** Messages instead of memory: nothing is shared, and the order still matters. Slave i squares i + 1. */
 export const master: Program = {
   title: 'Master-worker',
-  variants: { arrival: 'Store by arrival', sender: 'Store by sender' },
+  variants: { arrival: 'Store in reply order', sender: 'Store by worker' },
   threads: { called: 'workers', min: 2, usual: 3, max: 4 },
   promise: {
     name: 'ResultsInPlace',

@@ -5,7 +5,7 @@ import { OUTCOME_CODES } from '../releasedCodes.ts'
 /** Dijkstra's dining philosophers. Fork i lies at the left hand of philosopher i. */
 export const philosophers: Program = {
   title: 'Dining philosophers',
-  variants: { left: 'Left fork first', oneRight: 'One starts right', polite: 'Release and retry' },
+  variants: { left: 'Left fork first', oneRight: 'Lock ordering', polite: 'Release and retry' },
   threads: { called: 'philosophers', min: 2, usual: 5, max: 7 },
   lockWord: 'fork',
   shared: ({ threads }) =>
