@@ -36,8 +36,16 @@ export type Values = Readonly<Record<string, Value>>
 
 /** A line of a chart: points in the order of x. */
 export interface Series {
+  /** The identifier in JSON and CSV results. Programs depend on it, so a released name never changes. */
   readonly name: string
+  /** The text that readers see in place of the name. It may change in any release. */
+  readonly label?: string | undefined
   readonly points: readonly (readonly [x: number, y: number])[]
+}
+
+/** The text that readers see for a series or a reference. */
+export function labelOf({ name, label }: Pick<Series, 'name' | 'label'>): string {
+  return label ?? name
 }
 
 /** What others measured or derived, to be drawn over the series. */
@@ -98,7 +106,9 @@ export interface Sweep {
   /** The figures of the summary that become curves. */
   readonly figures: readonly {
     readonly figure: string
+    /** The name and the label of the curve, as in `Series`. */
     readonly name: string
+    readonly label?: string
     /** The index of its published curve in `reference`. If a sweep has only one figure, all curves belong to it. */
     readonly referenceIndex?: number | undefined
   }[]

@@ -26,8 +26,9 @@ export function isFree({ parameter, fixed = {} }: Sweep, name: string): boolean 
 
 /** The figures of a sweep as curves, as far as its runs are done. */
 export function curvesOf(sweep: Sweep, results: readonly ExperimentResult[]): readonly Series[] {
-  return sweep.figures.map(({ figure, name }) => ({
+  return sweep.figures.map(({ figure, name, label }) => ({
     name,
+    label,
     points: results.flatMap(({ parameters, summary }): [number, number][] => {
       const y = summary[figure]
       return y === undefined ? [] : [[Number(parameters[sweep.parameter]), y]]

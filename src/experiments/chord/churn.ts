@@ -22,7 +22,8 @@ const TABLE_III = [
 ] as const
 
 const tableIII = (figure: 'path' | 'timeouts' | 'failed'): Reference => ({
-  name: 'Chord paper, table III',
+  name: 'table III',
+  label: 'Chord paper, table III',
   source: 'Stoica et al. 2003, table III: 1,000 nodes, 20 successors per node',
   points: TABLE_III.map((row) => [row.rate, row[figure]]),
 })

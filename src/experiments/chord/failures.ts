@@ -2,7 +2,7 @@ import { type Experiment, numberOf, type Reference, rests, type Values } from '.
 import { count, SEED } from '../parameters.ts'
 import { ascending, distribution, mean, percentile, variance } from '../statistics.ts'
 import { buildRing, NONE_ANSWERED, ringSeed } from './ring.ts'
-import { SERIES } from './seriesNames.ts'
+import { LABELS, SERIES } from './seriesNames.ts'
 
 /** Fewer lookups say too little of a ring of their own. */
 const LOOKUPS_A_RING = 50
@@ -23,6 +23,7 @@ const TABLE_II = [
 
 const tableII = (name: string, figure: 'path' | 'timeouts'): Reference => ({
   name,
+  label: 'Chord paper, table II',
   source: SOURCE,
   points: TABLE_II.map((row) => [row.share, row[figure]]),
 })
@@ -111,18 +112,18 @@ export const failures: Experiment = {
       ...OVER_FAILED,
       figures: [{ figure: 'meanPath', name: 'measured' }],
       y: { label: 'Mean hops', scale: 'linear', from: 0 },
-      reference: [tableII('Chord paper, table II', 'path')],
+      reference: [tableII('table II', 'path')],
     },
     {
       title: 'Timeouts vs. crashed nodes',
       ...OVER_FAILED,
       figures: [
         { figure: 'meanTimeouts', name: 'timeouts', referenceIndex: 0 },
-        { figure: 'lowestRing', name: 'best ring' },
-        { figure: 'highestRing', name: 'worst ring' },
+        { figure: 'lowestRing', name: 'lowest ring', label: 'best ring' },
+        { figure: 'highestRing', name: 'highest ring', label: 'worst ring' },
       ],
       y: { label: 'Mean timeouts', scale: 'linear', from: 0 },
-      reference: [tableII('Chord paper, table II', 'timeouts')],
+      reference: [tableII('timeouts, table II', 'timeouts')],
     },
     {
       title: 'Successful lookups vs. crashed nodes (1,024 nodes, 10 successors each)',
@@ -212,8 +213,9 @@ function ringMeans(samples: readonly (readonly number[])[]): number[] {
 function published({ nodes, successors, failed }: Values): Reference[] {
   const row = TABLE_II.find(({ share }) => share === failed)
   if (row === undefined || nodes !== 1000 || successors !== 20) return []
-  const upright = (name: string, x: number): Reference => ({
+  const upright = (name: string, label: string, x: number): Reference => ({
     name,
+    label,
     source: SOURCE,
     points: [
       [x, 0],
@@ -221,8 +223,8 @@ function published({ nodes, successors, failed }: Values): Reference[] {
     ],
   })
   return [
-    upright(SERIES.publishedPath, row.path),
-    upright(SERIES.publishedTimeouts, row.timeouts),
-    upright(SERIES.publishedRing, row.timeouts),
+    upright(SERIES.publishedPath, LABELS.publishedPath, row.path),
+    upright(SERIES.publishedTimeouts, LABELS.publishedTimeouts, row.timeouts),
+    upright(SERIES.publishedRing, LABELS.publishedRing, row.timeouts),
   ]
 }

@@ -45,7 +45,7 @@ export const keysMoved: Experiment = {
       parameter: 'nodes',
       values: SIZES,
       figures: [
-        { figure: 'modulo', name: '(key mod M) + 1' },
+        { figure: 'modulo', name: 'key mod M + 1', label: '(key mod M) + 1' },
         { figure: 'consistent', name: 'consistent hashing' },
       ],
       x: { label: 'Nodes', scale: 'log2' },

@@ -64,11 +64,17 @@ export const loadBalance: Experiment = {
       y: { label: 'Keys, relative to the mean', scale: 'linear', from: 0 },
       reference: [
         {
-          name: '99th percentile in theory',
+          name: '99th percentile of arcs',
+          label: '99th percentile in theory',
           source: ARCS,
           points: GAMMA.map(({ shape, p99 }) => [shape, p99]),
         },
-        { name: '1st percentile in theory', source: ARCS, points: GAMMA.map(({ shape, p1 }) => [shape, p1]) },
+        {
+          name: '1st percentile of arcs',
+          label: '1st percentile in theory',
+          source: ARCS,
+          points: GAMMA.map(({ shape, p1 }) => [shape, p1]),
+        },
       ],
       fixed: { nodes: 2000, keys: 100_000 },
     },

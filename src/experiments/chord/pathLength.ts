@@ -3,7 +3,7 @@ import { aboveLimit } from '../parameterFault.ts'
 import { count, SEED } from '../parameters.ts'
 import { ascending, distribution, mean, percentile } from '../statistics.ts'
 import { buildRing, ringSeed } from './ring.ts'
-import { SERIES } from './seriesNames.ts'
+import { LABELS, SERIES } from './seriesNames.ts'
 
 /** Lookups on one ring, before another one is drawn: small rings differ from one another. */
 const LOOKUPS_A_RING = 10
@@ -56,6 +56,7 @@ export const pathLength: Experiment = {
       reference: [
         {
           name: SERIES.halfLogN,
+          label: LABELS.halfLogN,
           source: 'Stoica et al. 2003, section V-C',
           points: SIZES.map((nodes) => [nodes, Math.log2(nodes) / 2]),
         },
@@ -104,6 +105,7 @@ export const pathLength: Experiment = {
       reference: [
         {
           name: SERIES.halfLogN,
+          label: LABELS.halfLogN,
           source: 'Stoica et al. 2003, section V-C',
           points: [
             [theory, 0],

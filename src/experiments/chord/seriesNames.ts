@@ -1,15 +1,23 @@
-/** A chart selects its series by name, so the chart and the result both take the name from this table. */
+/** Charts and other programs select series by these names. To reword a legend, change `LABELS` instead. */
 export const SERIES = {
   pathLength: 'path length',
   timeouts: 'timeouts',
   distribution: 'distribution',
-  halfLogN: '½ log₂ N',
+  halfLogN: 'half of log2 N',
   singleRings: 'single rings',
   modulo: 'modulo',
   consistent: 'consistent',
   fairShare: '1 / (N + 1)',
   loadByRank: 'load by rank',
   exponential: 'exponential',
+  publishedPath: 'published mean path',
+  publishedTimeouts: 'published mean timeouts',
+  publishedRing: 'published ring',
+} as const
+
+/** The text that readers see in place of a name. */
+export const LABELS = {
+  halfLogN: '½ log₂ N',
   publishedPath: 'mean hops in the Chord paper',
   publishedTimeouts: 'mean timeouts in the Chord paper',
   publishedRing: 'the ring in the Chord paper',

@@ -7,8 +7,8 @@ import { shareWithin } from '../statistics.ts'
 const REPLICAS = 3
 const SOURCE = 'Ghemawat et al. 2003, section 6.2.5'
 const PUBLISHED_s = 23.2 * 60
-const COPIED = 'Blocks re-replicated'
-const ALL_COPIED = 'Finish time in the GFS paper'
+const COPIED = { name: 'blocks copied', label: 'Blocks re-replicated' }
+const ALL_COPIED = { name: 'all copied, the paper', label: 'Finish time in the GFS paper' }
 
 /**
  * A datanode is lost, and each of its blocks is copied from one live node to another. A model of its own: every copy has
@@ -56,7 +56,7 @@ export const rereplication: Experiment = {
       x: { label: 'Time since the first transfer (s)', scale: 'linear', from: 0 },
       y: { label: 'Fraction of blocks restored', scale: 'linear', from: 0, to: 1 },
       kind: 'line',
-      shows: [COPIED, ALL_COPIED],
+      shows: [COPIED.name, ALL_COPIED.name],
     },
   ],
   sweeps: [
@@ -64,10 +64,10 @@ export const rereplication: Experiment = {
       title: 'Recovery time vs. concurrent transfers',
       parameter: 'concurrent',
       values: [10, 20, 50, 91, 200],
-      figures: [{ figure: 'seconds', name: 'Simulated' }],
+      figures: [{ figure: 'seconds', name: 'measured', label: 'Simulated' }],
       x: { label: 'Concurrent transfers', scale: 'log10' },
       y: { label: 'Recovery time (s)', scale: 'log10' },
-      reference: [{ name: 'GFS paper', source: SOURCE, points: [[91, PUBLISHED_s]] }],
+      reference: [{ name: 'the paper', label: 'GFS paper', source: SOURCE, points: [[91, PUBLISHED_s]] }],
     },
   ],
   async run(values, control) {
@@ -105,10 +105,10 @@ export const rereplication: Experiment = {
       name: rereplication.name,
       parameters: values,
       summary: { seconds },
-      series: [{ name: COPIED, points }],
+      series: [{ ...COPIED, points }],
       reference: [
         {
-          name: ALL_COPIED,
+          ...ALL_COPIED,
           source: SOURCE,
           points: [
             [PUBLISHED_s, 0],

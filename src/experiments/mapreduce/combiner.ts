@@ -6,7 +6,8 @@ import { runMap } from '../../protocols/mapreduce/wordCount.ts'
 import { type Experiment, numberOf, rests } from '../experiment.ts'
 import { count } from '../parameters.ts'
 
-const [WITH, WITHOUT] = ['With a combiner', 'Without a combiner'] as const
+const WITH = { name: 'with combiner', label: 'With a combiner' }
+const WITHOUT = { name: 'without', label: 'Without a combiner' }
 /** So many lengths of the text make the curve. */
 const POINTS = 12
 
@@ -39,7 +40,7 @@ export const combiner: Experiment = {
       x: { label: 'Input size (bytes)', scale: 'linear', from: 0 },
       y: { label: 'Bytes shuffled', scale: 'linear', from: 0 },
       kind: 'line',
-      shows: [WITH, WITHOUT],
+      shows: [WITH.name, WITHOUT.name],
     },
   ],
   sweeps: [
@@ -48,8 +49,8 @@ export const combiner: Experiment = {
       parameter: 'splits',
       values: [1, 2, 5, 10, 20, 50, 100, 200],
       figures: [
-        { figure: 'bytesWith', name: WITH },
-        { figure: 'bytesWithout', name: WITHOUT },
+        { figure: 'bytesWith', ...WITH },
+        { figure: 'bytesWithout', ...WITHOUT },
       ],
       x: { label: 'Input splits', scale: 'log10' },
       y: { label: 'Bytes shuffled', scale: 'linear', from: 0 },
@@ -61,7 +62,7 @@ export const combiner: Experiment = {
     const [splits, reducers] = [numberOf(values, 'splits'), numberOf(values, 'reducers')]
     const rest = rests(control)
     const curves = [true, false].map((combines) => ({
-      name: combines ? WITH : WITHOUT,
+      ...(combines ? WITH : WITHOUT),
       points: [[0, 0]] as [number, number][],
     }))
     for (let point = 1; point <= POINTS; point++) {

@@ -11,12 +11,13 @@ export const failures = sortExperiment(
         title: 'Job time vs. crashed workers',
         parameter: 'killed',
         values: [0, KILLED, 10, 20, 40],
-        figures: [{ figure: 'makespan_s', name: 'Simulated' }],
+        figures: [{ figure: 'makespan_s', name: 'measured', label: 'Simulated' }],
         x: { label: 'Crashed workers (out of 44)', scale: 'linear' },
         y: { label: 'Job time (s)', scale: 'linear', from: 0 },
         reference: [
           {
-            name: 'MapReduce paper',
+            name: 'the paper',
+            label: 'MapReduce paper',
             source: SOURCE,
             points: [
               [0, 891],

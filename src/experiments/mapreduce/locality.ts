@@ -10,10 +10,25 @@ import { clusterOf } from '../../protocols/mapreduce/world.ts'
 import { type Experiment, numberOf, rests, type Values } from '../experiment.ts'
 import { count, SEED } from '../parameters.ts'
 
-const PLACES: readonly { readonly figure: string; readonly locality: Locality; readonly name: string }[] = [
-  { figure: 'dataLocal', locality: 'node', name: 'Block on the same node' },
-  { figure: 'rackLocal', locality: 'rack', name: 'Block in the same rack' },
-  { figure: 'remote', locality: 'remote', name: 'Block in another rack' },
+const PLACES: readonly {
+  readonly figure: string
+  readonly locality: Locality
+  readonly name: string
+  readonly label: string
+}[] = [
+  {
+    figure: 'dataLocal',
+    locality: 'node',
+    name: 'on a node with the block',
+    label: 'Block on the same node',
+  },
+  {
+    figure: 'rackLocal',
+    locality: 'rack',
+    name: 'in a rack with the block',
+    label: 'Block in the same rack',
+  },
+  { figure: 'remote', locality: 'remote', name: 'elsewhere', label: 'Block in another rack' },
 ]
 /** What the chart draws; all other maps ran on a node with their block. */
 const AWAY = PLACES.slice(1)
@@ -95,10 +110,10 @@ export const locality: Experiment = {
     // Attempts are numbered as they start.
     const first = job.maps.flatMap(({ attempts }) => attempts.slice(0, 1))
     const started = first.sort((a, b) => a.operation - b.operation).map((attempt) => attempt.locality)
-    const series = AWAY.map(({ name, locality: place }) => {
+    const series = AWAY.map(({ name, label, locality: place }) => {
       let soFar = 0
       const points = started.map((one, i) => [i + 1, one === place ? ++soFar : soFar] as const)
-      return { name, points: [[0, 0] as const, ...points] }
+      return { name, label, points: [[0, 0] as const, ...points] }
     })
     return {
       name: locality.name,

@@ -13,12 +13,13 @@ export const scaleOut = sortExperiment(
         title: 'Job time vs. number of workers',
         parameter: 'workers',
         values: WORKERS,
-        figures: [{ figure: 'makespan_s', name: 'Simulated' }],
+        figures: [{ figure: 'makespan_s', name: 'measured', label: 'Simulated' }],
         x: { label: 'Workers', scale: 'log10' },
         y: { label: 'Job time (s)', scale: 'log10' },
         reference: [
           {
-            name: 'Ideal speedup',
+            name: 'work / workers',
+            label: 'Ideal speedup',
             source: 'total task time divided by the number of workers',
             points: WORKERS.map((workers) => [workers, WORK_s / workers]),
           },

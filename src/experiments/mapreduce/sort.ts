@@ -35,16 +35,27 @@ const PARAMETERS: readonly Parameter[] = [
   },
   SEED,
 ]
-const DONE = 'Reducers finished'
+const DONE = { name: 'reduces done', label: 'Reducers finished' }
 /** Killed workers here for the paper's 200. */
 export const KILLED = 5
 
 /** What the paper measured, with the values here that stand for its own. */
 const MEASURED = [
-  { name: 'Paper: normal run', value: 891, when: { speculative: true, slow: 1, killed: 0 } },
-  { name: 'Paper: no backup tasks', value: 1283, when: { speculative: false, slow: 1, killed: 0 } },
   {
-    name: 'Paper: 200 of 1,746 workers crash',
+    name: 'as usual',
+    label: 'Paper: normal run',
+    value: 891,
+    when: { speculative: true, slow: 1, killed: 0 },
+  },
+  {
+    name: 'without backups',
+    label: 'Paper: no backup tasks',
+    value: 1283,
+    when: { speculative: false, slow: 1, killed: 0 },
+  },
+  {
+    name: '200 of 1,746 workers killed',
+    label: 'Paper: 200 of 1,746 workers crash',
     value: 933,
     when: { speculative: true, slow: 1, killed: KILLED },
   },
@@ -79,7 +90,7 @@ export function sortExperiment(
         x: { label: 'Time since submission (s)', scale: 'linear', from: 0 },
         y: { label: 'Fraction of reducers finished', scale: 'linear', from: 0, to: 1 },
         kind: 'line',
-        shows: [DONE, ...MEASURED.map(({ name }) => name)],
+        shows: [DONE.name, ...MEASURED.map(({ name }) => name)],
       },
     ],
     faults(values) {
@@ -104,9 +115,10 @@ export function sortExperiment(
         name: own.name,
         parameters: values,
         summary,
-        series: [{ name: DONE, points: shareWithin(reduces_s, LATEST_s) }],
-        reference: MEASURED.map(({ name, value }) => ({
+        series: [{ ...DONE, points: shareWithin(reduces_s, LATEST_s) }],
+        reference: MEASURED.map(({ name, label, value }) => ({
           name,
+          label,
           source: SOURCE,
           points: [
             [value, 0],

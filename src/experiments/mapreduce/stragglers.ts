@@ -11,10 +11,17 @@ export const stragglers = sortExperiment({
     title: `Job time vs. stragglers, ${speculative ? 'with' : 'without'} backup tasks`,
     parameter: 'slow',
     values: SLOW,
-    figures: [{ figure: 'makespan_s', name: 'Simulated' }],
+    figures: [{ figure: 'makespan_s', name: 'measured', label: 'Simulated' }],
     x: { label: 'Stragglers (out of 44 workers)', scale: 'linear' },
     y: { label: 'Job time (s)', scale: 'linear', from: 0 },
-    reference: [{ name: 'MapReduce paper', source: SOURCE, points: [[1, speculative ? 891 : 1283]] }],
+    reference: [
+      {
+        name: 'the paper',
+        label: 'MapReduce paper',
+        source: SOURCE,
+        points: [[1, speculative ? 891 : 1283]],
+      },
+    ],
     fixed: { speculative },
   })),
 })

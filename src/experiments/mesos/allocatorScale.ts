@@ -19,8 +19,8 @@ const MEASURED_ms = 2
 const TIMED_ms = 40
 
 const ROUND = `${SHARING} frameworks`
-const SORTED = 'sorted list of frameworks'
-const SCANNED = 'scan of all frameworks'
+const SORTED = { name: 'frameworks kept in order', label: 'sorted list of frameworks' }
+const SCANNED = { name: 'every framework looked at', label: 'scan of all frameworks' }
 
 /** What one allocation costs the master as the cluster grows (NSDI 2011, section 6.4: scalability). */
 export const allocatorScale: Experiment = {
@@ -54,7 +54,7 @@ export const allocatorScale: Experiment = {
       x: { label: 'Number of frameworks', scale: 'log10' },
       y: { label: 'Comparisons', scale: 'log10' },
       kind: 'line',
-      shows: [SORTED, SCANNED],
+      shows: [SORTED.name, SCANNED.name],
     },
   ],
   async run(values, control) {
@@ -87,8 +87,8 @@ export const allocatorScale: Experiment = {
       },
       series: [
         { name: ROUND, points: timed },
-        { name: SORTED, points: sorted },
-        { name: SCANNED, points: sorted.map(([size]) => [size, size - 1] as const) },
+        { ...SORTED, points: sorted },
+        { ...SCANNED, points: sorted.map(([size]) => [size, size - 1] as const) },
       ],
       reference: [],
     }

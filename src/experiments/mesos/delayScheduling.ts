@@ -84,7 +84,8 @@ export const delayScheduling: Experiment = {
       // It says above 90 % of the first.
       reference: [
         {
-          name: 'Mesos paper',
+          name: 'the paper',
+          label: 'Mesos paper',
           source: SOURCE,
           points: [
             [1, 0.9],

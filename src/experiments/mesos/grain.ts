@@ -56,8 +56,8 @@ export const grain: Experiment = {
       parameter: 'task_s',
       values: GRAINS_s,
       figures: [
-        { figure: 'meanSmall_s', name: 'until the job finishes' },
-        { figure: 'meanWait_s', name: 'until the first task starts' },
+        { figure: 'meanSmall_s', name: 'until it is done', label: 'until the job finishes' },
+        { figure: 'meanWait_s', name: 'until its first task starts', label: 'until the first task starts' },
       ],
       x: { label: 'Task duration in large jobs (s)', scale: 'log10' },
       y: { label: 'Mean time after arrival (s)', scale: 'linear', from: 0 },

@@ -1,7 +1,7 @@
 import type { Chart, Series } from '../experiment.ts'
 import { ascending } from '../statistics.ts'
 
-const NAME = 'completed jobs'
+const COMPLETED = { name: 'jobs done', label: 'completed jobs' }
 
 /** How long the jobs of a run took, from their coming to the end of their last task. */
 export const JOB_TIMES: Chart = {
@@ -9,10 +9,10 @@ export const JOB_TIMES: Chart = {
   x: { label: 'Time since the job arrived (s)', scale: 'linear', from: 0 },
   y: { label: 'Fraction of jobs completed', scale: 'linear', from: 0, to: 1 },
   kind: 'line',
-  shows: [NAME],
+  shows: [COMPLETED.name],
 }
 
 export function jobTimes(times_s: readonly number[]): Series {
   const points = ascending(times_s).map((time_s, i) => [time_s, (i + 1) / times_s.length] as const)
-  return { name: NAME, points: [[0, 0], ...points] }
+  return { ...COMPLETED, points: [[0, 0], ...points] }
 }

@@ -6,6 +6,7 @@ const SIZES = Array.from({ length: 9 }, (_, i) => 2 ** (i + 4))
 /** What a paper derives, as a function of what a sweep varies. */
 export interface Formula {
   readonly name: string
+  readonly label?: string
   /** The overlays whose measured figure is compared with this formula. */
   readonly overlays?: readonly Name[]
   readonly source: string
@@ -50,8 +51,9 @@ export function sweepOfFive(
       const index = formulas.findIndex(({ overlays }) => overlays?.includes(name))
       return { figure: name + figure, name: titleOf(name), referenceIndex: index < 0 ? undefined : index }
     }),
-    reference: formulas.map(({ name, source, at }) => ({
+    reference: formulas.map(({ name, label, source, at }) => ({
       name,
+      label,
       source,
       points: against.values.map((x) => [x, at(x)]),
     })),

@@ -17,13 +17,15 @@ const AGAINST_FAILED: Against = {
 }
 const FORMULAS: readonly Formula[] = [
   {
-    name: 'at least one successor is alive',
+    name: 'a successor lives',
+    label: 'at least one successor is alive',
     source:
       'Stoica et al. 2003, section IV-E.3: the probability that at least one of a node’s r = 8 successors is alive, 1 − p^r',
     at: (p) => 1 - p ** SUCCESSORS,
   },
   {
-    name: 'the zone’s owner is alive',
+    name: 'the zone’s node lives',
+    label: 'the zone’s owner is alive',
     source: 'Until zones are taken over, at most the fraction 1 − p of CAN’s lookups can succeed',
     at: (p) => 1 - p,
   },

@@ -22,7 +22,8 @@ const FORMULAS: readonly Formula[] = [
     at: (n) => Math.sqrt(n) / 2,
   },
   {
-    name: 'Pastry: log4 N',
+    name: 'Pastry, Tapestry: log4 N',
+    label: 'Pastry: log4 N',
     overlays: ['pastry'],
     source: 'Rowstron and Druschel 2001: the expected number of hops for N nodes, with b = 2',
     at: (n) => Math.log2(n) / 2,

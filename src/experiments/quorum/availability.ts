@@ -3,7 +3,7 @@ import { type Experiment, numberOf, rests } from '../experiment.ts'
 import { count, SEED } from '../parameters.ts'
 import { atLeast } from './exponential.ts'
 import { inProportion, pointsOf } from './grids.ts'
-import { SERIES } from './seriesNames.ts'
+import { LABELS, SERIES } from './seriesNames.ts'
 import { exceeding } from './sizes.ts'
 
 /** Systems that are drawn between two rests. */
@@ -98,7 +98,11 @@ export const availability: Experiment = {
       series: [
         { name: SERIES.availability, points: pointsOf(sizes, (size) => atLeast(size, n, 1 - p)) },
         { name: SERIES.load, points: pointsOf(sizes, (size) => size / n) },
-        { name: SERIES.simulated, points: pointsOf(sizes, (size) => drawn[size] as number) },
+        {
+          name: SERIES.simulated,
+          label: LABELS.simulated,
+          points: pointsOf(sizes, (size) => drawn[size] as number),
+        },
         { name: SERIES.unavailability, points: pointsOf(PROBABILITIES, (down) => unavailable(q, n, down)) },
       ],
       reference: [

@@ -4,7 +4,7 @@ import { count, SEED } from '../parameters.ts'
 import { FAN_OUT_CHARTS, FAN_OUT_SWEEPS } from './fanOutPictures.ts'
 import { type FanOutSamples, fanOutTrials, SERVICES, type Service } from './fanOutTrials.ts'
 import { inProportion, pointsOf } from './grids.ts'
-import { SERIES } from './seriesNames.ts'
+import { LABELS, SERIES } from './seriesNames.ts'
 
 /** Greatest product of shards and trials. */
 const MOST_WORK = 1e8
@@ -94,7 +94,11 @@ export const fanOut: Experiment = {
       series: [
         { name: SERIES.oneShard, points: pointsOf(xs, (x) => samples.shard_ms.share(x)) },
         { name: SERIES.slowestShard, points: pointsOf(xs, (x) => samples.plain_ms.share(x)) },
-        { name: SERIES.slowestHedged, points: pointsOf(xs, (x) => samples.hedged_ms.share(x)) },
+        {
+          name: SERIES.slowestHedged,
+          label: LABELS.slowestHedged,
+          points: pointsOf(xs, (x) => samples.hedged_ms.share(x)),
+        },
       ],
       reference: exponential ? [exactSlowest(xs, shards, rate)] : [],
     }
@@ -131,6 +135,7 @@ export function meanOfSlowest(shards: number, rate: number, hedge: number): numb
 
 const exactSlowest = (xs: readonly number[], shards: number, rate: number): Reference => ({
   name: SERIES.exactSlowestShard,
+  label: LABELS.exactSlowestShard,
   source: '(1 − exp(−rate x))^k',
   points: pointsOf(xs, (x) => (-Math.expm1(-rate * x)) ** shards),
 })

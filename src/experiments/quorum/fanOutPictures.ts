@@ -25,8 +25,8 @@ export const FAN_OUT_SWEEPS: readonly Sweep[] = [
     parameter: 'shards',
     values: SHARDS,
     figures: [
-      { figure: 'plainMean_ms', name: 'without hedging' },
-      { figure: 'mean_ms', name: 'with hedging' },
+      { figure: 'plainMean_ms', name: 'slowest shard', label: 'without hedging' },
+      { figure: 'mean_ms', name: 'with second requests', label: 'with hedging' },
     ],
     x: { label: 'Number of shards, k (mean shard latency 10 ms)', scale: 'log10' },
     y: { label: 'Mean latency (ms)', scale: 'linear', from: 0 },
@@ -45,8 +45,8 @@ export const FAN_OUT_SWEEPS: readonly Sweep[] = [
     parameter: 'hedge',
     values: HEDGES,
     figures: [
-      { figure: 'p99_ms', name: 'with hedging' },
-      { figure: 'plain99_ms', name: 'without hedging' },
+      { figure: 'p99_ms', name: 'with second requests', label: 'with hedging' },
+      { figure: 'plain99_ms', name: 'without', label: 'without hedging' },
     ],
     x: { label: 'Hedging threshold (quantile of shard latency)', scale: 'linear', to: 1 },
     y: { label: 'Latency (ms)', scale: 'linear', from: 0 },
@@ -56,11 +56,16 @@ export const FAN_OUT_SWEEPS: readonly Sweep[] = [
     title: 'Extra load vs. hedging threshold',
     parameter: 'hedge',
     values: HEDGES,
-    figures: [{ figure: 'extraLoad', name: 'hedged requests' }],
+    figures: [{ figure: 'extraLoad', name: 'second requests', label: 'hedged requests' }],
     x: { label: 'Hedging threshold (quantile of shard latency)', scale: 'linear', to: 1 },
     y: { label: 'Hedged requests per original request', scale: 'linear', from: 0 },
     reference: [
-      { name: '1 − threshold', source: 'by definition', points: HEDGES.map((hedge) => [hedge, 1 - hedge]) },
+      {
+        name: '1 − share',
+        label: '1 − threshold',
+        source: 'by definition',
+        points: HEDGES.map((hedge) => [hedge, 1 - hedge]),
+      },
     ],
   },
 ]

@@ -4,7 +4,7 @@ import { integrate } from '../integrate.ts'
 import { count, SEED } from '../parameters.ts'
 import { atLeast } from './exponential.ts'
 import { pointsOf } from './grids.ts'
-import { SERIES } from './seriesNames.ts'
+import { LABELS, SERIES } from './seriesNames.ts'
 import { exceeding } from './sizes.ts'
 
 /** Operations that are drawn between two rests. */
@@ -49,7 +49,7 @@ export const orderStatistics: Experiment = {
       values: [1, 2, 3, 5, 7, 10],
       figures: [
         { figure: 'mean', name: 'exact' },
-        { figure: 'simulated', name: 'simulated' },
+        { figure: 'simulated', name: 'drawn', label: 'simulated' },
       ],
       x: { label: 'Number of replicas, n', scale: 'linear' },
       y: { label: 'Mean wait (one-way delays)', scale: 'linear', from: 0 },
@@ -81,7 +81,11 @@ export const orderStatistics: Experiment = {
       parameters: values,
       summary: { mean: meanOfRank(k, n, legs), simulated: (sums[k - 1] as number) / trials },
       series: [
-        { name: SERIES.simulated, points: pointsOf(ranks, (rank) => (sums[rank - 1] as number) / trials) },
+        {
+          name: SERIES.simulated,
+          label: LABELS.simulated,
+          points: pointsOf(ranks, (rank) => (sums[rank - 1] as number) / trials),
+        },
       ],
       reference: [
         {

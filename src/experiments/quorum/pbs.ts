@@ -15,7 +15,7 @@ import { delaysOf, FITS, type Fit, type Rates } from './fits.ts'
 import { fromZero, inProportion, pointsOf } from './grids.ts'
 import { PBS_FIGURES, PBS_PUBLISHED } from './pbsFigures.ts'
 import { PBS_CHARTS, PBS_SWEEPS } from './pbsPictures.ts'
-import { SERIES } from './seriesNames.ts'
+import { LABELS, SERIES } from './seriesNames.ts'
 import { exceeding, sizeParameters, sizesOf } from './sizes.ts'
 import { simulateVersions, withinVersions } from './versions.ts'
 import { type WarsSamples, wars } from './wars.ts'
@@ -85,11 +85,15 @@ export const pbs: Experiment = {
       name: pbs.name,
       parameters: values,
       summary: { ...summaryOf(samples), ...(exact ? { exactFreshAt0: exact.fresh(0) } : {}) },
-      series: [...measured(grids, samples), { name: SERIES.withinVersions, points: versions.map(numbered) }],
+      series: [
+        ...measured(grids, samples),
+        { name: SERIES.withinVersions, label: LABELS.withinVersions, points: versions.map(numbered) },
+      ],
       reference: [
         ...(exact ? derived(grids, exact) : []),
         {
           name: SERIES.withinVersionsFormula,
+          label: LABELS.withinVersionsFormula,
           source: 'Bailis et al. 2012, section 3.1',
           points: versions.map((_, i) => numbered(withinVersions(sizes, i + 1), i)),
         },

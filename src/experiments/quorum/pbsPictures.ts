@@ -60,8 +60,8 @@ export const PBS_SWEEPS: readonly Sweep[] = [
     parameter: 'n',
     values: [2, 3, 5, 7, 10],
     figures: [
-      { figure: 't99_ms', name: '99% fresh' },
-      { figure: 't999_ms', name: '99.9% fresh' },
+      { figure: 't99_ms', name: '99 % fresh', label: '99% fresh' },
+      { figure: 't999_ms', name: '99.9 % fresh', label: '99.9% fresh' },
     ],
     x: { label: 'Number of replicas, N (W = R = 1)', scale: 'linear' },
     y: { label: 'Time after the write (ms)', scale: 'linear', from: 0 },
@@ -73,8 +73,8 @@ export const PBS_SWEEPS: readonly Sweep[] = [
     parameter: 'r',
     values: [1, 2, 3, 4, 5],
     figures: [
-      { figure: 't999_ms', name: 'time until 99.9% fresh' },
-      { figure: 'read999_ms', name: '99.9th percentile read latency' },
+      { figure: 't999_ms', name: '99.9 % fresh', label: 'time until 99.9% fresh' },
+      { figure: 'read999_ms', name: 'slowest get in 1,000', label: '99.9th percentile read latency' },
     ],
     x: { label: 'Read quorum size, R (N = 5, W = 1)', scale: 'linear' },
     y: { label: 'Time (ms)', scale: 'linear', from: 0 },

@@ -1,4 +1,4 @@
-/** Charts select series by name, and legends show that name, so each one is written only here. */
+/** Charts and other programs select series by these names. To reword a legend, change `LABELS` instead. */
 export const SERIES = {
   freshness: 'freshness',
   exactFreshness: 'exact freshness',
@@ -6,10 +6,10 @@ export const SERIES = {
   writeLatency: 'write latency',
   exactReadLatency: 'exact read latency',
   exactWriteLatency: 'exact write latency',
-  withinVersions: 'one of the last k versions',
-  withinVersionsFormula: '1 − P(stale)^k',
+  withinVersions: 'among the last k',
+  withinVersionsFormula: '1 − miss^k',
   staleFormula: 'C(N − W + k, R) / C(N, R)',
-  simulated: 'simulated',
+  simulated: 'drawn',
   exact: 'exact',
   availability: 'availability',
   unavailability: 'unavailability',
@@ -17,6 +17,15 @@ export const SERIES = {
   oneReplica: 'one replica',
   oneShard: 'one shard',
   slowestShard: 'slowest shard',
+  slowestHedged: 'slowest, second requests',
+  exactSlowestShard: 'exact slowest shard',
+} as const
+
+/** The text that readers see in place of a name. */
+export const LABELS = {
+  withinVersions: 'one of the last k versions',
+  withinVersionsFormula: '1 − P(stale)^k',
+  simulated: 'simulated',
   slowestHedged: 'slowest shard, with hedging',
   exactSlowestShard: 'slowest shard, exact',
 } as const

@@ -4,7 +4,7 @@ import { type Experiment, numberOf, rests } from '../experiment.ts'
 import { count, SEED } from '../parameters.ts'
 import { interval95 } from '../statistics.ts'
 import { countStale, simulateMisses, simulateStepwise } from './readSets.ts'
-import { SERIES } from './seriesNames.ts'
+import { LABELS, SERIES } from './seriesNames.ts'
 import { exceeding, sizeParameters, sizesOf } from './sizes.ts'
 import { SUBSETS_CHARTS, SUBSETS_SWEEPS } from './subsetsPictures.ts'
 import { withinVersions } from './versions.ts'
@@ -91,8 +91,12 @@ export const subsets: Experiment = {
         within10: withinVersions({ n, w: held, r }, 10),
       },
       series: [
-        { name: SERIES.simulated, points: drawn },
-        { name: SERIES.withinVersions, points: versionsOf((k) => withinVersions({ n, w: held, r }, k)) },
+        { name: SERIES.simulated, label: LABELS.simulated, points: drawn },
+        {
+          name: SERIES.withinVersions,
+          label: LABELS.withinVersions,
+          points: versionsOf((k) => withinVersions({ n, w: held, r }, k)),
+        },
       ],
       reference: [
         {

@@ -23,7 +23,7 @@ export const SUBSETS_CHARTS: readonly Chart[] = [
 
 const BOTH = [
   { figure: 'probability', name: 'formula' },
-  { figure: 'simulated', name: 'simulated' },
+  { figure: 'simulated', name: 'drawn', label: 'simulated' },
 ] as const
 
 /** Sets over R, and over the copies lost. */

@@ -7,12 +7,12 @@ import { timing } from './cluster.ts'
 import { doneWithin } from './doneWithin.ts'
 import { type Probe, probes } from './outages.ts'
 
-const MAJORITY = 'probability that a majority is up'
+const MAJORITY = { name: 'chance of a majority', label: 'probability that a majority is up' }
 const CURVES = {
   figures: [
     { figure: 'served', name: 'served' },
-    { figure: 'led', name: 'sent while a leader exists' },
-    { figure: 'formula', name: MAJORITY },
+    { figure: 'led', name: 'found a leader', label: 'sent while a leader exists' },
+    { figure: 'formula', ...MAJORITY },
   ],
   y: { label: 'Fraction of requests', scale: 'linear', to: 1 },
   reference: [],
@@ -52,7 +52,7 @@ export const availability: Experiment = {
       kind: 'line',
       x: { label: 'Time, t (ms)', scale: 'linear', from: 0 },
       y: { ...CURVES.y, from: 0 },
-      shows: ['served', MAJORITY],
+      shows: ['served', MAJORITY.name],
     },
   ],
   sweeps: [
@@ -100,7 +100,7 @@ export const availability: Experiment = {
       series: [{ name: 'served', points: doneWithin(times, all.length, of('patience_ms')) }],
       reference: [
         {
-          name: MAJORITY,
+          ...MAJORITY,
           source: 'the binomial distribution',
           points: [
             [0, formula],

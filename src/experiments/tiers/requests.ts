@@ -107,7 +107,7 @@ export const requests: Experiment = {
       parameter: 'cache',
       values: [1, 5, 10, 20, 50, 100],
       fixed: { k: 8, requests: 2000 },
-      figures: [{ figure: 'hitRate', name: 'hit rate' }],
+      figures: [{ figure: 'hitRate', name: 'hits', label: 'hit rate' }],
       x: { label: 'Cache size (keys)', scale: 'linear' },
       y: { ...SHARE, label: 'Fraction of cache lookups' },
       reference: [],

@@ -1,4 +1,4 @@
-import type { Experiment, ExperimentResult } from '../../experiments/experiment.ts'
+import { type Experiment, type ExperimentResult, labelOf } from '../../experiments/experiment.ts'
 import { numberText } from '../../ui/chart/picture.ts'
 import { deviation, type Published, publishedFor } from './comparison.ts'
 import styles from './Figures.module.css'
@@ -9,7 +9,7 @@ export function Figures({ experiment, result }: { experiment: Experiment; result
   const rows = Object.entries(result.summary).map(([name, value]) => ({
     name,
     value,
-    meaning: experiment.figures?.[name] ?? nameInSweep(experiment, name),
+    meaning: experiment.figures?.[name] ?? labelInSweep(experiment, name),
     published: publishedFor(experiment, result.parameters, name),
   }))
   const compares = rows.some(({ published }) => published.length > 0)
@@ -61,8 +61,9 @@ export function Figures({ experiment, result }: { experiment: Experiment; result
   )
 }
 
-function nameInSweep({ sweeps = [] }: Experiment, figure: string): string | undefined {
-  return sweeps.flatMap(({ figures }) => figures).find((one) => one.figure === figure)?.name
+function labelInSweep({ sweeps = [] }: Experiment, figure: string): string | undefined {
+  const curve = sweeps.flatMap(({ figures }) => figures).find((one) => one.figure === figure)
+  return curve && labelOf(curve)
 }
 
 /** Where a published value comes from, and why this run may come to another one. */

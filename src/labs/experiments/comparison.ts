@@ -1,4 +1,4 @@
-import type { Experiment, Sweep, Values } from '../../experiments/experiment.ts'
+import { type Experiment, labelOf, type Sweep, type Values } from '../../experiments/experiment.ts'
 
 /** What others measured or derived for a figure at the values of a run. */
 export interface Published {
@@ -23,9 +23,10 @@ export function publishedFor(experiment: Experiment, values: Values, figure: str
     const differs = differing(experiment, sweep, values)
     return sweep.reference
       .filter((_, index) => sweep.figures.length === 1 || index === own.referenceIndex)
-      .flatMap(({ name, points, source }) => {
+      .flatMap((reference) => {
+        const { points, source } = reference
         const point = points.find(([x]) => x === values[sweep.parameter])
-        return point === undefined ? [] : [{ value: point[1], name, source, differs }]
+        return point === undefined ? [] : [{ value: point[1], name: labelOf(reference), source, differs }]
       })
   })
   const isGiven = (one: Published) =>

@@ -1,4 +1,11 @@
-import type { Chart, Experiment, Reference, Series, Sweep } from '../../experiments/experiment.ts'
+import {
+  type Chart,
+  type Experiment,
+  labelOf,
+  type Reference,
+  type Series,
+  type Sweep,
+} from '../../experiments/experiment.ts'
 import { curvesOf } from '../../experiments/sweeps.ts'
 import { type Curve, type Picture, TONES } from '../../ui/chart/picture.ts'
 import type { Entry } from './runs.ts'
@@ -34,9 +41,9 @@ function pictureOfSweep(sweep: Sweep, shown: Entry, compared: readonly Entry[]):
   // The axis has its whole length from the first point on.
   const x = { ...sweep.x, from: sweep.x.from ?? Math.min(...xs), to: sweep.x.to ?? Math.max(...xs) }
   const measured = ({ results }: Entry) =>
-    curvesOf(sweep, results).map(({ name, points }) => ({
-      name,
-      points: points.filter(([, y]) => !(sweep.cutOff && y >= sweep.cutOff.at)),
+    curvesOf(sweep, results).map((curve) => ({
+      ...curve,
+      points: curve.points.filter(([, y]) => !(sweep.cutOff && y >= sweep.cutOff.at)),
     }))
   const earlier = compared.map((entry) => ({ entry, series: measured(entry) }))
   return assemble(
@@ -52,9 +59,9 @@ function pictureOfSweep(sweep: Sweep, shown: Entry, compared: readonly Entry[]):
 function cutOffLine(sweep: Sweep, { results }: Entry): Reference[] {
   if (sweep.cutOff === undefined) return []
   const { at, means } = sweep.cutOff
-  const beyond = curvesOf(sweep, results).flatMap(({ name, points }) => {
-    const xs = points.filter(([, y]) => y >= at).map(([x]) => x)
-    return xs.length > 0 ? `the ${name} at ${xs.join(', ')}` : []
+  const beyond = curvesOf(sweep, results).flatMap((curve) => {
+    const xs = curve.points.filter(([, y]) => y >= at).map(([x]) => x)
+    return xs.length > 0 ? `the ${labelOf(curve)} at ${xs.join(', ')}` : []
   })
   if (beyond.length === 0) return []
   return [
@@ -74,11 +81,11 @@ function assemble(
   shape: Curve['shape'],
 ): Picture {
   const toneOf = (i: number) => TONES[i % TONES.length] as Curve['tone']
-  const measured = series.map(
-    ({ name, points }, i): Curve => ({ name, points, shape, tone: toneOf(i), mark: i }),
-  )
+  const measured = series
+    .map(labeled)
+    .map(({ name, points }, i): Curve => ({ name, points, shape, tone: toneOf(i), mark: i }))
   const names = new Set(measured.map(({ name }) => name))
-  const published = references.map(
+  const published = references.map(labeled).map(
     ({ name, points, source }, i): Curve => ({
       // What was measured and what was published often have one name.
       name: distinct(names.has(name) ? `${name}, ${shortSource(source)}` : name, names),
@@ -90,7 +97,7 @@ function assemble(
     }),
   )
   const before = earlier.flatMap(({ entry, series: old }) =>
-    old.map(
+    old.map(labeled).map(
       ({ name, points }, i): Curve => ({
         name: distinct(old.length === 1 ? titleOf(entry) : `${name}, ${titleOf(entry)}`, names),
         points,
@@ -102,6 +109,11 @@ function assemble(
     ),
   )
   return { title, x, y, curves: [...measured, ...published, ...before] }
+}
+
+/** A picture shows the name of each curve, so the label replaces the name. */
+function labeled<S extends Series>(series: S): S {
+  return { ...series, name: labelOf(series) }
 }
 
 /** `Run 3` or `Sweep 3`. */
