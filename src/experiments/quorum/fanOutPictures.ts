@@ -63,7 +63,7 @@ export const FAN_OUT_SWEEPS: readonly Sweep[] = [
       {
         name: '1 − share',
         label: '1 − threshold',
-        source: 'by definition',
+        source: 'the fraction of responses that are slower than the threshold',
         points: HEDGES.map((hedge) => [hedge, 1 - hedge]),
       },
     ],

@@ -10,7 +10,7 @@ export const directoryBeats: PageBeats = {
     {
       rest: 'keys/32/1/14/0/+50-15',
       claim:
-        '*Modulo hashing* (left) stores a key on node (key mod M) + 1, where M is the number of nodes. Consistent hashing (right) uses a ring.',
+        'On the left, *modulo hashing* picks a node from key mod M, for M nodes. On the right, consistent hashing places the keys on a ring.',
       check: [
         { path: 'nodes', equals: 8 },
         { path: 'keys', equals: 32 },

@@ -38,7 +38,7 @@ export function sentenceOf(touch: Touch, word: string, trail: readonly Touch[], 
 const SHOWN = 6
 
 const few = (values: readonly Value[]) =>
-  `${values.slice(0, SHOWN).join(', ')}${values.length > SHOWN ? ` and ${values.length - SHOWN} more` : ''}`
+  `${values.slice(0, SHOWN).join(', ')}${values.length > SHOWN ? `, … (${values.length} values)` : ''}`
 
 /** `("rose", 1) three times`, `("c", 3) and ("c", 6)`. */
 function pairsInWords(word: string, values: readonly Value[]): string {

@@ -29,7 +29,7 @@ export const sharingBeats: PageBeats = {
     {
       rest: '180/nothing',
       claim:
-        'Eight idle notebooks have the lowest shares, so the master keeps offering them the free agents. *Hadoop starves*: it has only 9 agents.',
+        'Idle notebooks have the lowest shares, so they get every offer and decline it. *Hadoop starves*: it has only 9 agents.',
       check: [
         { path: 'offered', equals: 54 },
         { path: 'Hadoop', equals: 9 },

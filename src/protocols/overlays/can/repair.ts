@@ -157,11 +157,10 @@ function fill(n: CanState, ctx: PeerContext): void {
   ctx.explain?.({
     line: 'repair.takeover',
     value: `${heir.id}`,
-    says: say`It finds no owner for zone ${zoneText(zone)}`,
-    sends:
+    says:
       heir.id === ctx.self
-        ? say`has the smallest adjacent zone, so it will take over`
-        : say`asks the smallest neighbor, ${nodesInWords([heir.id])}, to take over`,
+        ? say`But zone ${zoneText(zone)} has no owner, so ${nodesInWords([heir.id])}, its smallest neighbor, will take over`
+        : say`But zone ${zoneText(zone)} has no owner, so its smallest neighbor, ${nodesInWords([heir.id])}, is asked to take over`,
   })
 }
 
