@@ -216,8 +216,8 @@ test('an action by hand whose event does not happen any more stays at its step, 
   expect(opened().scenario.actions.at(-1)).toMatchObject({ do: 'crash', at_step: 9 })
   expect(noticeText()).toMatchInlineSnapshot(`
     [
-      "This run has changed since the file was saved",
-      "The file has an action at step 9, but the event before that action no longer occurs.",
+      "Could not reproduce the saved run exactly",
+      "The action at step 9 was saved after an event that no longer occurs, so its effect may differ.",
     ]
   `)
   dismissAll()

@@ -124,7 +124,9 @@ test('a stale get is explained by the write that has not arrived', () => {
   const missed = explain('quorum-stale-read', causesOf, 34).filter(({ kind }) => kind === 'missed')
   expect(missed).toHaveLength(1)
   expect(missed[0].sentence).toEqual(expect.arrayContaining([{ node: 'writer' }, { node: 'N5' }]))
-  expect(plain(missed[0].sentence)).toMatchInlineSnapshot(`"v2 from writer to N5 is still in flight."`)
+  expect(plain(missed[0].sentence)).toMatchInlineSnapshot(
+    `"The message “v2” from the writer to node N5 is still in flight."`,
+  )
 })
 
 test('the shortest counterexamples have 3 steps without notify, and 12 steps for two gets', () => {

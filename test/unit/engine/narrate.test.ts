@@ -65,7 +65,9 @@ describe('narration of a step that a role explains', () => {
 
   test('only one of the two', () => {
     expect(narratePlainly(explained([{ says }]), names)).toBe('58 changes its predecessor.')
-    expect(narratePlainly(explained([{ sends }]), names)).toBe('B sends notify(58) to 4.')
+    expect(narratePlainly(explained([{ sends }]), names)).toMatchInlineSnapshot(
+      `"Node B sends notify(58) to 4."`,
+    )
   })
 
   test('several of each', () => {
@@ -94,11 +96,11 @@ describe('narration of steps that no role explains', () => {
       ),
     ).toMatchInlineSnapshot(`
       [
-        "A says one to B.",
-        "B crashes and stops responding.",
-        "one from A is lost, because B is down.",
-        "B recovers with the state that it had before the crash.",
-        "C starts an action of the scenario.",
+        "Node A says one to B.",
+        "Node B crashes and stops responding.",
+        "The message “one” from node A is lost, because node B is down.",
+        "Node B recovers with the state that it had before the crash.",
+        "Node C starts an action of the scenario.",
       ]
     `)
   })
@@ -116,12 +118,12 @@ describe('narration of steps that no role explains', () => {
       [
         "A network partition splits the nodes into 2 groups. Messages between the groups are lost.",
         "The network partition heals, so all nodes can communicate again.",
-        "A starts an action of the scenario.",
-        "A timer fires at A.",
+        "Node A starts an action of the scenario.",
+        "A timer fires at node A.",
         "The simulated clock advances by 2.5 s.",
-        "A starts an action of the scenario.",
-        "B receives question.",
-        "A receives answer.",
+        "Node A starts an action of the scenario.",
+        "Node B receives the message “question”.",
+        "Node A receives the message “answer”.",
       ]
     `)
   })
@@ -129,11 +131,13 @@ describe('narration of steps that no role explains', () => {
   test('interventions on a message', () => {
     const meddle = (action: Action) => narration(send, { message: 1, at_step: 1, ...action })[1]
     expect(meddle({ do: 'drop' })).toMatchInlineSnapshot(
-      `"The message one from A is dropped, so it never arrives."`,
+      `"The message “one” from node A is dropped, so it never arrives."`,
     )
-    expect(meddle({ do: 'delay', ms: 3 })).toMatchInlineSnapshot(`"The message one from A is delayed."`)
+    expect(meddle({ do: 'delay', ms: 3 })).toMatchInlineSnapshot(
+      `"The message “one” from node A is delayed."`,
+    )
     expect(meddle({ do: 'duplicate' })).toMatchInlineSnapshot(
-      `"The message one from A is duplicated, so it will arrive twice."`,
+      `"The message “one” from node A is duplicated, so it will arrive twice."`,
     )
     expect(meddle({ do: 'deliver' })).toMatchInlineSnapshot(`"B hears one."`)
   })
@@ -141,7 +145,9 @@ describe('narration of steps that no role explains', () => {
   test('an arrival that a partition stops says so', () => {
     expect(
       narration(send, { do: 'partition', groups: [['A'], ['B']], at_step: 1 }).at(-1),
-    ).toMatchInlineSnapshot(`"one from A is lost, because a network partition separates it from B."`)
+    ).toMatchInlineSnapshot(
+      `"The message “one” from node A is lost, because a network partition separates it from node B."`,
+    )
   })
 
   test('every narration ends with one full stop', () => {
@@ -159,6 +165,7 @@ describe('narration of steps that no role explains', () => {
   test('nodes stay nodes, for the views', () => {
     const recording = recorded(relay, relayScenario([{ do: 'crash', node: 'B' }]))
     expect(narrate(recording.step(1) as Step<RelayState>, names)).toEqual([
+      expect.any(String),
       { node: 'B' },
       expect.any(String),
       '.',

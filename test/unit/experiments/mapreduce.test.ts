@@ -55,7 +55,9 @@ describe('Sort (OSDI 2004, section 5.3 to 5.5: 891 s, 1283 s without backups, 93
     const errors = await experimentFaults('mapreduce/failures', { workers: 4, killed: 3 })
     expect(errors).toEqual([expect.stringMatching(/^killed: /)])
     expect(numbersIn(errors[0])).toEqual([2, 3])
-    expect(errors[0]).toMatchInlineSnapshot(`"killed: expected at most 2 with this number of workers, got 3"`)
+    expect(errors[0]).toMatchInlineSnapshot(
+      `"killed: expected at most 2 with these numbers of workers and stragglers, got 3"`,
+    )
   })
 })
 

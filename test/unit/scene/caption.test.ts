@@ -36,7 +36,7 @@ describe('while the user predicts what comes next', () => {
     expect(captionAt(8, false)).toContain(narration(8))
     expect(captionAt(8, false)).toMatch(/\?$/)
     expect(captionAt(8, false)).toMatchInlineSnapshot(
-      `"Node 50 runs stabilize(). It asks its successor, node 58, for node 58’s predecessor. What does node 58 do next?"`,
+      `"Node 50 runs stabilize(). It asks its successor, node 58, for 58’s predecessor. What does node 58 do next?"`,
     )
     expect(captionAt(recording.length, false)).toBe(narration(recording.length))
   })

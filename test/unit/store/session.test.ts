@@ -151,7 +151,9 @@ describe('a parameter that is changed in a branch', () => {
     session().edit(withoutSecond)
     expect(opened().scenario.actions).toEqual([twoLookups.actions[0]])
     expect(notices()).toMatchObject([{ kind: 'info' }])
-    expect(notices()[0].title).toMatchInlineSnapshot(`"Your actions on messages were removed"`)
+    expect(notices()[0].title).toMatchInlineSnapshot(
+      `"Your actions on messages (such as drops) were removed"`,
+    )
   })
 
   test('keeps what a scenario does to messages, and leaves out what concerned those that are gone', async () => {
@@ -170,7 +172,7 @@ describe('a parameter that is changed in a branch', () => {
     expect(delays().length).toBeLessThan(3)
     expect(notices()).toMatchObject([{ kind: 'info' }])
     expect(notices()[0].title).toMatchInlineSnapshot(
-      `"Some of the scenario’s own actions on messages were removed"`,
+      `"Some of the scenario’s actions on messages (such as drops) were removed"`,
     )
   })
 })

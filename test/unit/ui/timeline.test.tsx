@@ -103,7 +103,7 @@ describe('the scrubber', () => {
     const text = scrubber().getAttribute('aria-valuetext')
     expect(numbersIn(text).slice(0, 2)).toEqual([8, 16])
     expect(text).toMatchInlineSnapshot(
-      `"Step 8 of 16: Node 50 runs stabilize(). It asks its successor, node 58, for node 58’s predecessor."`,
+      `"Step 8 of 16: Node 50 runs stabilize(). It asks its successor, node 58, for 58’s predecessor."`,
     )
   })
 

@@ -33,7 +33,7 @@ describe('which keys move (CS162 slides 8 to 10)', () => {
     ])
     expect(nodesIn(sentenceOf(at(1), 14))).toEqual([50, 58])
     expect(plain(sentenceOf(at(1), 14)).replaceAll('\u00a0', ' ')).toMatchInlineSnapshot(
-      `"Node 50 joins. Modulo hashing moves 56 of 64 keys. Consistent hashing moves 6. Node 50 takes the range [45, 50] from node 58."`,
+      `"Node 50 joins. Modulo hashing moves 56 of 64 keys; consistent hashing moves 6. Node 50 takes over identifiers [45, 50] from node 58."`,
     )
   })
 
@@ -42,7 +42,7 @@ describe('which keys move (CS162 slides 8 to 10)', () => {
     expect([modulo.moved.size, [...hashing.moved]]).toEqual([56, [9, 10, 11, 12, 13, 14, 15]])
     expect(nodesIn(sentenceOf(at(2), 14))).toEqual([15, 20])
     expect(plain(sentenceOf(at(2), 14)).replaceAll('\u00a0', ' ')).toMatchInlineSnapshot(
-      `"Node 15 leaves. Modulo hashing moves 56 of 64 keys. Consistent hashing moves 7. Node 20 takes the range [9, 15] from node 15."`,
+      `"Node 15 leaves. Modulo hashing moves 56 of 64 keys; consistent hashing moves 7. Node 20 takes over identifiers [9, 15] from node 15."`,
     )
   })
 

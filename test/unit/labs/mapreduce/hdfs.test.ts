@@ -99,7 +99,7 @@ describe('the picture of HDFS', () => {
     expect(block).toBe('blk_1')
     expect(lacking[0].copy).toMatchObject({ from: 'w4', to: 'w5', reason: { kind: 'otherRack' } })
     expect(sentenceOf(lacking[0].copy.reason)).toMatchInlineSnapshot(
-      `"It is in a different rack, so the block survives a rack failure."`,
+      `"This datanode is in a different rack, so the block survives a rack failure."`,
     )
   })
 

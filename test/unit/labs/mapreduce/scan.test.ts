@@ -11,7 +11,7 @@ test('R7, Doug Cutting’s terabyte (stuartsierra.com, 17 April 2008): 1 % takes
   const text = comparison(START).join(' ')
   expect(numbersIn(text)).toEqual(expect.arrayContaining([1, 35, 5.6, 150, 0.0067]))
   expect(text).toMatchInlineSnapshot(
-    `"Updating 1% of the records by random access takes 35 days. A sequential scan of all records takes 5.6 hours: 150 times as fast. The scan is faster if more than 0.0067% change."`,
+    `"Updating 1% of the records by random access takes 35 days. A sequential scan of all records takes 5.6 hours: 150 times as fast. The scan is faster if more than 0.0067% of the records change."`,
   )
 })
 

@@ -156,8 +156,8 @@ test('each outcome of two quorums has a sentence', () => {
     [
       "W + R > N covers only successful writes, and the write of v2 failed.",
       "W + R ≤ N, but this time the quorums happen to overlap in N3.",
-      "W + R ≤ N: no overlap, but N3 received the value v2 in time.",
-      "W + R ≤ N: this read quorum does not overlap the write quorum of v2.",
+      "The quorums do not overlap, but N3 got the value v2 before responding.",
+      "W + R ≤ N: this read quorum does not overlap the write quorum that stored v2.",
     ]
   `)
 })

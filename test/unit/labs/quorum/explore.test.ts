@@ -102,7 +102,7 @@ describe('the address of the page', () => {
     expect(faults).toHaveLength(6)
     expect(faults).toMatchInlineSnapshot(`
       [
-        "This page has no setting named “size”.",
+        "This page has no setting named “size”. Remove it from the link.",
         "W must be a whole number from 1 to 5.",
         "R must be a whole number from 1 to 5.",
         "The number of lost disks must be a whole number from 0 to 2.",

@@ -63,7 +63,7 @@ describe('gets answered within t ms', () => {
   test('constant delays: one upright step for every R', async () => {
     const picture = answeredPicture(await drawn({ n: 5, w: 3, r: 3, legs: all(10) }))
     expect(picture.curves).toMatchObject([{ tone: 'now', before: true }])
-    expect(picture.curves[0].name).toMatchInlineSnapshot(`"every R"`)
+    expect(picture.curves[0].name).toMatchInlineSnapshot(`"same for all R"`)
     const points = picture.curves[0]?.points ?? []
     expect(points.filter(([x]) => x < 20).every(([, y]) => y === 0)).toBe(true)
     expect(points.filter(([x]) => x === 20).map(([, y]) => y)).toEqual(expect.arrayContaining([0, 1]))

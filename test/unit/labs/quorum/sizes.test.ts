@@ -140,7 +140,7 @@ describe('words about the sizes', () => {
     const sizes = { n: 3, w: 2, r: 2, ackAfter: 0 }
     expect(promiseOf({ ...sizes, scheme: 'quorum' })).toMatchObject({ on: '2 + 2 > 3', kept: true })
     expect(promiseOf({ ...sizes, scheme: 'everyone' })).toMatchObject({ kept: false })
-    expect(promiseOf({ ...sizes, scheme: 'everyone' }).on).toMatchInlineSnapshot(`"No order"`)
+    expect(promiseOf({ ...sizes, scheme: 'everyone' }).on).toMatchInlineSnapshot(`"Unordered"`)
     expect(promiseOf({ ...sizes, scheme: 'leader' })).toMatchObject({ on: 'F = 0', kept: false })
     // More followers than there are: all of them.
     const led = promiseOf({ ...sizes, scheme: 'leader', ackAfter: 9 })

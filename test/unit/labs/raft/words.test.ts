@@ -72,6 +72,6 @@ test('a sweep draws no point for elections that were given up, and says so', asy
   expect(curves[0].points.map(([x]) => x)).toEqual([50])
   expect(curves.at(-1).points.map(([, y]) => y)).toEqual([10_000, 10_000])
   expect(curves.at(-1).source).toMatchInlineSnapshot(
-    `"no leader within 10 s. These points lie above the cut-off and are not shown: the median at 0; the 99th percentile at 0"`,
+    `"no leader within 10 s. Measuring stops at this limit, so these points are not shown: the median at 0; the 99th percentile at 0"`,
   )
 })

@@ -36,7 +36,7 @@ test('K1: owning is cheaper than renting for the same work from the use on that 
   expect(breakEvenText(cheap)).toMatchInlineSnapshot(`"Owning is cheaper above 40% utilization"`)
   expect(breakEvenText(dear)).toMatchInlineSnapshot(`"Owning is never cheaper"`)
   expect(loadSentence(START.load, cheap)).toMatchInlineSnapshot(
-    `"At 20:00 the load peaks at *100 machines*; the average is 10. If you own enough for the peak, you pay for 10 times what you use."`,
+    `"At 20:00 the load peaks at *100 machines*; the average is 10. If you own enough for the peak, you pay for 10 times as many machine-hours as you use."`,
   )
 })
 

@@ -119,7 +119,7 @@ test('after a timeout the finger that did not answer is passed over, and the sen
   )
   const step = recording.steps.find(({ kind }) => kind === 'timer')
   expect(step && narratePlainly(step, chord)).toMatchInlineSnapshot(
-    `"Node 80 gets no reply from node 20 within 31 ms. It tries the next best node. It sends lookup(42) to node 112."`,
+    `"Node 80 gets no reply from node 20 within 31 ms. It tries the next closest preceding node. It sends lookup(42) to node 112."`,
   )
   expect(step?.notes.filter(({ line }) => line === 'closest.if')).toMatchObject([
     { candidate: { node: 20, isDead: true }, outcome: false },

@@ -54,7 +54,7 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
       { to: 20, message: { kind: 'askPredecessor' } },
     ])
     expect(timeout && narratePlainly(timeout, chord as never)).toMatchInlineSnapshot(
-      `"Node 8 gets no reply from node 15, so it makes node 20 its successor. It asks its successor, node 20, for node 20’s predecessor."`,
+      `"Node 8 gets no reply from node 15, so it makes node 20 its successor. It asks its successor, node 20, for 20’s predecessor."`,
     )
   })
 
@@ -193,9 +193,11 @@ test('slide 13 has no timeouts: a lookup that meets a dead node is lost, and the
   }
   expect(lost(1)).not.toBe(lost(2))
   expect(lost(1)).toMatchInlineSnapshot(
-    `"lookup(42) from node 80 is lost, because node 20 is down. Node 80 has no successor list, so it will not time out and retry."`,
+    `"The message lookup(42) from node 80 is lost, because node 20 is down. Without successor lists, this protocol has no timeouts, so node 80 will not retry."`,
   )
-  expect(lost(2)).toMatchInlineSnapshot(`"lookup(42) from node 80 is lost, because node 20 is down."`)
+  expect(lost(2)).toMatchInlineSnapshot(
+    `"The message lookup(42) from node 80 is lost, because node 20 is down."`,
+  )
 })
 
 test('a node that answers in the place of a dead owner holds a copy, until it knows the key to be its own', () => {

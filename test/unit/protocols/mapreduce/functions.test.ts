@@ -144,7 +144,7 @@ describe('functions of the user’s own', () => {
     now = () => 5000 * seconds++
     expect(failureOf(scenario(' ')).cause).toEqual({ name: 'map', ...stopped(null, 'time') })
     expect(resultOf(scenario(' ')).why).toMatchInlineSnapshot(
-      `"map task 0 failed 4 times: map: stopped, because it exceeds the time limit"`,
+      `"map task 0 failed 4 times: map: stopped, because the function takes too long"`,
     )
     now = () => 0
     expect(resultOf(scenario('  ')).output).toEqual(inTime.output)

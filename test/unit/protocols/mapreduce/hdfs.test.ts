@@ -67,7 +67,7 @@ describe('placement (FACTS, BlockPlacementPolicyDefault and TestReplicationPolic
       { datanode: 'd3', reason: { kind: 'sameRack', node: 'd2' } },
     ])
     expect(narrationOf(step)).toMatchInlineSnapshot(
-      `"The namenode creates log.txt and grants a lease. It places blk_1 on d0 (local to the writer), d2 (different rack) and d3 (same rack as d2)."`,
+      `"The namenode creates log.txt and grants the writer a lease. It places blk_1 on d0 (local to the writer), d2 (different rack) and d3 (same rack as d2)."`,
     )
   })
 })
@@ -181,7 +181,7 @@ describe('lost copies are made up for (H3; FACTS, LowRedundancyBlocks)', () => {
     const scenario = hdfs([...files, { do: 'crash', node: 'd2' }, rest(30), { do: 'recover', node: 'd2' }])
     const recording = record(scenario)
     expect(narrationOf(stepOnLine(recording, 'report.surplus'))).toMatchInlineSnapshot(
-      `"The namenode marks datanode d2 alive again. The namenode finds a surplus replica of blk_1 on d2, one of several equally good choices. It tells d2 to delete that replica."`,
+      `"The namenode marks datanode d2 alive again. The namenode finds a surplus replica of blk_1 on d2, chosen from several equally suitable datanodes. It tells d2 to delete that replica."`,
     )
     const { blocks, properties } = resultOf(scenario)
     for (const { replicas } of blocks) expect(replicas).toHaveLength(3)

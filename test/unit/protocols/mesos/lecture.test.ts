@@ -278,7 +278,7 @@ describe('DRF (Ghodsi et al., NSDI 2011, section 4.1): 9 CPU and 18 GB', () => {
     const { master, narration } = findStep(greedy, receives('accept', { from: 'A' }))
     expect(pair(master.frameworks.A.allocated)).toEqual([4, 16])
     expect(narration).toMatchInlineSnapshot(
-      `"The master allocates <4 CPU, 16 GB> to A, more than its fair share (DRF only picks who gets an offer). It sends 4 tasks to the agents."`,
+      `"The master allocates <4 CPU, 16 GB> to A, more than its fair share, as DRF does not limit an offer’s size. It sends 4 tasks to the agents."`,
     )
   })
 })

@@ -66,11 +66,11 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     expect(steps.map(narrate)).toMatchInlineSnapshot(`
       [
         "Replica N1 starts anti-entropy with N2 for 8 keys. It sends the root hash of its Merkle tree.",
-        "Replica N2 compares Merkle trees with N1 and finds that the root hash differs. It sends the 2 hashes one level below.",
-        "Replica N1 compares Merkle trees with N2 and finds that 1 of 2 hashes differs. It sends the 2 hashes one level below.",
-        "Replica N2 compares Merkle trees with N1 and finds that 1 of 2 hashes differs. It sends the 2 hashes one level below.",
+        "Replica N2 compares Merkle trees with N1 and finds that the root hash differs. It sends the 2 hashes of the next tree level.",
+        "Replica N1 compares Merkle trees with N2 and finds that 1 of 2 hashes differs. It sends the 2 hashes of the next tree level.",
+        "Replica N2 compares Merkle trees with N1 and finds that 1 of 2 hashes differs. It sends the 2 hashes of the next tree level.",
         "Replica N1 compares Merkle trees with N2 and finds that 1 of 2 hashes differs. It sends its 2 values in that leaf.",
-        "Replica N2 updates key ham from NIL to h. It has no newer values for N1, so it replies in sync.",
+        "Replica N2 updates key ham from NIL to h. It has no newer values for N1, so it replies “in sync”.",
         "Replica N1 learns that N2 has nothing newer. Anti-entropy sent 7 hashes and 2 values; a full transfer would send 8 values.",
       ]
     `)
@@ -181,7 +181,7 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     expect(comparisonOf(lost, 'N3').spent).toEqual({ messages: 4, hashes: 3, copies: 1 })
     expect(steps.map(narrate)).toMatchInlineSnapshot(`
       [
-        "Replica N1 compares Merkle trees with N3 and finds that the root hash differs. It sends the 2 hashes one level below.",
+        "Replica N1 compares Merkle trees with N3 and finds that the root hash differs. It sends the 2 hashes of the next tree level.",
         "Replica N3 compares Merkle trees with N1 and finds that 1 of 2 hashes differs. It replies that it has no values in that leaf.",
         "Replica N1 finds no newer values to store. It sends 1 newer value back to N3.",
         "Replica N1 loses its disk, and with it 1 stored value.",

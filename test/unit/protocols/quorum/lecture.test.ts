@@ -128,7 +128,7 @@ describe('Q2 (CS162 slide 4): put(K14, V14) fails on N3', () => {
         "Replica N3 is set to refuse its next write, to simulate a storage failure.",
         "The writer calls put(K14, V14). It sends the write to N1, N3 and N4 and waits for 2 acknowledgments.",
         "Replica N1 updates key K14 from NIL to V14. It sends an ack to the writer.",
-        "Replica N3 fails to store the value V14, so key K14 stays NIL. It replies refused to the writer.",
+        "Replica N3 fails to store the value V14, so key K14 stays NIL. It sends a refusal to the writer.",
         "Replica N4 updates key K14 from NIL to V14. It sends an ack to the writer.",
         "The writer learns that replica N1 stored the value. It has 1 of 2 acks for put(K14, V14) and keeps waiting.",
         "The writer learns that N3 refused the write. It keeps waiting, because 2 other replicas can still form a write quorum.",

@@ -145,7 +145,7 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
     )
     expect(offers[11].milestone?.id).toBe('abandonHints(N2, 1)')
     expect(narrate(offers[11])).toMatchInlineSnapshot(
-      `"Node N2 makes its last of 12 attempts to reach N3. It sends the stored value V14 to replica N3."`,
+      `"Node N2 makes the last of 12 attempts to reach N3. It sends the stored value V14 to replica N3."`,
     )
     const restarted = [...away, ...down('N2'), ...back('N2', 'N3')]
     const run = quorumResult(quorumScenario(restarted, { config: { ...SLOPPY, w: 3 } }))

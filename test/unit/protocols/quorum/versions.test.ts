@@ -136,7 +136,7 @@ describe('puts and gets with vector clocks', () => {
     const [put] = findSteps(scenario, { node: 'bob', line: 'put.send' })
     expect(put.after.operations[0].version.clock).toEqual({ bob: 1 })
     expect(narrate(put)).toMatchInlineSnapshot(
-      `"Client bob calls put(cart, pen) with clock [bob 1]. It sends the write to N1, N2 and N3 and waits for 2 acks."`,
+      `"Client bob calls put(cart, pen) with vector clock [bob 1]. It sends the write to N1, N2 and N3 and waits for 2 acks."`,
     )
     const [write] = findSteps(scenario, { node: 'N1', from: 'bob', line: 'write.store' })
     expect(write.after.copies.cart).toMatchObject({ value: 'pen', siblings: [{ value: 'book' }] })
