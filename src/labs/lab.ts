@@ -8,6 +8,7 @@ import type { LaneSource } from '../scene/spaceTime.ts'
 import type { Lens } from '../store/lens.ts'
 import type { PaneId } from '../store/paneId.ts'
 import type { Explaining } from '../ui/why/explaining.ts'
+import type { Lessons } from './lesson.ts'
 
 /** A built-in scenario: a file in `public/scenarios`. */
 export interface BuiltIn {
@@ -122,6 +123,7 @@ export interface LabViews extends Explaining, LaneSource {
     /** The parameters that are otherwise set in the rail. */
     readonly Sliders?: ComponentType
   }
+  readonly lessons?: Lessons
   /** What the lab asks of who predicts, before the questions that every trace answers. */
   readonly loadQuestions?: () => Promise<{ askers: readonly Asker[] }>
   /** What violates a property, as a clause: for a lab whose figure does not show it. It stands under the sentence. */

@@ -1,7 +1,8 @@
-import { type FormEvent, Fragment, type ReactNode, useId, useRef, useState } from 'react'
+import { type FormEvent, Fragment, type ReactNode, use, useId, useRef, useState } from 'react'
 import { useNotices } from '../store/notices.ts'
 import styles from './ActionForm.module.css'
 import { Button } from './Button.tsx'
+import { CloseMoreActions } from './MoreActions.tsx'
 import { Popup } from './Popup.tsx'
 
 /** A field of an action's form. Values are text; the caller makes numbers of them. */
@@ -50,6 +51,7 @@ export function ActionForm({
   onSubmit(values: Readonly<Record<string, string>>): boolean
 }) {
   const id = useId()
+  const closeMenu = use(CloseMoreActions)
   const initial = submitLabel(Object.fromEntries(fields.map((field) => [field.name, field.initial])))
   const [words, setWords] = useState(initial)
   const [refusal, setRefusal] = useState<readonly string[]>([])
@@ -73,9 +75,13 @@ export function ActionForm({
     })
     setQuestion(next)
     if (next !== undefined) return
-    if (onSubmit(values)) change(false)
-    // Why it was refused is said in the form, beside the values that it is about.
-    else setRefusal(useNotices.getState().takeRefusal()?.lines ?? [])
+    if (onSubmit(values)) {
+      change(false)
+      closeMenu?.()
+    } else {
+      // Why it was refused is said in the form, beside the values that it is about.
+      setRefusal(useNotices.getState().takeRefusal()?.lines ?? [])
+    }
   }
   const answer = (form: HTMLFormElement | null, field: string, value: string) => {
     const input = form?.elements.namedItem(field)
@@ -110,6 +116,8 @@ export function ActionForm({
           {label}
         </Button>
       }
+      side={closeMenu ? 'right' : 'top'}
+      align={closeMenu ? 'end' : 'start'}
       open={open}
       onOpenChange={change}
       onCloseAutoFocus={(event) => {

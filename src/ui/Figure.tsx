@@ -20,7 +20,7 @@ import styles from './Figure.module.css'
 import { Hands } from './hands/Hands.tsx'
 import type { HoldOf } from './hands/hold.ts'
 import { InLayer } from './inLayer.ts'
-import { type Layer, LayerSwitches } from './LayerSwitches.tsx'
+import { type Layer, ViewMenu } from './LayerSwitches.tsx'
 import { type MenuItem, PointMenu } from './Menu.tsx'
 import { type DrawnMessage, MessageLayer } from './MessageLayer.tsx'
 import { MessageMenu } from './MessageMenu.tsx'
@@ -57,7 +57,6 @@ export function Figure({
   twin,
   empty,
   layers,
-  layersInRow = false,
   actions,
   actionsStay = false,
   figureClass = '',
@@ -86,10 +85,8 @@ export function Figure({
   twin: ReactNode
   /** What to say when there is nothing to draw. */
   empty?: string | undefined
-  /** Switches of what is drawn; the figure shows them where it has room. */
+  /** The entries of the View menu. */
   layers: readonly Layer[]
-  /** The drawing has the room above the actions: the switches stand in line with them. */
-  layersInRow?: boolean
   /** The actions under the drawing. */
   actions: ReactNode
   /** On a phone, too, they stand there, in a row that scrolls; the drawing leaves them the room. */
@@ -197,7 +194,7 @@ export function Figure({
           <div className={`${styles.actions} ${actionsStay ? styles.stay : ''}`} data-control>
             {actions}
           </div>
-          <LayerSwitches layers={layers} inRow={layersInRow} />
+          <ViewMenu layers={layers} />
         </>
       )}
       {menu && 'node' in menu && (

@@ -1,3 +1,4 @@
+import { ChevronDown } from 'lucide-react'
 import { useView } from '../store/view.ts'
 import { Button } from './Button.tsx'
 import styles from './LayerSwitches.module.css'
@@ -11,19 +12,27 @@ export interface Layer {
   readonly on: boolean
 }
 
-/** Switches of what a figure shows, beside it. */
-export function LayerSwitches({ layers, inRow }: { layers: readonly Layer[]; inRow: boolean }) {
-  return (
-    <div className={`${styles.beside} ${inRow ? styles.inRow : ''}`}>
-      <Switches layers={layers} />
-    </div>
-  )
+/** The View menu in the corner of a figure. */
+export function ViewMenu({ layers }: { layers: readonly Layer[] }) {
+  return <Menu layers={layers} className={styles.corner} />
 }
 
-/** The same switches behind a button, for a figure without room beside it. */
-export function LayerMenu({ layers, inRow = false }: { layers: readonly Layer[]; inRow?: boolean }) {
+/** The View menu among a lab's actions. It appears only on a phone, whose figure has no free corner. */
+export function LayerMenu({ layers }: { layers: readonly Layer[] }) {
+  return <Menu layers={layers} className={styles.amongActions} />
+}
+
+function Menu({ layers, className }: { layers: readonly Layer[]; className: string | undefined }) {
   return (
-    <Popup trigger={<Button className={`${styles.trigger} ${inRow ? styles.ofRow : ''}`}>Show</Button>}>
+    <Popup
+      trigger={
+        <Button weight="quiet" className={className} data-view-menu>
+          View
+          <ChevronDown size={15} aria-hidden="true" />
+        </Button>
+      }
+      align="end"
+    >
       <Switches layers={layers} />
     </Popup>
   )

@@ -9,7 +9,7 @@ interface Origin {
 
 /** What is there to be pressed, or to be heard. */
 const NO_PICTURE =
-  '[data-control], [data-asks-why], [role="note"][data-explains], .visually-hidden, fieldset, [role="status"], dialog'
+  '[data-control], [data-view-menu], [data-asks-why], [role="note"][data-explains], .visually-hidden, fieldset, [role="status"], dialog'
 
 /** Draws a part of the page as SVG: drawings as they are, canvases as pictures, boxes and words where they stand. */
 export function drawPage(element: Element, origin: Origin): SVGElement {

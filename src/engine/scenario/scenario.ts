@@ -36,6 +36,8 @@ export interface Expectation {
 export interface Beat {
   /** The id of a milestone, the name of an event such as `notify 50>58`, `start` or `end`. */
   readonly at: string
+  /** A few words for the timeline. */
+  readonly label?: string
   /** `*…*` marks what matters most, `[…]` draws a node. */
   readonly claim: string
   /** What makes the claim true. Where an edited run differs, the claim is not made. */

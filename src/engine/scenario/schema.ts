@@ -214,6 +214,7 @@ const beat = fields({
     'The position of the key step: the id of a milestone such as "adopt(58, 50)", the name of an event such as "notify 50>58", "start" or "end".',
     name,
   ),
+  label: v.optional(about('A short name for the key step, shown on the timeline.', text(40))),
   claim: about('The headline of the key step. *…* highlights a phrase, and […] draws a node.', text(200)),
   check: checks(
     'Conditions that the run must meet for the headline to be true. If a condition is not met, the headline is not shown.',

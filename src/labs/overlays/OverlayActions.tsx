@@ -28,7 +28,7 @@ export function OverlayActions({ picture: { frame, ids, rules, subject, quest } 
           </Button>
         </>
       )}
-      <LayerMenu layers={LAYERS[rules.overlay]} inRow />
+      <LayerMenu layers={LAYERS[rules.overlay]} />
     </div>
   )
 }

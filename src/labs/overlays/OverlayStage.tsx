@@ -98,7 +98,6 @@ function Stage({ picture }: { picture: Picture }) {
       zoom={zoom}
       twin={layers.table && <OverlayTables picture={picture} />}
       layers={LAYERS[overlay]}
-      layersInRow
       actions={<OverlayActions picture={picture} />}
     />
   )

@@ -115,7 +115,7 @@ export function RaftActions({ picture }: { picture: Picture }) {
       >
         Timers
       </Button>
-      <LayerMenu layers={LAYERS} inRow />
+      <LayerMenu layers={LAYERS} />
       {menuAt && (
         <PointMenu
           at={menuAt}

@@ -106,7 +106,6 @@ function Stage({ picture }: { picture: Picture }) {
       zoom={zoom}
       twin={table && <RaftTables picture={picture} />}
       layers={LAYERS}
-      layersInRow
       actions={<RaftActions picture={picture} />}
     />
   )

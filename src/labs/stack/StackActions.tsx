@@ -43,7 +43,7 @@ export function StackActions({ picture }: { picture: Picture }) {
         onSubmit={({ key }) => perform({ do: 'get', key })}
         {...opening('Read')}
       />
-      <LayerMenu layers={SWITCHES} inRow />
+      <LayerMenu layers={SWITCHES} />
     </div>
   )
 }

@@ -78,7 +78,6 @@ export function StackStage() {
       zoom={zoom * CAPSULE_ZOOM}
       twin={table && <StackTables picture={picture} />}
       layers={SWITCHES}
-      layersInRow
       actions={<StackActions picture={picture} />}
     >
       {!table && <Heads plan={plan} corner={corner} zoom={zoom} />}

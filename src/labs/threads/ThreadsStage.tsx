@@ -94,7 +94,6 @@ function Stage({ picture }: { picture: Picture }) {
       zoom={drawn?.zoom ?? 1}
       twin={layers.table && <ThreadsTables survey={survey} />}
       layers={switches}
-      layersInRow
       actionsStay
       actions={
         <div className={styles.bar} role="group" aria-label="Choose the next thread">
@@ -119,7 +118,7 @@ function Stage({ picture }: { picture: Picture }) {
               Random
             </Button>
           )}
-          <LayerMenu layers={switches} inRow />
+          <LayerMenu layers={switches} />
         </div>
       }
     >

@@ -48,7 +48,7 @@ export function TiersActions({ config }: { config: TiersConfig }) {
           onSubmit={(values) => perform({ do: verb, ...values })}
         />
       ))}
-      <LayerMenu layers={LAYERS} inRow />
+      <LayerMenu layers={LAYERS} />
     </div>
   )
 }

@@ -108,7 +108,6 @@ function Stage({ scenario, config, frame }: Cloud) {
       zoom={zoom}
       twin={layers.table && <TiersTables picture={picture} />}
       layers={LAYERS}
-      layersInRow
       actions={<TiersActions config={config} />}
     />
   )

@@ -42,6 +42,7 @@ export const common = {
   errorNotices: (scope: Scope) => scope.locator('article[data-kind="error"]'),
   infoNotices: (scope: Scope) => scope.locator('article[data-kind="info"]'),
   aboutRunItem: menuItem('About this run'),
+  moreActions: button('More actions'),
   moreMenu: button('More'),
   settings: button('Settings'),
   homeLink: byRole('link', /Clusterscope/),

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { common } from '../locators/common.ts'
+import { setViewOption } from './stageMenus.ts'
 
 /** A node's pointers as the page shows them; `null` is nil. */
 export interface Pointers {
@@ -9,7 +10,7 @@ export interface Pointers {
 
 /** Switches between the table view and the figure. */
 export async function asTable(page: Page, on = true) {
-  await common.tableViewToggle(page).setChecked(on)
+  await setViewOption(page, common.tableViewToggle(page), on)
 }
 
 /** A node's current pointers in the table view of Chord. */

@@ -46,7 +46,7 @@ export function HdfsActions({
     initial: files[0] ?? '',
   } as const
   const canRebalance = objections({ do: 'rebalance' }, world).length === 0
-  if (use(InLayer)) return <LayerMenu layers={LAYERS} inRow />
+  if (use(InLayer)) return <LayerMenu layers={LAYERS} />
   return (
     <div className={styles.bar}>
       <ActionForm
@@ -116,7 +116,7 @@ export function HdfsActions({
           />
         </span>
       )}
-      <LayerMenu layers={LAYERS} inRow />
+      <LayerMenu layers={LAYERS} />
     </div>
   )
 }

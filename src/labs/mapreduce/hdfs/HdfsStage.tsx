@@ -71,7 +71,6 @@ export function HdfsStage({ opened }: { opened: Opened }) {
       zoom={zoom}
       twin={layers.table && <HdfsTable picture={picture} />}
       layers={LAYERS}
-      layersInRow
       actionsStay
       actions={<HdfsActions world={world} selected={chosen} />}
     />
