@@ -18,6 +18,8 @@ export interface BuiltIn {
   readonly group?: string
   /** Words that the palette finds it by besides those of its title, with spaces between them. */
   readonly keywords?: string
+  /** Opens in key steps even if the run is short. A run of more than 25 steps always does. */
+  readonly opensInKeySteps?: true
 }
 
 /** What the page of a lab is given. */
@@ -123,6 +125,8 @@ export interface LabViews extends Explaining, LaneSource {
     /** The parameters that are otherwise set in the rail. */
     readonly Sliders?: ComponentType
   }
+  /** The one or two parameters that the lesson invites users to change. They appear above the sidebar's tabs. */
+  readonly QuickSettings?: ComponentType
   readonly lessons?: Lessons
   /** What the lab asks of who predicts, before the questions that every trace answers. */
   readonly loadQuestions?: () => Promise<{ askers: readonly Asker[] }>
