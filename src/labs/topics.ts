@@ -1,0 +1,45 @@
+/** An entry of the Topics menu and the home page. Each lab is one topic, except that HDFS shares the MapReduce lab. */
+export interface Topic {
+  readonly id: string
+  readonly title: string
+  /** The id of its lab. */
+  readonly lab: string
+  /** The URL after `#` that opens its first lesson. */
+  readonly path: string
+  /** Whether the lectures cover it in depth. */
+  readonly isCore: boolean
+}
+
+const topic = (id: string, title: string, isCore = false, path = `/${id}`, lab = id): Topic => ({
+  id,
+  title,
+  lab,
+  path,
+  isCore,
+})
+
+/** In teaching order. */
+export const TOPICS: readonly Topic[] = [
+  topic('quorum', 'Quorums', true),
+  topic('chord', 'Chord', true),
+  topic('mesos', 'Mesos', true),
+  topic('mapreduce', 'MapReduce', true),
+  topic('hdfs', 'HDFS', true, '/mapreduce/mapreduce-hdfs-write', 'mapreduce'),
+  topic('overlays', 'Other DHTs', false, '/overlays/compare'),
+  topic('raft', 'Raft'),
+  topic('threads', 'Concurrency'),
+  topic('tiers', 'Cloud tiers'),
+  topic('stack', 'The whole stack'),
+]
+
+/** The scenarios and pages of the MapReduce lab that teach HDFS. */
+const HDFS_NAMES = /^mapreduce-(hdfs-|challenge-lost-block)|^scan$/
+
+/**
+ * The topic of a built-in scenario or page. Without a name, it is the lab's main topic.
+ * @returns undefined for an unknown lab.
+ */
+export function topicOf(lab: string, scenarioName = ''): Topic | undefined {
+  const id = lab === 'mapreduce' && HDFS_NAMES.test(scenarioName) ? 'hdfs' : lab
+  return TOPICS.find((candidate) => candidate.id === id && candidate.lab === lab)
+}
