@@ -236,7 +236,7 @@ const lecture1: Lecture = {
       slides: 'after slide 60',
       slideRange: [60],
       question: 'How can frameworks share CPU and memory fairly?',
-      place: at('mesos', 'mesos-drf'),
+      place: at('mesos', 'mesos-drf-contended'),
     },
     {
       rows: ['M8'],

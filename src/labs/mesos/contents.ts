@@ -2,6 +2,7 @@ import type { LabContents, PageEntry } from '../lab.ts'
 
 /** Runs with a goal, from easy to hard. */
 const CHALLENGES = 'Challenges'
+const SIMPLER = 'Without competition for resources'
 
 /** @param experiments the page of measurements, which labs share, with a few words for the picker. */
 export const contents = (experiments: (hint: string) => PageEntry): LabContents => ({
@@ -12,14 +13,9 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       keywords: 'allocation module two-level three agents slaves',
     },
     {
-      name: 'mesos-drf',
+      name: 'mesos-drf-contended',
       title: 'Dominant resource fairness (DRF)',
-      keywords: 'dominant shares 9 CPU 18 GB',
-    },
-    {
-      name: 'mesos-gpus',
-      title: 'DRF with GPUs and network bandwidth',
-      keywords: 'dominant resource fairness resources CPU memory',
+      keywords: 'dominant shares 9 CPU 18 GB strict priority',
     },
     {
       name: 'mesos-blue-file',
@@ -42,7 +38,19 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'Scaling to 200 agents and 600 tasks',
       keywords: 'scale many hundreds heat map squares',
     },
-    { name: 'mesos-answer-yourself', title: 'Answer the offers yourself' },
+    {
+      name: 'mesos-gpus',
+      title: 'DRF with GPUs and network bandwidth',
+      keywords: 'dominant resource fairness resources CPU memory',
+    },
+    {
+      name: 'mesos-place-tasks',
+      title: 'Answer the offers yourself',
+      keywords: 'drag place tasks manual scheduler goal',
+      opensInKeySteps: true,
+    },
+    { name: 'mesos-drf', title: 'DRF when all tasks fit', group: SIMPLER },
+    { name: 'mesos-answer-yourself', title: 'Answer an offer with two tasks', group: SIMPLER },
     {
       name: 'mesos-challenge-idle',
       title: 'Keep three agents idle',
