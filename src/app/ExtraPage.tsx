@@ -3,6 +3,7 @@ import type { Sentence } from '../engine/kernel/role.ts'
 import { claimHolds } from '../engine/run/claim.ts'
 import type { ListedLab, PageEntry, PageProps } from '../labs/lab.ts'
 import { claimSentence } from '../scene/beats.ts'
+import { isInLecture } from '../store/lecture.ts'
 import { useNotices } from '../store/notices.ts'
 import { usePlayer } from '../store/player.ts'
 import type { Page } from '../store/view.ts'
@@ -61,7 +62,8 @@ export function ExtraPage({ lab, page }: { lab: ListedLab; page: Extract<Page, {
 
 /** What the beat with these values claims, once that is found to be so; undefined where nobody goes by beats. */
 function useClaim(entry: PageEntry | undefined, rest: string): Sentence | undefined {
-  const byBeats = usePlayer((player) => player.pace === 'beats')
+  // The mode may be left over from a run, so it counts only in a lecture.
+  const byBeats = usePlayer((player) => player.pace === 'beats') && isInLecture()
   const [judged, setJudged] = useState<{ readonly rest: string; readonly claim: Sentence }>()
   useEffect(() => {
     let wanted = byBeats

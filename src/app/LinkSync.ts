@@ -5,7 +5,9 @@ import { formatLink, MAX_LINK } from '../store/link.ts'
 import { mendPath } from '../store/mendPath.ts'
 import { useNotices } from '../store/notices.ts'
 import type { Opened } from '../store/opened.ts'
+import { usePlayer } from '../store/player.ts'
 import { useSession } from '../store/session.ts'
+import { paceForLink } from '../store/steppingMode.ts'
 import { type Page, useView } from '../store/view.ts'
 import { askFor } from './asked.ts'
 import { listLab } from './labParts.ts'
@@ -70,6 +72,9 @@ export class LinkSync {
           useNotices.getState().leaveStep()
         }
         this.#follow(opened)
+      }),
+      usePlayer.subscribe(({ pace }, before) => {
+        if (pace !== before.pace && !this.#loading && useView.getState().page === undefined) this.#writeSoon()
       }),
       useView.subscribe(({ page, lens }, before) => {
         if (lens !== before.lens) this.#followZoom(lens?.id)
@@ -237,10 +242,16 @@ export class LinkSync {
       this.#shown = opened
       const isFirst = before === undefined && this.#written !== HOME
       this.#write(isFirst || this.#isStillEditing() ? 'replace' : 'push', opened)
-    } else if (opened.cursor !== before.cursor) {
+    } else {
       this.#shown = opened
-      this.#waiting ??= setTimeout(() => this.flush(), WRITE_EVERY_ms)
+      // The end of a recording can add key steps, which changes whether the link must name its mode.
+      const hasEnded = before.recordingOn && !opened.recordingOn && useView.getState().page === undefined
+      if (opened.cursor !== before.cursor || hasEnded) this.#writeSoon()
     }
+  }
+
+  #writeSoon(): void {
+    this.#waiting ??= setTimeout(() => this.flush(), WRITE_EVERY_ms)
   }
 
   /** Into a layer and out of it are entries of the history. */
@@ -273,7 +284,7 @@ export class LinkSync {
   }
 
   #pathOf(opened: Opened): string {
-    const path = formatLink(opened, this.#layer)
+    const path = formatLink(opened, this.#layer, paceForLink(opened))
     if (path !== undefined) return path
     if (this.#warned !== opened.scenario) {
       this.#warned = opened.scenario

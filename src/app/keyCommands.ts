@@ -9,6 +9,7 @@ import { pageSteps, type StepMove } from '../store/pageSteps.ts'
 import { usePlayer } from '../store/player.ts'
 import { LETTERS, useAsking } from '../store/predict/asking.ts'
 import { useSession } from '../store/session.ts'
+import { nextStop } from '../store/stops.ts'
 import { compareIn } from '../store/versus/side.ts'
 import { useView } from '../store/view.ts'
 import { closeWhy, isAskingWhy, toggleWhy } from '../store/why.ts'
@@ -47,6 +48,12 @@ const hasBeats = () => {
   const run = opened()
   return run !== undefined && beatsOf(run).length > 0
 }
+
+const canStepForward = () => {
+  const run = opened()
+  return run !== undefined && nextStop(run) > run.cursor
+}
+const canStepBack = () => isOpen() && !player().isAtStart()
 
 const canZoom = () => isOpen() && useCamera.getState().controls !== undefined
 
@@ -102,11 +109,7 @@ export const keyCommands: readonly Command[] = [
     repeats: true,
     ...inLecture(
       1,
-      stepping(
-        'forward',
-        () => player().forward(),
-        () => (opened()?.recording.stopAfter(cursor()) ?? 0) > cursor(),
-      ),
+      stepping('forward', () => player().forward(), canStepForward),
     ),
   },
   {
@@ -117,11 +120,7 @@ export const keyCommands: readonly Command[] = [
     repeats: true,
     ...inLecture(
       -1,
-      stepping(
-        'back',
-        () => player().back(),
-        () => cursor() > 0,
-      ),
+      stepping('back', () => player().back(), canStepBack),
     ),
   },
   // Before the other uses of their keys.
@@ -158,7 +157,7 @@ export const keyCommands: readonly Command[] = [
     keys: ['Shift+ArrowRight'],
     repeats: true,
     run: () => player().forwardOtherwise(),
-    enabled: () => hasBeats() && (opened()?.recording.stopAfter(cursor()) ?? 0) > cursor(),
+    enabled: () => hasBeats() && canStepForward(),
   },
   {
     id: 'back-otherwise',
@@ -227,11 +226,7 @@ export const keyCommands: readonly Command[] = [
     title: 'Go to the start',
     group: 'steps',
     keys: ['Home'],
-    ...stepping(
-      'toStart',
-      () => seek(0),
-      () => cursor() > 0,
-    ),
+    ...stepping('toStart', () => player().toStart(), canStepBack),
   },
   {
     id: 'end',

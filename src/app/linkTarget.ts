@@ -7,6 +7,7 @@ import type { Lens } from '../store/lens.ts'
 import { type Link, parseLink } from '../store/link.ts'
 import type { Source } from '../store/opened.ts'
 import { attachFiles } from '../store/scenarioFiles.ts'
+import { alwaysInKeySteps } from '../store/steppingMode.ts'
 import { listLab, loadLabViews } from './labParts.ts'
 
 /** What a link names, loaded. */
@@ -14,6 +15,8 @@ export interface Target {
   readonly link: Link
   readonly scenario: Scenario
   readonly source: Source
+  /** False if the link names only a lab or a scenario. It then opens at the start of the lesson. */
+  readonly hasStep: boolean
   readonly lens?: Lens
 }
 
@@ -66,17 +69,19 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<Target | Wro
     const titles = labs.map(({ id, title }) => `${title} (${id})`)
     return { title: `There is no lab named “${link.lab}”`, lines: [`Available labs: ${titles.join(', ')}.`] }
   }
+  for (const { name, opensInKeySteps } of lab.scenarios) if (opensInKeySteps) alwaysInKeySteps.add(name)
+  const hasStep = Boolean(path.split('/')[3])
   if (link.scenario.kind === 'own') {
     const own = await attachFiles(await withBeats(link.scenario.scenario))
     if (!own.ok) return { title: 'Could not open the scenario in this link', lines: own.lines }
-    return { link, scenario: own.scenario, source: { builtIn: undefined } }
+    return { link, hasStep, scenario: own.scenario, source: { builtIn: undefined } }
   }
   const name = link.scenario.kind === 'first' ? lab.first : link.scenario.name
   const file = lab.scenarios.find((one) => one.name === name)
   if (file === undefined) return unknownScenario(lab, name)
   const loaded = await loadBuiltIn(file.name)
   if (!loaded.ok) return { title: `Could not load “${file.title}”`, lines: loaded.lines, canRetry: true }
-  return { link, scenario: loaded.scenario, source: { builtIn: file.name } }
+  return { link, hasStep, scenario: loaded.scenario, source: { builtIn: file.name } }
 }
 
 /** An edited run of a link has the beats of its original. */

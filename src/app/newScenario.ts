@@ -1,6 +1,7 @@
 import type { LabContents } from '../labs/lab.ts'
 import { loadBuiltIn } from '../store/builtIn.ts'
 import { useNotices } from '../store/notices.ts'
+import { usePlayer } from '../store/player.ts'
 import { useSession } from '../store/session.ts'
 import { askFor } from './asked.ts'
 import { openScenario } from './openScenario.ts'
@@ -10,11 +11,14 @@ export function newScenario({ blank }: LabContents): Promise<void> {
   return askFor(async (isWanted) => {
     const loaded = await loadBuiltIn(blank)
     if (!isWanted()) return
-    if (loaded.ok) await openScenario(loaded.scenario, { builtIn: undefined })
-    else
+    if (!loaded.ok) {
       useNotices
         .getState()
         .show({ kind: 'error', title: 'Could not create a new scenario', lines: loaded.lines })
+      return
+    }
+    usePlayer.getState().setPace('events')
+    await openScenario(loaded.scenario, { builtIn: undefined })
   })
 }
 

@@ -1,5 +1,6 @@
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { useNotices } from '../store/notices.ts'
+import { openLesson } from '../store/steppingMode.ts'
 import { openScenario } from './openScenario.ts'
 
 /** Opens the scenario of a file, after migrating the actions of an earlier release. Returns whether it was opened. */
@@ -7,6 +8,7 @@ export async function openStoredScenario(written: Scenario, isWanted: () => bool
   // If the migration cannot be loaded, the file still opens, and its skipped actions are reported.
   const { scenario = written, lines = [] } = (await migrate(written).catch(() => undefined)) ?? {}
   if (!isWanted() || (await openScenario(scenario, { builtIn: undefined })) === undefined) return false
+  void openLesson()
   if (lines.length > 0 && isWanted()) {
     const title = 'This file was converted from an earlier version of Clusterscope'
     useNotices.getState().show({ kind: 'info', ofPlace: true, title, lines })

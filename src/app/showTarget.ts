@@ -1,11 +1,13 @@
 import type { Recording } from '../engine/record/recording.ts'
 import { stepWithMark } from '../store/eventMark.ts'
 import { goInside } from '../store/inside.ts'
+import { isInLecture } from '../store/lecture.ts'
 import { placeOf, withNames } from '../store/linkedPlace.ts'
 import { useNotices } from '../store/notices.ts'
 import type { Snapshot } from '../store/opened.ts'
 import { usePlayer } from '../store/player.ts'
 import { useSession } from '../store/session.ts'
+import { applyLinkedPace, goToLessonStart, openLesson } from '../store/steppingMode.ts'
 import { useView } from '../store/view.ts'
 import { arrive } from './asked.ts'
 import type { Target, Wrong } from './linkTarget.ts'
@@ -64,9 +66,17 @@ export async function showTarget(
   if (now?.recording !== recording) return { hasMoved: false }
   if (found !== undefined && found !== cursor && now.cursor === reached)
     change(() => useSession.getState().goTo(found))
+  await setMode(target)
   if (found === undefined || hasStrays) sayThatRunHasChanged(found === undefined ? cursor : undefined)
   else if (found > recording.length) sayThatStepIsMissing(found)
   return { hasMoved: link.isOld && found !== undefined && found !== link.cursor }
+}
+
+async function setMode({ link, hasStep }: Target): Promise<void> {
+  if (hasStep) return applyLinkedPace(link.pace)
+  // A presenter who steps through key steps keeps that mode in a short run, and a lecture keeps either mode.
+  const isPresentingKeySteps = useView.getState().presenting && usePlayer.getState().pace === 'beats'
+  return isInLecture() || isPresentingKeySteps ? goToLessonStart() : openLesson()
 }
 
 /**

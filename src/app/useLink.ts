@@ -4,6 +4,7 @@ import { formatLink } from '../store/link.ts'
 import { useNotices } from '../store/notices.ts'
 import type { Opened } from '../store/opened.ts'
 import { useSession } from '../store/session.ts'
+import { paceForLink } from '../store/steppingMode.ts'
 import { type Page, useView } from '../store/view.ts'
 import { LinkSync } from './LinkSync.ts'
 
@@ -44,7 +45,7 @@ export function keepInAddress(lab: string, id: string, rest: string): void {
 export function currentLink(): string | undefined {
   const { page, lens } = useView.getState()
   const { opened } = useSession.getState()
-  const path = page === undefined ? opened && formatLink(opened, lens?.id) : pathOf(page)
+  const path = page === undefined ? opened && formatLink(opened, lens?.id, paceForLink(opened)) : pathOf(page)
   return path === undefined ? undefined : linkTo(path)
 }
 

@@ -8,6 +8,8 @@ import type { Beat } from '../engine/scenario/scenario.ts'
 export interface PlacedBeat {
   readonly step: number
   readonly beat: Beat
+  /** Chosen from the run rather than written in its file. Its claim is the narration of the step. */
+  readonly isDerived?: boolean
 }
 
 /**

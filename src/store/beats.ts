@@ -1,35 +1,101 @@
 import type { Sentence } from '../engine/kernel/role.ts'
+import { narratePlainly } from '../engine/record/narrate.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import { claimHolds, factsOf } from '../engine/run/claim.ts'
 import { claimSentence, type PlacedBeat, placeBeats } from '../scene/beats.ts'
+import { deriveKeySteps, effectSteps } from '../scene/derivedKeySteps.ts'
+import { builtInNamed } from './builtIn.ts'
+import { isEmbedded } from './embedded.ts'
 import type { Opened } from './opened.ts'
 
-interface Placed {
+/** A run with more steps than this opens in key steps. */
+export const MAX_SHORT_RUN = 25
+const MIN_KEY_STEPS = 6
+const DEFAULT_KEY_STEPS = 8
+
+interface CacheEntry {
   readonly length: number
   readonly recordingOn: boolean
   readonly beats: readonly PlacedBeat[]
 }
 
-/** A recording grows: its beats are looked for again when it has. */
-const placed = new WeakMap<Recording<unknown>, Placed>()
+/** A recording grows, so an entry is valid for one length only. */
+const cache = new WeakMap<Recording<unknown>, CacheEntry>()
 
 const NONE: readonly PlacedBeat[] = []
 
-/** The beats of the run on screen, as far as it is recorded. */
-export function beatsOf({ scenario, recording, length, recordingOn }: Opened): readonly PlacedBeat[] {
-  if (scenario.beats === undefined) return NONE
-  const known = placed.get(recording)
+const canDerive = ({ scenario }: Opened) => !isEmbedded && scenario.goal === undefined
+
+/** Whether the run has key steps, or will have them once it is recorded. */
+export function hasKeySteps(opened: Opened): boolean {
+  return Boolean(opened.scenario.beats?.length) || (canDerive(opened) && opened.length > MAX_SHORT_RUN)
+}
+
+/** The key steps of a run, as far as it is recorded: those of its file, or derived ones for the user's own input. */
+export function beatsOf(opened: Opened): readonly PlacedBeat[] {
+  if (!hasKeySteps(opened)) return NONE
+  const { scenario, recording, length, recordingOn } = opened
+  const known = cache.get(recording)
   if (known?.length === length && known.recordingOn === recordingOn) return known.beats
-  const beats = placeBeats(recording, scenario.beats, !recordingOn)
-  placed.set(recording, { length, recordingOn, beats })
+  const written = placeBeats(recording, scenario.beats ?? [], !recordingOn)
+  const beats = canDerive(opened) && !isWrittenForRun(opened) ? adapt(opened, written) : written
+  cache.set(recording, { length, recordingOn, beats })
   return beats
 }
 
-/** What the beat at this step claims; undefined where there is none, or where it is not so. */
+/** False for a branch, for an edited built-in scenario, and for a file without key steps. */
+function isWrittenForRun({ scenario: { beats, basedOn }, branch }: Opened): boolean {
+  if (branch !== 0 || !beats?.length) return false
+  return JSON.stringify(beats) !== JSON.stringify(builtInNamed(basedOn)?.beats)
+}
+
+/** Keeps the written key steps that are still true, and adds the user's actions and the run's milestones. */
+function adapt(opened: Opened, written: readonly PlacedBeat[]): readonly PlacedBeat[] {
+  const { scenario, protocol, recording, recordingOn, length } = opened
+  const actions = userActionSteps(opened)
+  // Key steps after an action depend on the rest of the run.
+  if (recordingOn) return written.filter(({ step }) => actions.every((action) => step < action))
+  const kept = written.filter(({ step, beat }) => claimHolds(beat, factsOf(protocol, recording.frame(step))))
+  const start =
+    written.find(({ beat }) => beat === scenario.beats?.[0])?.step ??
+    recording.milestones.find(({ kind }) => kind === protocol.lessonStartsAt)?.step ??
+    0
+  const minimum = length > MAX_SHORT_RUN ? MIN_KEY_STEPS : 0
+  const steps = deriveKeySteps(recording, {
+    required: [
+      start,
+      ...kept.map(({ step }) => step),
+      ...actions.flatMap((at) => effectSteps(recording, at)),
+    ],
+    preferred: written.map(({ step }) => step),
+    target: Math.max(minimum, scenario.beats?.length || DEFAULT_KEY_STEPS),
+    minimum,
+  })
+  return steps.map((step) => {
+    const event = recording.step(step)
+    const claim = event === undefined ? scenario.title : narratePlainly(event, protocol)
+    const derived = { step, beat: { at: '', claim, check: [] }, isDerived: true }
+    return kept.find((one) => one.step === step) ?? derived
+  })
+}
+
+/** The steps of the user's first and latest action in a branch, or of the last action of the user's own scenario. */
+function userActionSteps({ tree, branch, source, scenario, recording }: Opened): number[] {
+  const { origin } = tree.branch(branch)
+  if (origin !== undefined) {
+    return [origin.action, ...(origin.later?.slice(-1) ?? [])].map(({ at_step = 0 }) => at_step + 1)
+  }
+  const scripted = builtInNamed(source.builtIn ?? scenario.basedOn)?.actions.length ?? 1
+  if (scenario.actions.length <= scripted) return []
+  return [recording.steps.findLastIndex(({ kind }) => !['message', 'lost', 'timer'].includes(kind)) + 1]
+}
+
+/** The headline of the key step on screen. Undefined if there is none, or if its claim is false or derived. */
 export function claimAt(opened: Opened): Sentence | undefined {
   const { cursor, frame, protocol, recording } = opened
   const found = beatsOf(opened).find(({ step }) => step === cursor)
-  if (found === undefined || !claimHolds(found.beat, factsOf(protocol, frame))) return undefined
+  if (found === undefined || found.isDerived) return undefined
+  if (!claimHolds(found.beat, factsOf(protocol, frame))) return undefined
   // It may name a node that is still to come.
   return claimSentence(found.beat.claim, recording.addressesAt(recording.length))
 }

@@ -1,11 +1,13 @@
 import { type Fault, faultSentences } from '../engine/scenario/fault.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
+import { hasKeySteps } from './beats.ts'
 import { edit } from './byHand.ts'
 import { allowedWords } from './challenge/allowed.ts'
 import { useNotices } from './notices.ts'
 import type { Opened, Snapshot } from './opened.ts'
 import { usePlayer } from './player.ts'
 import { sayWhatIsLeftOut, useSession } from './session.ts'
+import { goToLessonStart } from './steppingMode.ts'
 
 /** A run beside the session, and who gets what an edit makes of it. */
 interface Borrower {
@@ -41,7 +43,8 @@ function editBorrowed(
 /**
  * Changes a parameter and runs the scenario again; says what is wrong when the value is not possible.
  *
- * @param cursor the step to go to; without it the step number stays where it exists.
+ * @param cursor the step to go to; without it the step number stays where it exists. In Key steps mode the edited run
+ *   starts at its first key step instead.
  */
 export function editScenario(what: string, change: (scenario: Scenario) => Scenario, cursor?: number): void {
   const opened = editedRun()
@@ -56,7 +59,12 @@ export function editScenario(what: string, change: (scenario: Scenario) => Scena
   if (borrower === undefined) usePlayer.getState().seek(opened?.cursor ?? 0)
   const builtIn = opened?.source.builtIn
   const edited = (old: Scenario) => asEdited(old, change(old), builtIn)
-  const faults = borrower ? editBorrowed(borrower, edited) : useSession.getState().edit(edited, cursor, what)
+  const restarts =
+    !borrower && !cursor && usePlayer.getState().pace === 'beats' && opened && hasKeySteps(opened)
+  const faults = borrower
+    ? editBorrowed(borrower, edited)
+    : useSession.getState().edit(edited, restarts ? 0 : cursor, what)
+  if (restarts && faults.length === 0) void goToLessonStart(opened)
   if (faults.length === 0) return
   useNotices.getState().show({
     kind: 'error',

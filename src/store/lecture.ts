@@ -63,6 +63,9 @@ export function isLastStop(): boolean {
   return shownStop() !== undefined && besideStop(1) === undefined
 }
 
+/** Whether the page shows a stop of the lecture that is being given. */
+export const isInLecture = (): boolean => shownStop() !== undefined
+
 /** Who went elsewhere by hand is in no lecture there. */
 function shownStop(): LectureStop | undefined {
   const { stops, at } = useLecture.getState()

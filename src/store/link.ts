@@ -10,6 +10,7 @@ import { builtInNamed } from './builtIn.ts'
 import { isEventMark, markOf } from './eventMark.ts'
 import type { Source } from './opened.ts'
 import { pack, unpack } from './pack.ts'
+import type { Pace } from './stops.ts'
 
 /** The longest link that is written or read, in characters. */
 export const MAX_LINK = 200_000
@@ -20,13 +21,16 @@ const MAX_PACKED = 2_000_000
 /** The version of what links carry packed. In the first one, steps are named by number alone. */
 const VERSION = 2
 
+/** The last part of a link that names its stepping mode. */
+const PACE_WORDS = { beats: 'key-steps', events: 'all-messages' } as const satisfies Record<Pace, string>
+
 /** Which scenario a link opens: the lab's first, a built-in file by its name, or one that it carries. */
 export type LinkedScenario =
   | { readonly kind: 'first' }
   | { readonly kind: 'builtIn'; readonly name: string }
   | { readonly kind: 'own'; readonly scenario: Scenario }
 
-/** A place that a link names: `/LAB/SCENARIO/STEP[/EVENT]` or `/LAB/SCENARIO/STEP/BRANCHES`, which hold the event. `/in-LAYER` may follow. */
+/** A place that a link names: `/LAB/SCENARIO/STEP[/EVENT]` or `/LAB/SCENARIO/STEP/BRANCHES`, which hold the event. `/in-LAYER` and a stepping mode may follow. */
 export interface Link {
   /** Undefined for the empty link. */
   readonly lab: string | undefined
@@ -40,6 +44,8 @@ export interface Link {
   readonly isOld: boolean
   /** The layer that is zoomed into. */
   readonly layer?: string
+  /** The stepping mode, if the link names one. */
+  readonly pace?: Pace
 }
 
 /** Why a link cannot be opened, in words for a notice. */
@@ -65,7 +71,7 @@ export interface Linkable {
 }
 
 /** The path of a place; undefined when its scenario or its branches are too large for a link. */
-export function formatLink(place: Linkable, layer?: string): string | undefined {
+export function formatLink(place: Linkable, layer?: string, pace?: Pace): string | undefined {
   const { source, scenario, tree, branch, cursor, recording } = place
   const name = source.builtIn ?? packedScenario(scenario)
   if (name === undefined) return undefined
@@ -73,7 +79,8 @@ export function formatLink(place: Linkable, layer?: string): string | undefined 
   if (!checkIsBounded(scenario, origins)) return undefined
   const event = recording && markOf(recording, cursor)
   const rest = origins.length === 0 ? event : pack({ v: VERSION, branches: origins, current: branch, event })
-  const path = `/${scenario.lab}/${name}/${cursor}${rest === undefined ? '' : `/${rest}`}${layer === undefined ? '' : `/in-${layer}`}`
+  const parts = [scenario.lab, name, cursor, rest, layer && `in-${layer}`, pace && PACE_WORDS[pace]]
+  const path = `/${parts.filter((part) => part !== undefined).join('/')}`
   return path.length <= MAX_LINK ? path : undefined
 }
 
@@ -91,9 +98,12 @@ export function parseLink(path: string): LinkResult {
     )
   }
   try {
-    const [, run = path, layer] = /^((?:\/[^/]*){3,4})\/in-([a-z]{1,20})$/.exec(path) ?? []
+    const [, place = path, mode] = /^((?:\/[^/]*){3,5})\/(key-steps|all-messages)$/.exec(path) ?? []
+    const [, run = place, layer] = /^((?:\/[^/]*){3,4})\/in-([a-z]{1,20})$/.exec(place) ?? []
     const found = read(run)
-    return found.ok && layer !== undefined ? { ok: true, link: { ...found.link, layer } } : found
+    if (!found.ok) return found
+    const pace = mode === PACE_WORDS.beats ? 'beats' : 'events'
+    return { ok: true, link: { ...found.link, ...(layer && { layer }), ...(mode && { pace }) } }
   } catch (error) {
     if (error instanceof Refusal) return { ok: false, problem: error.problem }
     return refuse('invalid')

@@ -1,11 +1,13 @@
 import { create } from 'zustand'
 import { shownChanges } from '../scene/focus.ts'
 import { arrivingMessage } from '../scene/messages.ts'
-import { beatsOf } from './beats.ts'
+import { beatsOf, hasKeySteps } from './beats.ts'
+import { isEmbedded } from './embedded.ts'
 import { shownRun } from './inside.ts'
 import { currentMotion, endMotion, runPhase } from './motion.ts'
 import type { Opened } from './opened.ts'
 import { useSession } from './session.ts'
+import { firstStop, keyStops, nextStop, type Pace } from './stops.ts'
 import { useView } from './view.ts'
 
 /** Lengths of one step at speed 1, in milliseconds: a message lands, its node changes, what was sent sets out. */
@@ -14,18 +16,19 @@ const CHANGING_ms = 400
 const SETTING_OUT_ms = 350
 /** A pause on each step while playing, so that it can be read. */
 const READING_ms = 700
+/** The same pause on a key step, whose headline is longer. */
+const KEY_STEP_READING_ms = 4000
 export const SPEEDS = [0.5, 1, 2, 4] as const
 /** What lies between two beats is played in this time, and in so many moves at most. */
 const BETWEEN_BEATS_ms = 1500
 const MOVES_BETWEEN_BEATS = 12
 
-/** How far one press goes: to the next event with news, or to the next beat where the scenario has beats. */
-export type Pace = 'events' | 'beats'
-
 interface Player {
   readonly playing: boolean
   readonly speed: number
   readonly pace: Pace
+  /** The key step that the current motion leads to. */
+  readonly heading: number | undefined
   play: () => void
   pause: () => void
   toggle: () => void
@@ -42,6 +45,10 @@ interface Player {
   beatsAreOver: () => boolean
   /** Whether a run is recorded still, and has come no further than what is shown. */
   isAhead: () => boolean
+  /** Whether there is no earlier step to go back to in the current mode. */
+  isAtStart: () => boolean
+  /** To the first key step in Key steps mode, otherwise to step 0. */
+  toStart: () => void
   /** To a step, without motion. */
   seek: (cursor: number) => void
 }
@@ -50,14 +57,11 @@ const reducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').match
 /** A window that is covered draws no motion, and would wait; another one may lead it. */
 const isStill = () => reducedMotion() || document.hidden
 
-/** The beat that a motion leads to; undefined where it is one step. */
-let heading: number | undefined
-
 let waiting: ReturnType<typeof setTimeout> | undefined
 
 function stopMotion(): void {
   clearTimeout(waiting)
-  heading = undefined
+  if (usePlayer.getState().heading !== undefined) usePlayer.setState({ heading: undefined })
   endMotion()
 }
 
@@ -75,7 +79,15 @@ function stopsOnWay({ recording, cursor }: Opened, beat: number): number[] {
 export const usePlayer = create<Player>()((set, get) => {
   const cursor = () => shownRun()?.cursor ?? 0
   /** Whether nothing comes that is worth a stop. */
-  const atEnd = () => (shownRun()?.recording.stopAfter(cursor()) ?? 0) <= cursor()
+  const atEnd = () => {
+    const opened = shownRun()
+    return opened === undefined || nextStop(opened) <= opened.cursor
+  }
+
+  function start(): number {
+    const opened = shownRun()
+    return opened === undefined ? 0 : firstStop(opened, get().pace)
+  }
 
   function commit(next: number): void {
     useSession.getState().goTo(next)
@@ -88,7 +100,7 @@ export const usePlayer = create<Player>()((set, get) => {
       set({ playing: false })
       return
     }
-    const next = opened.recording.stopAfter(opened.cursor)
+    const next = nextStop(opened)
     if (get().playing ? reducedMotion() : isStill()) {
       commit(next)
       return rest()
@@ -115,14 +127,20 @@ export const usePlayer = create<Player>()((set, get) => {
 
   /** Plays what lies between here and a beat, quickly. */
   function travel(opened: Opened, beat: number): void {
-    if (isStill()) return commit(beat)
+    if (isStill()) {
+      commit(beat)
+      return rest()
+    }
     const stops = stopsOnWay(opened, beat)
     const each_ms = BETWEEN_BEATS_ms / stops.length
-    heading = beat
+    set({ heading: beat })
     const go = () => {
       const now = shownRun()
       const next = stops.shift()
-      if (now === undefined || next === undefined) return stopMotion()
+      if (now === undefined || next === undefined) {
+        stopMotion()
+        return rest()
+      }
       const begun = performance.now()
       move(now, next, ((LANDING_ms + CHANGING_ms + SETTING_OUT_ms) / each_ms) * get().speed, () => {
         endMotion()
@@ -140,7 +158,7 @@ export const usePlayer = create<Player>()((set, get) => {
   function beatFrom(side: -1 | 1, pace: Pace): number | undefined {
     const opened = shownRun()
     if (opened === undefined || pace === 'events') return undefined
-    const steps = beatsOf(opened).map(({ step }) => step)
+    const steps = keyStops(opened)
     return side > 0
       ? steps.find((step) => step > opened.cursor)
       : steps.findLast((step) => step < opened.cursor)
@@ -150,7 +168,19 @@ export const usePlayer = create<Player>()((set, get) => {
     endMotion()
     if (!get().playing) return
     if (atEnd()) set({ playing: false })
-    else waiting = setTimeout(animateStep, READING_ms / get().speed)
+    else {
+      const reading_ms = nextKeyStepToPlay() === undefined ? READING_ms : KEY_STEP_READING_ms
+      waiting = setTimeout(playOn, reading_ms / get().speed)
+    }
+  }
+
+  const nextKeyStepToPlay = () => (isEmbedded ? undefined : beatFrom(1, get().pace))
+
+  function playOn(): void {
+    const opened = shownRun()
+    const beat = nextKeyStepToPlay()
+    if (opened === undefined || beat === undefined) animateStep()
+    else travel(opened, beat)
   }
 
   const otherPace = (): Pace => (get().pace === 'beats' ? 'events' : 'beats')
@@ -158,7 +188,7 @@ export const usePlayer = create<Player>()((set, get) => {
   /** What moves arrives at once. */
   function arrive(): void {
     const isLanding = currentMotion().phase === 'landing'
-    const beat = heading
+    const beat = get().heading
     stopMotion()
     if (beat !== undefined) commit(beat)
     else if (isLanding) commit(shownRun()?.recording.stopAfter(cursor()) ?? cursor())
@@ -186,21 +216,27 @@ export const usePlayer = create<Player>()((set, get) => {
   }
 
   function backBy(pace: Pace): void {
-    get().seek(beatFrom(-1, pace) ?? shownRun()?.recording.stopBefore(cursor()) ?? 0)
+    const opened = shownRun()
+    if (opened === undefined) return
+    const stop = Math.max(firstStop(opened, pace), opened.recording.stopBefore(opened.cursor))
+    get().seek(beatFrom(-1, pace) ?? stop)
   }
 
   return {
     playing: false,
     speed: 1,
     pace: 'events',
+    heading: undefined,
     play() {
       arrive()
-      if (atEnd()) commit(0)
+      const opened = shownRun()
+      if (opened !== undefined && atEnd()) commit(firstStop(opened, get().pace))
       set({ playing: true })
-      animateStep()
+      playOn()
     },
     pause() {
       set({ playing: false })
+      if (get().heading !== undefined) arrive()
       clearTimeout(waiting)
     },
     toggle() {
@@ -226,9 +262,11 @@ export const usePlayer = create<Player>()((set, get) => {
     isAhead() {
       const opened = shownRun()
       if (opened?.recordingOn !== true) return false
-      const goesByBeats = get().pace === 'beats' && opened.scenario.beats !== undefined
+      const goesByBeats = get().pace === 'beats' && hasKeySteps(opened)
       return goesByBeats ? beatFrom(1, 'beats') === undefined : atEnd()
     },
+    isAtStart: () => cursor() <= start(),
+    toStart: () => get().seek(start()),
     seek(wanted) {
       stopWaiting()
       stopMotion()

@@ -1,5 +1,5 @@
 import { documentOf, type Scenario } from '../../engine/scenario/scenario.ts'
-import type { Pace } from '../../store/player.ts'
+import type { Pace } from '../../store/stops.ts'
 
 /** What a page that stands alone has of its run. */
 export interface KeptRun {

@@ -2,7 +2,7 @@ import type { Sentence } from '../../engine/kernel/role.ts'
 import type { Beat } from '../../engine/scenario/scenario.ts'
 import { shortClaim } from '../../scene/beats.ts'
 import type { FollowedLecture } from '../../store/lecture.ts'
-import type { Pace } from '../../store/player.ts'
+import type { Pace } from '../../store/stops.ts'
 
 /** What a speaker needs of a beat. */
 interface SpokenBeat {

@@ -81,7 +81,7 @@ function shownNow(): Shown {
 /** The path of the next beat of a run or a page, or of the next stop. */
 function pathAhead(run: Opened | undefined): string | undefined {
   const beat = run && beatsOf(run).find(({ step }) => step > run.cursor)
-  if (beat) return formatLink({ ...run, cursor: beat.step })
+  if (beat) return formatLink({ ...run, cursor: beat.step }, undefined, usePlayer.getState().pace)
   const stop = besideStop(1)
   return besidePageBeat(1)?.path ?? stop?.beats?.[0]?.path ?? stop?.path
 }

@@ -100,6 +100,8 @@ export interface Protocol<S, M, T, C> {
   ownFault?(end: World<S>): Stuck | undefined
   /** A message in the words of its capsule, such as `notify(50)`. */
   label(message: M): string
+  /** The kind of milestone that ends the setup of a run. Derived key steps start at its first occurrence. */
+  readonly lessonStartsAt?: string
   /** An event in a few words, where that a message arrives or a timer goes off says too little. */
   eventWords?(event: StepEvent): string | undefined
   /** What is told of a node that crashes, where there is more to say than that: who notices, and when. */

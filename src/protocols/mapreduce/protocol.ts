@@ -52,6 +52,7 @@ type AnyRole = Role<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceC
  */
 export const mapreduce: MapReduceProtocol = {
   lab: 'mapreduce',
+  lessonStartsAt: 'inputWritten',
   format: mapReduceFormat,
   suite: mapReduceProperties,
   fieldLabels,

@@ -58,6 +58,7 @@ function nodeOf(scenario: Scenario): MesosRole {
 /** Mesos as the engine runs it. */
 export const mesos: MesosProtocol = {
   lab: 'mesos',
+  lessonStartsAt: 'offer',
   format: mesosFormat,
   suite: mesosProperties,
   monitors,

@@ -26,6 +26,7 @@ import { stackProperties } from './properties.ts'
 /** MapReduce over HDFS, Mesos, Chord and quorums in one kernel, on the same machines. */
 export const stack: LabProtocol<unknown, Envelope, unknown, unknown> = {
   lab: 'stack',
+  lessonStartsAt: 'inputWritten',
   format: stackFormat,
   suite: stackProperties,
   hasMachines: true,

@@ -100,6 +100,7 @@ export const useCanBreak = create<CanBreak>()((set, get) => {
       const known = opened.tree.branches.find(({ origin }) => origin?.action === way.origin.action)
       if (known === undefined) grow({ parent: asked.branch, ...way.origin })
       else switchTo(known.id)
+      usePlayer.getState().setPace('events')
       usePlayer.getState().seek(way.steps[0]?.step ?? asked.step)
     },
 

@@ -15,7 +15,7 @@ export function BeatTrack({
     <div className={styles.track}>
       <ol>
         {claims.map((claim, i) => (
-          <li key={claim} data-tense={i < now ? 'past' : i === now ? 'now' : 'future'}>
+          <li key={i} data-tense={i < now ? 'past' : i === now ? 'now' : 'future'}>
             <button
               type="button"
               aria-label={`Go to key step ${i + 1}${i <= now ? `: ${plainClaim(claim)}` : ''}`}

@@ -6,7 +6,7 @@ import { usePlayer } from '../../store/player.ts'
 export function PaceButton({ opened, className }: { opened: Opened; className: string | undefined }) {
   const pace = usePlayer((player) => player.pace)
   const steps = beatsOf(opened).map(({ step }) => step)
-  if (!opened.scenario.beats?.length) return null
+  if (steps.length === 0) return null
   const passed = steps.filter((step) => step <= opened.cursor).length
   const other = pace === 'beats' ? 'events' : 'beats'
   const modes = { beats: 'Key steps', events: 'All messages' }

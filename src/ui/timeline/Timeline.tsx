@@ -1,5 +1,7 @@
 import type { LaneSource } from '../../scene/spaceTime.ts'
+import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
+import { nextStop } from '../../store/stops.ts'
 import { BranchPicker } from './BranchPicker.tsx'
 import { Count } from './Count.tsx'
 import { PaceButton } from './PaceButton.tsx'
@@ -18,6 +20,7 @@ import { UndoButton } from './UndoButton.tsx'
  */
 export function Timeline({ lab }: { lab: LaneSource }) {
   const opened = useSession((session) => session.opened)
+  const pace = usePlayer((player) => player.pace)
   if (opened === undefined) return <section className={styles.timeline} aria-label="Timeline" />
   return (
     <section
@@ -25,6 +28,7 @@ export function Timeline({ lab }: { lab: LaneSource }) {
       aria-label="Timeline"
       data-step={opened.cursor}
       data-steps={opened.length}
+      data-pace={pace}
       data-branch={opened.branch}
     >
       <div className={styles.left}>
@@ -38,7 +42,7 @@ export function Timeline({ lab }: { lab: LaneSource }) {
         <Transport
           atStart={opened.cursor === 0}
           atEnd={opened.cursor >= opened.length}
-          atLastStop={opened.recording.stopAfter(opened.cursor) <= opened.cursor}
+          atLastStop={nextStop(opened) <= opened.cursor}
         />
       </div>
       <Plot opened={opened} lab={lab} />

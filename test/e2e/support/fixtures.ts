@@ -78,13 +78,24 @@ export async function prefer(page: Page, preferences: Preferences) {
 /**
  * Opens a place in the app, such as `#/chord/chord-join-50/8`, and waits until it is drawn. A step's number is that of
  * today's run; in an address without the mark of its event it would be that of the first release. In a test that has
- * opened a place before, the page goes there without being loaded again.
+ * opened a place before, the page goes there without being loaded again. A run opens in All messages, at step 0 unless
+ * the place names a step.
  */
 export async function open(page: Page, place: string) {
+  const [, run, , step = '0'] = /^(#\/(\w+)\/\2-[\w-]+)(?:\/(\d+))?$/.exec(place) ?? []
+  await openAsUser(page, run === undefined ? place : `${run}/${step}/x/all-messages`)
+  if ((await page.locator('main [data-pace="beats"]').count()) === 0 || place.endsWith('/key-steps')) return
+  await page.keyboard.press('b')
+  if (place.split('/').length <= 3) await page.keyboard.press('Home')
+  await ready(page)
+}
+
+/** Opens a place in the mode that a user gets: a long run opens in key steps, at its first key step. */
+export async function openAsUser(page: Page, place: string) {
   const hash = place.replace(/^(#\/(\w+)\/\2-[\w-]*\/\d+)$/, '$1/x')
   await page.goto(`./${hash}`)
   // Once it is there, the page writes the event's own mark. Until then, what was open before is still shown.
-  const isRun = /^#\/(\w+)\/\1-[\w-]+(\/\d+\/x)?$/.test(hash)
+  const isRun = /^#\/(\w+)\/\1-[\w-]+(\/\d+\/x(\/all-messages)?)?$/.test(hash)
   if (isRun) await page.waitForFunction((asked) => location.hash !== asked, hash)
   // These take a moment to record, and on a phone the progress lies over the page meanwhile.
   if (isRun && hash.startsWith('#/stack/')) await page.locator('main[data-recording=false]').waitFor()
