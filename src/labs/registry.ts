@@ -27,7 +27,7 @@ export const labs: readonly Lab[] = [
   {
     id: 'quorum',
     title: 'Quorums',
-    first: 'quorum-put-at-3-get-at-3',
+    first: 'quorum-sliders',
     loadContents: async () => (await import('./quorum/contents.ts')).contents(experiments),
     load: async () => (await import('./quorum/views.ts')).quorumViews,
   },

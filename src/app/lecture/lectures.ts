@@ -35,6 +35,13 @@ const lecture1: Lecture = {
       slides: 'slide 3',
       slideRange: [3],
       chapter: 'Quorums',
+      question: 'How large must the write and read quorums be?',
+      place: at('quorum', 'quorum-sliders'),
+    },
+    {
+      rows: ['Q1'],
+      slides: 'slide 3',
+      slideRange: [3],
       question: 'Does every read see the latest write?',
       place: at('quorum', 'quorum-overlap'),
     },

@@ -14,6 +14,12 @@ const CHALLENGES = 'Challenges'
 export const contents = (experiments: (hint: string) => PageEntry): LabContents => ({
   scenarios: [
     {
+      name: 'quorum-sliders',
+      title: 'Quorum overlap',
+      group: SETS,
+      keywords: 'lecture sliders choose N W R W + R > N W > N/2 majority stale read chance',
+    },
+    {
       name: 'quorum-put-at-3-get-at-3',
       title: 'Quorums tolerate a crashed replica',
       group: SETS,
@@ -66,6 +72,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'Quorum reads are not linearizable',
       group: ORDER_OF_GETS,
       keywords: 'linearizability history consistency regular register new then old',
+      opensInKeySteps: true,
     },
     {
       name: 'quorum-write-back',
@@ -78,6 +85,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'Clock skew causes a lost update',
       group: DYNAMO,
       keywords: 'timestamps last write wins',
+      opensInKeySteps: true,
     },
     {
       name: 'quorum-siblings',
@@ -126,6 +134,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'The leader replies, then crashes',
       group: LEADERS,
       keywords: 'follower failover primary backup lost write asynchronous',
+      opensInKeySteps: true,
     },
     {
       name: 'quorum-leader-kept',

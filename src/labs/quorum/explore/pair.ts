@@ -11,7 +11,7 @@ export interface SetPair {
 }
 
 /** The pair with the least overlap: the write set from the left, the read set from the right. */
-export function leastOverlap({ n, w, r, lost }: System): SetPair {
+export function leastOverlap({ n, w, r, lost }: Omit<System, 'p'>): SetPair {
   const from = (first: number, count: number) => Array.from({ length: count }, (_, i) => first + i)
   return { write: from(0, w), lost: from(w - lost, lost), read: from(n - r, r) }
 }

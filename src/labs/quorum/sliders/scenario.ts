@@ -1,0 +1,106 @@
+import { faultLines } from '../../../engine/scenario/fault.ts'
+import { checkScenario } from '../../../engine/scenario/parse.ts'
+import { type Action, type Beat, SCHEMA, type Scenario } from '../../../engine/scenario/scenario.ts'
+import { quorumFormat } from '../../../protocols/quorum/format.ts'
+import { counted } from '../../../protocols/quorum/words.ts'
+import { namesText, replicaName } from '../explore/pair.ts'
+import { KEY, NEW_VALUE, OLD_VALUE, type QuorumSizes, worstCase } from './worstCase.ts'
+
+/** The built-in scenario that opens on the sliders. Its file is `sliderScenario` for N = 3, W = 2 and R = 2. */
+export const SLIDER_SCENARIO = 'quorum-sliders'
+
+/** The step after which every replica stores the old value: one call, N writes and N acknowledgments. */
+export const setupEndStep = (n: number): number => 2 * n + 1
+
+/**
+ * Plays the worst case: the old value is on every replica, the new value reaches only the write quorum, and the read
+ * asks the replicas that share the fewest members with it.
+ */
+export function sliderScenario(sizes: QuorumSizes): Scenario {
+  const { n, w, r } = sizes
+  const nodes = Array.from({ length: n }, (_, i) => replicaName(i))
+  const document = {
+    schema: SCHEMA,
+    lab: 'quorum',
+    title: 'Quorum overlap',
+    summary: 'Choose N, W and R with the sliders, and see whether a read can miss the latest write.',
+    network: { latency_ms: 10 },
+    config: { nodes, n, w, r, placement: { [KEY]: nodes } },
+    actions: actionsFor(sizes),
+    beats: keyStepsFor(sizes),
+  }
+  const checked = checkScenario(document, { quorum: quorumFormat })
+  if (!checked.ok) throw new RangeError(faultLines(checked.faults).join('\n'))
+  return checked.scenario
+}
+
+function actionsFor(sizes: QuorumSizes): Action[] {
+  const { n, w } = sizes
+  const writeStep = setupEndStep(n) + 1
+  // The first put uses the ids up to 2N + 1: N writes, one timer and N acknowledgments.
+  const firstWriteId = 2 * n + 2
+  return [
+    { do: 'put', client: 'writer', key: KEY, value: OLD_VALUE },
+    { do: 'put', client: 'writer', key: KEY, value: NEW_VALUE },
+    ...Array.from({ length: n - w }, (_, i) => ({
+      do: 'drop',
+      message: firstWriteId + w + i,
+      at_step: writeStep,
+    })),
+    { do: 'get', client: 'reader', key: KEY, from: worstCase(sizes).read.map(replicaName) },
+  ]
+}
+
+function keyStepsFor(sizes: QuorumSizes): Beat[] {
+  const { n, w, r } = sizes
+  const { write, read, overlap, isStale, result } = worstCase(sizes)
+  const stores = (index: number, equals: string) => ({
+    path: `replicas.${KEY}.${replicaName(index)}.value`,
+    equals,
+  })
+  return [
+    {
+      at: 'start',
+      label: 'Sliders',
+      claim: `Key ${KEY} has N = ${counted(n, 'replica')}. A write needs a *quorum* of W = ${w}, and a read needs a quorum of R = ${r}.`,
+      check: [{ path: 'operations.length', equals: 0 }],
+      question: 'For which values of W and R can a read miss the latest write?',
+    },
+    {
+      at: `ack ${replicaName(n - 1)}>writer`,
+      label: 'Old value',
+      claim: `Before the next write, every replica stores the *old value ${OLD_VALUE}*.`,
+      check: [stores(0, OLD_VALUE), stores(n - 1, OLD_VALUE)],
+    },
+    {
+      at: `putSent(${NEW_VALUE})`,
+      label: 'Write begins',
+      claim: `The writer sends the *new value ${NEW_VALUE}* to every replica. It will wait for W = ${counted(w, 'acknowledgment')}.`,
+      check: [{ path: 'operations.1.status', equals: 'pending' }],
+    },
+    {
+      at: `putOk(${NEW_VALUE}, ${w})`,
+      label: 'Write succeeds',
+      claim: `The write succeeds, because the *write quorum* (${namesText(write)}) has stored ${NEW_VALUE}.`,
+      check: [{ path: 'operations.1.acks', equals: write.map(replicaName) }],
+      notes: 'The writer cannot tell whether the replicas outside the write quorum have the new value.',
+    },
+    {
+      at: 'get @reader',
+      label: 'Read begins',
+      claim: `The reader asks the *read quorum* (${namesText(read)}). This is the worst case: no choice has fewer replicas with ${NEW_VALUE}.`,
+      check: [{ path: 'operations.2.status', equals: 'pending' }],
+      question: 'Which value will the read return?',
+    },
+    {
+      at: 'end',
+      label: isStale ? 'Stale read' : 'Fresh read',
+      claim: isStale
+        ? `A *stale read*: the quorums do not overlap, so the read returns ${result} although the write of ${NEW_VALUE} has completed.`
+        : `The read returns the new value ${result}, because the *quorums overlap* in ${namesText(overlap)}.`,
+      check: [{ path: 'operations.2.value', equals: result }],
+      question: `Which is the smallest R that guarantees an overlap with W = ${w}?`,
+      notes: `The smallest value is R = N − W + 1 = ${n - w + 1}.`,
+    },
+  ]
+}

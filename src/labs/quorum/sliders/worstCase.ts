@@ -1,0 +1,36 @@
+import { leastOverlap, shared } from '../explore/pair.ts'
+
+export interface QuorumSizes {
+  readonly n: number
+  readonly w: number
+  readonly r: number
+}
+
+export const KEY = 'k14'
+export const OLD_VALUE = 'v1'
+export const NEW_VALUE = 'v2'
+
+/** The write quorum and the read quorum that share the fewest replicas. Replicas are indices from 0. */
+export interface WorstCase {
+  readonly write: readonly number[]
+  readonly read: readonly number[]
+  readonly overlap: readonly number[]
+  readonly isStale: boolean
+  /** The value that the read returns. */
+  readonly result: string
+}
+
+export function worstCase(sizes: QuorumSizes): WorstCase {
+  const pair = leastOverlap({ ...sizes, lost: 0 })
+  const overlap = shared(pair)
+  const isStale = overlap.length === 0
+  return { write: pair.write, read: pair.read, overlap, isStale, result: isStale ? OLD_VALUE : NEW_VALUE }
+}
+
+/** Nearby sizes with the opposite outcome. R changes if that is enough, then W, then N. */
+export function oppositeSizes({ n, w, r }: QuorumSizes): QuorumSizes {
+  if (w + r <= n) return { n, w, r: n - w + 1 }
+  if (w < n) return { n, w, r: n - w }
+  if (r < n) return { n, w: n - r, r }
+  return n === 1 ? { n: 2, w, r } : { n, w: n - 1, r: 1 }
+}
