@@ -1,8 +1,7 @@
-import { Plus } from 'lucide-react'
 import { use } from 'react'
-import type { World } from '../../engine/kernel/world.ts'
+import type { Frame } from '../../engine/record/frame.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
-import type { Asked, ChordState } from '../../protocols/chord/messages.ts'
+import type { Asked } from '../../protocols/chord/messages.ts'
 import type { Id } from '../../protocols/dht/identifiers.ts'
 import { ActionForm } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
@@ -15,7 +14,8 @@ import { maintainAll } from '../dht/maintenance.ts'
 import { identifierField, performNamed, typed } from '../dht/names.ts'
 import styles from './ActionBar.module.css'
 import { layersOf } from './layers.ts'
-import { ascending, isSameList } from './picture/ground.ts'
+import { defaultContact, joinedNodes } from './picture/contacts.ts'
+import { isSameList } from './picture/ground.ts'
 
 /** The pointers that a lookup may travel by. */
 const BY = [
@@ -26,14 +26,14 @@ const BY = [
 /** What a user can ask of the ring at any step. */
 export function ActionBar({
   config,
-  world,
+  frame,
   selected,
 }: {
   config: ChordConfig
-  world: World<ChordState>
+  frame: Frame<unknown>
   selected: Id | undefined
 }) {
-  const live = useKept(liveNodes(world), isSameList)
+  const live = useKept(joinedNodes(frame), isSameList)
   const control = useOneOpen()
   if (use(InLayer)) return <LayerMenu layers={layersOf(config.routing)} />
   return (
@@ -42,36 +42,34 @@ export function ActionBar({
         <ActionForm
           {...control('create')}
           label="Add a node"
-          icon={<Plus size={16} aria-hidden="true" />}
           fields={[{ name: 'node', label: 'Identifier', ...identifierField(config.bits), initial: '0' }]}
           onSubmit={({ node }) => performNamed({ do: 'create', node: typed(node) }, config.bits, node)}
         />
       ) : (
-        <>
-          <DhtForms
-            bits={config.bits}
-            world={world}
-            live={live}
-            selected={selected}
-            keys={KEYS}
-            way={{
-              field: {
-                name: 'routing',
-                label: 'Routing',
-                kind: 'choice',
-                options: BY,
-                initial: (latestLookup(world) as Asked | undefined)?.routing ?? config.routing,
-              },
-              usual: config.routing,
-            }}
-          />
+        <DhtForms
+          bits={config.bits}
+          world={frame}
+          live={live}
+          selected={defaultContact(frame, live, selected)}
+          keys={KEYS}
+          way={{
+            field: {
+              name: 'routing',
+              label: 'Routing',
+              kind: 'choice',
+              options: BY,
+              initial: (latestLookup(frame) as Asked | undefined)?.routing ?? config.routing,
+            },
+            usual: config.routing,
+          }}
+        >
           <Button
             title="Run one round of stabilization and other maintenance on every live node"
             onClick={maintainAll}
           >
-            Stabilize all
+            Stabilize all nodes
           </Button>
-        </>
+        </DhtForms>
       )}
       <LayerMenu layers={layersOf(config.routing)} />
     </div>
@@ -80,7 +78,3 @@ export function ActionBar({
 
 /** The keys of the slides. */
 const KEYS = { sought: 37, stored: 14 } as const
-
-function liveNodes(world: World<ChordState>): readonly Id[] {
-  return ascending((world.addresses as readonly Id[]).filter((id) => world.status(id) === 'up'))
-}

@@ -124,8 +124,8 @@ export function ChordStage() {
   ])
   const world = frame as World<ChordState> | undefined
   const actions = useMemo(
-    () => config && world && <ActionBar config={config} world={world} selected={selected} />,
-    [config, world, selected],
+    () => config && frame && <ActionBar config={config} frame={frame} selected={selected} />,
+    [config, frame, selected],
   )
   useInSight(focus?.nodes[0] as Id | undefined, layout)
   if (

@@ -1,11 +1,11 @@
-import { Plus } from 'lucide-react'
-import { useMemo } from 'react'
+import { type ReactNode, useMemo } from 'react'
 import type { World } from '../../engine/kernel/world.ts'
 import type { Question } from '../../protocols/dht/answers.ts'
 import type { Id } from '../../protocols/dht/identifiers.ts'
 import { inHalfOpen } from '../../protocols/dht/identifiers.ts'
 import type { ActionField } from '../../ui/ActionForm.tsx'
 import { ActionForm } from '../../ui/ActionForm.tsx'
+import { MoreActions } from '../../ui/MoreActions.tsx'
 import { useOneOpen } from '../../ui/useOneOpen.ts'
 import { failPart } from './halfFailure.ts'
 import { identifierField, nameOfNode, performNamed, typed, useNames } from './names.ts'
@@ -21,16 +21,19 @@ export function DhtForms({
   selected,
   keys,
   way,
+  children,
 }: {
   bits: number
   world: World<unknown>
-  /** Ascending. */
+  /** The live nodes that have joined, in ascending order. */
   live: readonly Id[]
   selected: Id | undefined
   /** What the forms begin with. */
   keys: { readonly sought: Id; readonly stored: Id }
   /** Where lookups can travel in several ways: the action names any but the usual one. */
   way?: { readonly field: ActionField; readonly usual: string }
+  /** The lab's own entries of the More actions menu. */
+  children?: ReactNode
 }) {
   const last = 2 ** bits - 1
   const first = selected !== undefined && live.includes(selected) ? selected : live[0]
@@ -52,25 +55,8 @@ export function DhtForms({
   return (
     <>
       <ActionForm
-        {...control('join')}
-        label="Join"
-        icon={<Plus size={16} aria-hidden="true" />}
-        fields={[
-          {
-            name: 'node',
-            label: 'New node',
-            ...identifier,
-            initial: String(freeIdentifier(world, live, last)),
-          },
-          { name: 'via', label: 'Join through node', ...ask, initial: String(first) },
-        ]}
-        onSubmit={({ node, via }) =>
-          performNamed({ do: 'join', node: typed(node), via: typed(via) }, bits, node)
-        }
-      />
-      <ActionForm
         {...control('lookup')}
-        label="Look up"
+        label="Look up a key"
         fields={[
           { name: 'key', label: 'Key', ...identifier, initial: String(latest?.key ?? keys.sought) },
           { name: 'from', label: 'Start at node', ...ask, initial: String(start) },
@@ -89,42 +75,61 @@ export function DhtForms({
         }
       />
       <ActionForm
-        {...control('get')}
-        label="Get"
+        {...control('join')}
+        label="Add a node"
         fields={[
-          { name: 'key', label: 'Key', ...identifier, initial: String(keys.stored) },
-          { name: 'from', label: 'Start at node', ...ask, initial: String(first) },
-        ]}
-        onSubmit={({ key, from }) => performNamed({ do: 'get', key: typed(key), from: typed(from) }, bits)}
-      />
-      <ActionForm
-        {...control('put')}
-        label="Put"
-        fields={[
-          { name: 'key', label: 'Key', ...identifier, initial: String(keys.stored) },
           {
-            name: 'value',
-            label: 'Value',
-            kind: 'text',
-            initial: `V${keys.stored}`,
-            follows: ({ key }) => `V${key}`,
+            name: 'node',
+            label: 'New node',
+            ...identifier,
+            initial: String(freeIdentifier(world, live, last)),
           },
-          { name: 'from', label: 'Start at node', ...ask, initial: String(first) },
+          { name: 'via', label: 'Join through node', ...ask, initial: String(first) },
         ]}
-        onSubmit={({ key, value, from }) =>
-          performNamed({ do: 'put', key: typed(key), value: value as string, from: typed(from) }, bits)
+        onSubmit={({ node, via }) =>
+          performNamed({ do: 'join', node: typed(node), via: typed(via) }, bits, node)
         }
       />
-      <ActionForm
-        {...control('fail')}
-        label="Crash half"
-        submitLabel={({ percent }) => (percent === '50' ? 'Crash half' : `Crash ${percent}%`)}
-        fields={[
-          { name: 'percent', label: 'Percent of nodes', kind: 'integer', min: 1, max: 99, initial: '50' },
-          { name: 'seed', label: 'Random seed', kind: 'integer', min: 0, max: 999_999, initial: '1' },
-        ]}
-        onSubmit={({ percent, seed }) => failPart(Number(percent), Number(seed))}
-      />
+      <MoreActions>
+        <ActionForm
+          {...control('get')}
+          label="Read a key"
+          fields={[
+            { name: 'key', label: 'Key', ...identifier, initial: String(keys.stored) },
+            { name: 'from', label: 'Start at node', ...ask, initial: String(first) },
+          ]}
+          onSubmit={({ key, from }) => performNamed({ do: 'get', key: typed(key), from: typed(from) }, bits)}
+        />
+        <ActionForm
+          {...control('put')}
+          label="Write a key"
+          fields={[
+            { name: 'key', label: 'Key', ...identifier, initial: String(keys.stored) },
+            {
+              name: 'value',
+              label: 'Value',
+              kind: 'text',
+              initial: `V${keys.stored}`,
+              follows: ({ key }) => `V${key}`,
+            },
+            { name: 'from', label: 'Start at node', ...ask, initial: String(first) },
+          ]}
+          onSubmit={({ key, value, from }) =>
+            performNamed({ do: 'put', key: typed(key), value: value as string, from: typed(from) }, bits)
+          }
+        />
+        <ActionForm
+          {...control('fail')}
+          label="Crash many nodes"
+          submitLabel={({ percent }) => (percent === '50' ? 'Crash half' : `Crash ${percent}%`)}
+          fields={[
+            { name: 'percent', label: 'Percent of nodes', kind: 'integer', min: 1, max: 99, initial: '50' },
+            { name: 'seed', label: 'Random seed', kind: 'integer', min: 0, max: 999_999, initial: '1' },
+          ]}
+          onSubmit={({ percent, seed }) => failPart(Number(percent), Number(seed))}
+        />
+        {children}
+      </MoreActions>
     </>
   )
 }

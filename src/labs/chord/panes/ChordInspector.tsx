@@ -58,7 +58,7 @@ function NodePane() {
       tone={toneOfStanding(standing)}
       title={`Node ${id}`}
       actions={nodeButtons(id, world)}
-      narrow={<ActionBar config={config} world={world} selected={id} />}
+      narrow={<ActionBar config={config} frame={opened.frame} selected={id} />}
       below={
         <>
           {onPhone && (
