@@ -3,6 +3,7 @@
  * the same when the pane's label changes.
  */
 export type PaneId =
+  | 'Answer'
   | 'Block'
   | 'Bytes'
   | 'Checks'

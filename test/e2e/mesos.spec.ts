@@ -10,9 +10,10 @@ import { kindWords, percent, words } from '../../src/protocols/mesos/resources.t
 import { publicText } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { mesos as ui } from './locators/mesos.ts'
-import { expect, open, present, ready, test } from './support/fixtures.ts'
+import { expect, open, openAsUser, present, ready, test } from './support/fixtures.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { asTable, expectStep, frameOf, lastStep, pressTo } from './support/ring.ts'
+import { clickMoreAction } from './support/stageMenus.ts'
 
 // A step is a jump cut here: what is asserted is what stands still.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -167,27 +168,60 @@ test('DRF (NSDI 2011, section 4.1): the ledger says why each offer went where it
     await selectMaster(page)
     await ui.ledger(page).getByRole('button').click()
     await expect(ui.ledgerTable(page).getByRole('row', { name: /^A / })).toContainText('/2 = ')
+    await ui.sharesTab(page).click()
     await expect(ui.shares(page, 'A')).toContainText(/ \/ .* 2 = \d/)
   })
 })
 
-test('a quota is set in the state of the master, keeps resources for a framework, and can be undone', async ({
+test('DRF reaches equal dominant shares in five key presses, and strict priority does not', async ({
   page,
 }) => {
+  await openAsUser(page, '#/mesos/mesos-drf-contended')
+  await expect(ui.dominantShares(page)).toHaveAttribute('data-equal', 'false')
+  for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowRight')
+  await expect(ui.dominantShares(page)).toHaveAttribute('data-equal', 'true')
+  await ui.showCharts(page).click()
+  await expect(ui.usageCharts(page)).toHaveCount(2)
+  await page.keyboard.press('End')
+  await ui.useStrictPriority(page).click()
+  await expect(ui.dominantShares(page)).toContainText(percent(16 / 18))
+})
+
+test('an answer that blocks MPI misses the goal, and a second try meets it', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await openAsUser(page, '#/mesos/mesos-place-tasks')
+  await ui.answerButton(page, 'Hadoop').click()
+  await ui.placeAutomatically(page).click()
+  await ui.sendAnswer(page).click()
+  await expect(ui.goal(page)).toHaveAttribute('data-goal-met', 'false')
+  await ui.tryAgain(page).click()
+  for (const [i, agent] of ['S2', 'S1', 'S2'].entries()) {
+    await ui.task(page, `task ${i + 1}`).click()
+    await ui.offeredAgent(page, agent).click()
+  }
+  await ui.sendAnswer(page).click()
+  await expect(ui.goal(page)).toHaveAttribute('data-goal-met', 'true')
+})
+
+test('a quota is set in Settings, keeps resources for a framework, and can be undone', async ({ page }) => {
   const model = await modelOf(LECTURE)
   await open(page, `#/mesos/${LECTURE}`)
-  await selectMaster(page)
+  await common.settings(page).click()
   await ui.quotaRole(page).selectOption('MPI')
   await expect(ui.quota(page)).toHaveValue('none')
   await ui.quota(page).selectOption({ label: words({ cpus: 16, mem_gb: 20 }) })
   await expect(page).toHaveTitle(ui.quotaTitle)
+  await page.keyboard.press('Escape')
   await goToEnd(page)
+  await selectMaster(page)
   await ui.ledger(page).getByRole('button').click()
   await expect(ui.rolesExplanation(page)).toBeInViewport()
 
   await ui.undo(page).click()
   await expect.poll(async () => (await page.title()).startsWith(model.scenario.title)).toBe(true)
+  await common.settings(page).click()
   await expect(ui.quota(page)).toHaveValue('none')
+  await page.keyboard.press('Escape')
   await goToStep(page, model.stepOf('offer(Hadoop)'))
   await expectNarration(page, model, model.stepOf('offer(Hadoop)'))
 })
@@ -313,11 +347,11 @@ test('the tables say what the figure shows, and the parameters run the scenario 
   await expect(ui.jobColumn(page)).toHaveCount(0)
   await asTable(page, false)
 
+  await common.settings(page).click()
   await ui.increaseAgents(page).click()
   await expect(ui.node(page, 'S4')).toBeVisible()
   await ui.increaseFrameworks(page).click()
   await expect(ui.node(page, 'F3')).toBeVisible()
-  await selectMaster(page)
   await ui.allocator(page).selectOption('priority')
   await expect(ui.node(page, 'master')).toContainText(allocators.priority.title)
 })
@@ -335,7 +369,8 @@ test('a cluster of one’s own by the page alone: an agent, a framework, tasks',
   await ui.taskCount(page).fill('2')
   await page.getByRole('checkbox', { name: 'S2' }).check()
   await ui.submitTasks.form(page).getByRole('button').click()
-  await submitForm(page, ui.addFramework)
+  await clickMoreAction(page, ui.addFramework.open(page))
+  await ui.addFramework.form(page).getByRole('button').click()
   await page.keyboard.press('End')
   await submitForm(page, ui.submitTasks)
   await page.keyboard.press('End')

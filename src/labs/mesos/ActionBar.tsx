@@ -1,4 +1,3 @@
-import { Plus } from 'lucide-react'
 import { Fragment, type ReactNode, use } from 'react'
 import type { World } from '../../engine/kernel/world.ts'
 import { MESOS_LIMITS } from '../../protocols/mesos/config.ts'
@@ -12,6 +11,7 @@ import { type ActionField, ActionForm, type Option } from '../../ui/ActionForm.t
 import { Button } from '../../ui/Button.tsx'
 import { InLayer } from '../../ui/inLayer.ts'
 import { LayerMenu } from '../../ui/LayerSwitches.tsx'
+import { MoreActions } from '../../ui/MoreActions.tsx'
 import { useOneOpen } from '../../ui/useOneOpen.ts'
 import styles from './ActionBar.module.css'
 import { beginAnswer } from './answer/draft.ts'
@@ -35,7 +35,7 @@ const POLICIES: readonly Option[] = [
   { value: 'manual', text: 'Manual: you answer the offers' },
 ]
 /** More agents than these do not fit into the form of a task, and are looked for by name. */
-export const MOST_LISTED = 8
+const MOST_LISTED = 8
 
 type Values = Readonly<Record<string, string>>
 
@@ -66,6 +66,35 @@ export function ActionBar({ children }: { children?: ReactNode }) {
   const live = frameworks.filter((name) => world.status(name) === 'up')
   const names = agents.map(({ name }) => name)
   if (use(InLayer)) return <LayerMenu layers={LAYERS} />
+  // The two buttons that answer an offer take the places of these among the primary actions.
+  const isAnswering = children !== undefined && openAnswers(world).length > 0
+  const agentActions = (
+    <>
+      <ActionForm
+        {...control('agent')}
+        label="Add an agent"
+        fields={[
+          { name: 'name', label: 'Name', kind: 'text', initial: freeName(world, 'S') },
+          { name: 'cpus', label: 'CPUs', ...amount, initial: '8' },
+          { name: 'mem_gb', label: 'Memory (GB)', ...amount, initial: '16' },
+        ]}
+        onSubmit={({ name, cpus, mem_gb }) =>
+          perform({
+            do: 'addAgent',
+            agent: { name: String(name).trim(), cpus: Number(cpus), mem_gb: Number(mem_gb) },
+          })
+        }
+      />
+      {names.length > MOST_LISTED && (
+        <ActionForm
+          {...control('find')}
+          label="Find an agent"
+          fields={[{ name: 'name', label: 'Name', kind: 'text', initial: names[0] as string }]}
+          onSubmit={({ name = '' }) => find(name.trim(), names)}
+        />
+      )}
+    </>
+  )
   return (
     <div className={styles.bar}>
       {children}
@@ -94,60 +123,39 @@ export function ActionBar({ children }: { children?: ReactNode }) {
           }
         />
       )}
-      <ActionForm
-        {...control('agent')}
-        label="Add agent"
-        icon={<Plus size={16} aria-hidden="true" />}
-        fields={[
-          { name: 'name', label: 'Name', kind: 'text', initial: freeName(world, 'S') },
-          { name: 'cpus', label: 'CPUs', ...amount, initial: '8' },
-          { name: 'mem_gb', label: 'Memory (GB)', ...amount, initial: '16' },
-        ]}
-        onSubmit={({ name, cpus, mem_gb }) =>
-          perform({
-            do: 'addAgent',
-            agent: { name: String(name).trim(), cpus: Number(cpus), mem_gb: Number(mem_gb) },
-          })
-        }
-      />
-      <ActionForm
-        {...control('framework')}
-        label="Add framework"
-        icon={<Plus size={16} aria-hidden="true" />}
-        fields={[
-          { name: 'name', label: 'Name', kind: 'text', initial: freeFrameworkName(world) },
-          {
-            name: 'policy',
-            label: 'Scheduling policy',
-            kind: 'choice',
-            options: POLICIES,
-            initial: 'greedy',
-          },
-          { name: 'count', label: 'Number of tasks', kind: 'integer', min: 0, max: 100, initial: '1' },
-          ...TASK,
-        ]}
-        onSubmit={({ name, policy, ...values }) =>
-          perform({
-            do: 'addFramework',
-            framework: {
-              name: String(name).trim(),
-              policy,
-              tasks: Number(values.count) === 0 ? [] : [taskOf(values)],
-            },
-          })
-        }
-      />
-      {world.status(leaderOf(world)) === 'up' && (
-        <Button onClick={() => perform({ do: 'allocate' })}>Allocate now</Button>
-      )}
-      {names.length > MOST_LISTED && (
+      {!isAnswering && agentActions}
+      <MoreActions>
+        {isAnswering && agentActions}
         <ActionForm
-          {...control('find')}
-          label="Find agent"
-          fields={[{ name: 'name', label: 'Name', kind: 'text', initial: names[0] as string }]}
-          onSubmit={({ name = '' }) => find(name.trim(), names)}
+          {...control('framework')}
+          label="Add a framework"
+          fields={[
+            { name: 'name', label: 'Name', kind: 'text', initial: freeFrameworkName(world) },
+            {
+              name: 'policy',
+              label: 'Scheduling policy',
+              kind: 'choice',
+              options: POLICIES,
+              initial: 'greedy',
+            },
+            { name: 'count', label: 'Number of tasks', kind: 'integer', min: 0, max: 100, initial: '1' },
+            ...TASK,
+          ]}
+          onSubmit={({ name, policy, ...values }) =>
+            perform({
+              do: 'addFramework',
+              framework: {
+                name: String(name).trim(),
+                policy,
+                tasks: Number(values.count) === 0 ? [] : [taskOf(values)],
+              },
+            })
+          }
         />
-      )}
+        {world.status(leaderOf(world)) === 'up' && (
+          <Button onClick={() => perform({ do: 'allocate' })}>Allocate now</Button>
+        )}
+      </MoreActions>
       <LayerMenu layers={LAYERS} />
     </div>
   )

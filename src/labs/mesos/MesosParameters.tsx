@@ -2,14 +2,16 @@ import { fromSeconds } from '../../engine/kernel/time.ts'
 import { allocators } from '../../protocols/mesos/allocator/modules.ts'
 import { type AllocatorName, MESOS_LIMITS, type MesosConfig } from '../../protocols/mesos/config.ts'
 import { agentSpecs } from '../../protocols/mesos/specs.ts'
-import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
+import { Choice } from '../../ui/Choice.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
-import styles from './MesosParameters.module.css'
+import { editConfig } from './editConfig.ts'
+import { QuotaParameters } from './QuotaParameters.tsx'
 import { withAgents, withFrameworks } from './sizes.ts'
 
-const edit = (what: string, change: (config: MesosConfig) => MesosConfig) =>
-  editScenario(what, (old) => ({ ...old, config: change(old.config as MesosConfig) }))
+const ALLOCATOR_TITLES = Object.fromEntries(
+  Object.entries(allocators).map(([name, { title }]) => [name, title]),
+) as Record<AllocatorName, string>
 
 /** The parameters of a cluster; each change runs it again at once. */
 export function MesosParameters() {
@@ -24,7 +26,7 @@ export function MesosParameters() {
         value={agentSpecs(config.agents).length}
         min={1}
         max={MESOS_LIMITS.agents}
-        onChange={(count) => edit('agents', (old) => withAgents(old, count))}
+        onChange={(count) => editConfig('agents', (old) => withAgents(old, count))}
       />
       <Stepper
         label="Frameworks"
@@ -32,45 +34,30 @@ export function MesosParameters() {
         value={config.frameworks.length}
         min={1}
         max={MESOS_LIMITS.frameworks}
-        onChange={(count) => edit('frameworks', (old) => withFrameworks(old, count))}
+        onChange={(count) => editConfig('frameworks', (old) => withFrameworks(old, count))}
       />
-      {config.scheduler === 'mesos' && (
-        <span className={styles.roomy}>
-          <AllocationParameters config={config} />
-        </span>
-      )}
+      {config.scheduler === 'mesos' && <MasterParameters config={config} />}
     </>
   )
 }
 
-/** The allocation module and how often it runs. */
-export function AllocationParameters({ config }: { config: MesosConfig }) {
+/** The allocation module, how often it runs, and the quotas. */
+function MasterParameters({ config }: { config: MesosConfig }) {
   return (
     <>
-      <label
-        className={styles.choice}
-        title="The allocation module picks the framework that gets the next offer"
-      >
-        <span className="visually-hidden">Allocation module</span>
-        <select
-          value={config.allocator}
-          onChange={({ target }) =>
-            edit('the allocation module', (old) => ({ ...old, allocator: target.value as AllocatorName }))
-          }
-        >
-          {Object.entries(allocators).map(([name, { title }]) => (
-            <option key={name} value={name}>
-              {title}
-            </option>
-          ))}
-        </select>
-      </label>
+      <Choice
+        label="Allocation module"
+        options={ALLOCATOR_TITLES}
+        value={config.allocator}
+        onChange={(allocator) => editConfig('the allocation module', (old) => ({ ...old, allocator }))}
+      />
       <Interval
         config={config}
         onChange={(seconds) =>
-          edit('the allocation interval', (old) => ({ ...old, allocation_interval_s: seconds }))
+          editConfig('the allocation interval', (old) => ({ ...old, allocation_interval_s: seconds }))
         }
       />
+      <QuotaParameters />
     </>
   )
 }

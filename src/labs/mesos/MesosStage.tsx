@@ -9,11 +9,12 @@ import { useView } from '../../store/view.ts'
 import { Figure } from '../../ui/Figure.tsx'
 import { useFigureZoom } from '../../ui/figureZoom.ts'
 import { MessageMenu } from '../../ui/MessageMenu.tsx'
+import { SummarySlot } from '../../ui/SummarySlot.tsx'
 import { useLayers } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
 import { useSize } from '../../ui/useSize.ts'
 import bar from './ActionBar.module.css'
-import { ActionBar, AnswerButtons, MOST_LISTED } from './ActionBar.tsx'
+import { ActionBar, AnswerButtons } from './ActionBar.tsx'
 import { AgentCount, AgentFrames, AgentGround, nodeUnder } from './agents/onStage.tsx'
 import { AnswerSheet } from './answer/AnswerSheet.tsx'
 import { answeredBy, beginAnswer, useDraft } from './answer/draft.ts'
@@ -32,16 +33,29 @@ const ACTIONS = 68
 /** The same on a phone, where only the answers stand there. */
 const ANSWERS = 60
 const NARROW = 560
-/** Up to this width of the stage more than the usual ones take two rows. */
-const TWO_ROWS = 860
 
 /** The cluster; while the user answers an offer, that takes its place. */
 export function MesosStage() {
   const frame = useSession((session) => session.opened?.frame)
   const draft = useDraft((answering) => answering.draft)
   const answer = useMemo(() => frame && answeredBy(draft, frame as World<MesosState>), [draft, frame])
-  if (answer && draft) return <AnswerSheet world={frame as World<MesosState>} answer={answer} draft={draft} />
-  return <ClusterStage />
+  const isWaitingForUser =
+    frame !== undefined && openAnswers(frame as World<MesosState>).some(({ waiting }) => waiting.length > 0)
+  return (
+    <>
+      {answer && draft ? (
+        <AnswerSheet world={frame as World<MesosState>} answer={answer} draft={draft} />
+      ) : (
+        <ClusterStage />
+      )}
+      {/* A run that waits for an answer is not over, so its summary must not displace the goal. */}
+      {isWaitingForUser && (
+        <div hidden>
+          <SummarySlot className={undefined} />
+        </div>
+      )}
+    </>
+  )
 }
 
 /** Frameworks above, the master between, agents below, and what goes between them. */
@@ -63,9 +77,7 @@ function ClusterStage() {
     const cast = castOf(frame as World<MesosState>)
     // Who may have offers to answer keeps room for the buttons, at every step.
     const answers = cast.frameworks.some((name) => (frame.state(name) as FrameworkState).policy === 'manual')
-    const isLong = answers || cast.agents.length > MOST_LISTED
-    const rows = isLong && size.width < TWO_ROWS ? ACTIONS + 42 : ACTIONS
-    const below = narrow ? (answers ? ANSWERS : 8) : presenting ? 12 : rows
+    const below = narrow ? (answers ? ANSWERS : 8) : presenting ? 12 : ACTIONS
     return layOut(cast, size, narrow ? Math.min(0.9, zoom) : zoom, below)
   }, [frame, size, zoom, presenting])
   const marks = useMemo(
@@ -93,9 +105,16 @@ function ClusterStage() {
       still={
         marks &&
         layout && (
-          <>
+          <g data-key-object="">
             <MesosFigure marks={marks} layout={layout} />
-            {squares && <AgentCount world={world} squares={squares} zoom={layout.zoom} />}
+            {squares && (
+              <AgentCount
+                world={world}
+                squares={squares}
+                zoom={layout.zoom}
+                undrawn={marks.undrawnMessages}
+              />
+            )}
             {squares && (
               <AgentFrames world={world} squares={squares} active={focus.nodes} selected={chosen} />
             )}
@@ -108,7 +127,7 @@ function ClusterStage() {
                 if (open) beginAnswer(open)
               }}
             />
-          </>
+          </g>
         )
       }
       messages={marks?.messages ?? []}

@@ -11,6 +11,10 @@ export function settingsOf(scenario: Scenario, name: string): FrameworkSettings 
   return allSettings(scenario).find((one) => one.name === name)
 }
 
+/** Whether the user answers the offers of a framework. */
+export const hasManualFramework = (scenario: Scenario): boolean =>
+  allSettings(scenario).some(({ policy }) => policy === 'manual')
+
 function allSettings({ config, actions }: Scenario): FrameworkSettings[] {
   const added = actions.flatMap((action) =>
     action.do === 'addFramework' ? [action.framework as FrameworkSettings] : [],

@@ -83,12 +83,6 @@ export function taskLabel(identity: Identity | undefined, task: string, job: str
   return `${identity?.letters ?? ''}${number ?? task.slice(0, 3)}`
 }
 
-/** The same as a line reads it, where the bar beside it shows the short one: "J1 task 3". */
-export function taskLine(task: string, job: string | null): string | undefined {
-  const jobs = jobLabel(job)
-  return jobs === undefined ? undefined : `${jobs} ${task}`
-}
-
 /** "J1" for job 1; undefined for a job whose name has no number, which is too long for a figure. */
 function jobLabel(job: string | null): string | undefined {
   const number = job === null ? undefined : numberOf(job)

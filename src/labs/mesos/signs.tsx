@@ -24,6 +24,16 @@ export const mesosSigns: readonly Sign[] = [
   },
   {
     drawing: (
+      <>
+        <rect x="6" y="6" width="52" height="20" rx="4" fill="var(--paper)" stroke="var(--ink-3)" />
+        <rect x="7" y="7" width="6" height="18" rx="3" fill="var(--cat-1)" />
+      </>
+    ),
+    name: 'Executor',
+    means: 'The process that runs one framework’s tasks on an agent',
+  },
+  {
+    drawing: (
       <path
         d="M8 4H56V12A4 4 0 0 0 56 20V28H8V20A4 4 0 0 0 8 12Z"
         fill="var(--paper)"

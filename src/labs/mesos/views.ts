@@ -6,10 +6,13 @@ import { bookOf } from '../../protocols/mesos/leader.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 import { Checks } from '../../ui/Checks.tsx'
 import type { LabViews } from '../lab.ts'
+import { hasManualFramework } from './frameworkSettings.ts'
 import { glossary } from './glossary.ts'
+import { lessons } from './lessons.ts'
 import { MesosParameters } from './MesosParameters.tsx'
 import { MesosStage } from './MesosStage.tsx'
 import { CodeOrLedger } from './panes/CodeOrLedger.tsx'
+import { GoalPane } from './panes/GoalPane.tsx'
 import { MesosInspector } from './panes/MesosInspector.tsx'
 import { SharesPane } from './panes/SharesPane.tsx'
 import { mesosSigns } from './signs.tsx'
@@ -18,11 +21,21 @@ import { mesosSigns } from './signs.tsx'
 export const mesosViews: LabViews = {
   Stage: MesosStage,
   Parameters: MesosParameters,
+  lessons,
   loadQuestions: () => import('./questions.ts'),
   panes: [
     { id: 'Code', label: 'Code', Content: CodeOrLedger, kind: 'code' },
-    { id: 'Shares', label: 'Shares', Content: SharesPane, kind: 'state' },
-    { id: 'State', label: 'State', Content: MesosInspector, kind: 'state' },
+    {
+      id: 'Answer',
+      label: 'Goal',
+      Content: GoalPane,
+      kind: 'state',
+      tabbed: true,
+      // A challenge has its own goal.
+      isFor: (scenario) => scenario.goal === undefined && hasManualFramework(scenario),
+    },
+    { id: 'Shares', label: 'Shares', Content: SharesPane, kind: 'state', tabbed: true },
+    { id: 'State', label: 'State', Content: MesosInspector, kind: 'state', tabbed: true },
     { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', projected: true },
   ],
   glossary,

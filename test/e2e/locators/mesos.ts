@@ -14,6 +14,10 @@ export const mesos = {
     scope.locator(`svg [data-node="${agent}"] [data-bar="${kind}"]`),
   shares: (scope: Scope, framework: string) => scope.locator(`[data-shares="${framework}"]`),
   sharesTab: button('Shares'),
+  showCharts: button('Show usage charts'),
+  usageCharts: byRole('img', /At this step:/),
+  dominantShares: (scope: Scope) => scope.locator('svg [data-dominant-shares]'),
+  useStrictPriority: button('Use strict priority'),
   row: (scope: Scope, name: string) => scope.locator(`[data-row="${name}"]`),
   cell: (scope: Scope, row: string, field: string) =>
     scope.locator(`[data-row="${row}"] [data-field="${field}"]`),
@@ -37,9 +41,9 @@ export const mesos = {
   scenarioMenu: (scope: Scope) => scope.getByTitle('Scenarios'),
 
   submitTasks: actionForm('Submit tasks'),
-  addAgent: actionForm('Add agent'),
-  addFramework: actionForm('Add framework'),
-  findAgent: actionForm('Find agent'),
+  addAgent: actionForm('Add an agent'),
+  addFramework: actionForm('Add a framework'),
+  findAgent: actionForm('Find an agent'),
   taskCount: (scope: Scope) => scope.getByLabel('Number of tasks'),
   agentName: (scope: Scope) => scope.getByLabel('Name'),
 
@@ -48,6 +52,9 @@ export const mesos = {
   declineAll: button('Decline all'),
   answerButton: (scope: Scope, framework: string) => button(`Answer for ${framework}`)(scope),
   answerSheet: (scope: Scope, framework: string) => byRole('region', `Answer for ${framework}`)(scope),
+  goal: byRole('region', 'Your goal'),
+  placeAutomatically: button('Place automatically'),
+  tryAgain: button('Try again'),
   offerReason: byRole('region', 'Why you received this offer'),
   task: (scope: Scope, name: string) => scope.locator(`[data-task="${name}"]`),
   offeredAgent: (scope: Scope, name: string) => scope.locator(`[data-agent="${name}"]`),

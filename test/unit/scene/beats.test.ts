@@ -13,7 +13,8 @@ describe('the beats of a scenario', () => {
     const beats = scenario.beats ?? []
     const recording = recorded(protocolOf(scenario.lab), scenario)
     const placed = placeBeats(recording, beats, true)
-    expect(beats.length).toBeGreaterThanOrEqual(5)
+    // This run stops at its first offer and waits for the user.
+    expect(beats.length).toBeGreaterThanOrEqual(name === 'mesos-place-tasks' ? 1 : 5)
     expect(beats.length).toBeLessThanOrEqual(9)
     expect(placed.map(({ beat }) => beat.at)).toEqual(beats.map(({ at }) => at))
     expect(new Set(placed.map(({ step }) => step)).size).toBe(beats.length)

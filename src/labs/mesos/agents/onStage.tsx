@@ -35,19 +35,26 @@ export function AgentCount({
   world,
   squares: { grid, names },
   zoom,
+  undrawn,
 }: {
   world: World<MesosState>
   squares: AgentSquares
   zoom: number
+  /** The number of messages that are not drawn. */
+  undrawn: number
 }) {
   const { x, y, width } = grid.area
   if (width < 600 * zoom) return null
   return (
     <text className={styles.count} x={x + width} y={y - 9 * zoom} fontSize={13 * zoom} textAnchor="end">
       {mapWords(agentCells(world, names))}
+      {undrawn > 0 && ` · ${undrawn.toLocaleString('en')} messages in flight`}
     </text>
   )
 }
+
+/** More outlines than these would hide the allocation. */
+const MAX_OUTLINES = 12
 
 /** The outlines of the agents that take part in the step, and of the chosen one. */
 export function AgentFrames({
@@ -62,7 +69,7 @@ export function AgentFrames({
   selected: Address | undefined
 }) {
   const frames = [
-    ...active.map((name) => ({ name, kind: 'active' as const })),
+    ...(active.length > MAX_OUTLINES ? [] : active).map((name) => ({ name, kind: 'active' as const })),
     ...(selected === undefined ? [] : [{ name: selected, kind: 'selected' as const }]),
   ]
   return frames.flatMap(({ name, kind }) => {

@@ -31,10 +31,11 @@ type Colours = Readonly<Record<Token, string>>
 
 /** Squares of this size have letters in them, and dashes around what is offered. */
 const [LETTERED, DASHED] = [22, 12]
+const MIN_LETTERED_SHARE = 0.75
 
 /**
  * Paints every agent as a square that is filled from the bottom: what tasks hold in the look of their framework, then
- * what is on offer. The rest is free: empty, or crossed out by fine lines where somebody has declined it.
+ * what is on offer. The rest is free: empty, or crossed out by fine lines where an idle agent was declined.
  */
 export function paintAgents(
   context: CanvasRenderingContext2D,
@@ -62,7 +63,7 @@ export function paintAgents(
       fills.add('offered', x, floor, width, offered * height)
       outlines.offered.rect(x + 1, floor + 1, width - 2, Math.max(1, offered * height - 2))
     }
-    if (declinedBy.length > 0) fills.add('declined', x, y, width, floor - y)
+    if (declinedBy.length > 0 && held.length === 0) fills.add('declined', x, y, width, floor - y)
   })
   fills.paint()
   context.lineWidth = 1
@@ -98,7 +99,8 @@ function letters(
   cells.forEach(({ held, offeredTo }, index) => {
     const [most] = held
     const text = identities.get(most?.framework ?? offeredTo[0] ?? '')?.letters
-    if (text === undefined) return
+    // A label on a partly filled square would hide how full it is.
+    if (text === undefined || (most !== undefined && most.share < MIN_LETTERED_SHARE)) return
     const { x, y, width, height } = cellBox(grid, index)
     const [middle, line] = [x + width / 2, y + height / 2]
     if (most !== undefined) {

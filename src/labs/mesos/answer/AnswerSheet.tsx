@@ -10,6 +10,7 @@ import type { OpenAnswer } from '../picture/answers.ts'
 import styles from './AnswerSheet.module.css'
 import type { Scale } from './agentPictures.ts'
 import { changeDraft, type Draft, effectOf, leaveAnswer, placeTheRest } from './draft.ts'
+import { checkGoal, formatFeedback } from './goal.ts'
 import { OfferedAgents } from './OfferedAgents.tsx'
 import { Stub } from './Stub.tsx'
 import { sentenceOf } from './sentence.ts'
@@ -18,7 +19,7 @@ import { TaskPicture, TaskTray } from './TaskTray.tsx'
 import { useCarry } from './useCarry.ts'
 
 /** With less room the tasks are a list, and the offer is not drawn. */
-const LEAST = { width: 700, height: 480 } as const
+const LEAST = { width: 700, height: 370 } as const
 
 /**
  * The user is the framework: the offer is laid out with room for tasks, which are dragged or clicked onto agents. It
@@ -40,7 +41,7 @@ export function AnswerSheet({
   const size = useSize(sheet)
   const hand = useRef<HTMLDivElement>(null)
   const [scale, setScale] = useState<Scale>({})
-  useSentence(answer, draft, identity)
+  useSentence(answer, draft, identity, formatFeedback(checkGoal(world, framework, draft.places)))
   const isLaidOut = size !== undefined
   // What opened the sheet is gone, and the focus with it.
   useEffect(() => {
@@ -97,24 +98,24 @@ export function AnswerSheet({
           onPut={put}
           onScale={(found) => setScale((known) => (isSameData(known, found) ? known : found))}
         />
+        <TaskTray
+          answer={answer}
+          draft={draft}
+          identity={identity}
+          scale={scale}
+          zoom={zoom}
+          carry={carry}
+          onPlaceTheRest={() => {
+            const state = world.state(framework) as FrameworkState
+            changeDraft({
+              places: placeTheRest(answer, draft.places, state),
+              held: undefined,
+              over: undefined,
+            })
+          }}
+        />
         {stub}
       </div>
-      <TaskTray
-        answer={answer}
-        draft={draft}
-        identity={identity}
-        scale={scale}
-        zoom={zoom}
-        carry={carry}
-        onPlaceTheRest={() => {
-          const state = world.state(framework) as FrameworkState
-          changeDraft({
-            places: placeTheRest(answer, draft.places, state),
-            held: undefined,
-            over: undefined,
-          })
-        }}
-      />
       <div ref={hand} className={styles.hand} aria-hidden="true">
         {carried && (
           <TaskPicture name={carried[0]} task={carried[1]} identity={identity} scale={scale} zoom={zoom} />
@@ -130,10 +131,15 @@ const labelIn = ({ waiting }: OpenAnswer, identity: Identity, task: string) =>
   taskLabel(identity, task, waiting.find(([name]) => name === task)?.[1].job)
 
 /** The narration speaks of the answer for as long as the sheet is open. */
-function useSentence(answer: OpenAnswer, draft: Draft, identity: Identity): void {
+function useSentence(
+  answer: OpenAnswer,
+  draft: Draft,
+  identity: Identity,
+  feedback: string | undefined,
+): void {
   const say = useView((view) => view.say)
   useEffect(() => {
-    say(sentenceOf(answer, draft, (task) => labelIn(answer, identity, task)))
-  }, [answer, draft, identity, say])
+    say(sentenceOf(answer, draft, (task) => labelIn(answer, identity, task), feedback))
+  }, [answer, draft, identity, feedback, say])
   useEffect(() => () => say(undefined), [say])
 }

@@ -3,6 +3,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { bookOf } from '../../../protocols/mesos/leader.ts'
 import { NOTHING, sum, words } from '../../../protocols/mesos/resources.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
+import { Button } from '../../../ui/Button.tsx'
 import { useSize } from '../../../ui/useSize.ts'
 import { largeAgents } from '../drawing/layout.ts'
 import { AgentBars } from '../figure/AgentBars.tsx'
@@ -10,7 +11,7 @@ import { allIdentities } from '../identity.ts'
 import type { OpenAnswer } from '../picture/answers.ts'
 import styles from './AnswerSheet.module.css'
 import { agentPictures, type Scale, scaleOf } from './agentPictures.ts'
-import { changeDraft, type Draft, effectOf, leftOf } from './draft.ts'
+import { changeDraft, type Draft, effectOf, leaveAnswer, leftOf } from './draft.ts'
 
 /** Less room than this for an agent and one scrolls to the others. */
 const LEAST_COLUMN = 78
@@ -56,9 +57,14 @@ export function OfferedAgents({
   const column = (width - 2 * EDGE) / names.length
   return (
     <div className={styles.offer}>
-      <p className={styles.title}>
-        <b>Offer to {framework}</b> {words(sum([...offered.values()]))}
-      </p>
+      <div className={styles.trayHead}>
+        <p className={styles.title}>
+          <b>Offer to {framework}</b> {words(sum([...offered.values()]))}
+        </p>
+        <Button weight="quiet" onClick={leaveAnswer}>
+          Back to the cluster
+        </Button>
+      </div>
       <div ref={box} className={styles.agents}>
         {size && (
           <>

@@ -39,6 +39,7 @@ export function TaskList({
             <li key={task}>
               <span>
                 <b>{labelOf(task)}</b> {words(needs)}
+                {needs.prefers.length > 0 && `, input on ${needs.prefers.join(', ')}`}
               </span>
               <span className={styles.agents} role="group" aria-label={`Agent for ${task}`}>
                 {shown.map(({ agent, isPossible }) => (

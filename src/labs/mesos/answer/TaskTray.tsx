@@ -1,5 +1,5 @@
 import { flushSync } from 'react-dom'
-import { words } from '../../../protocols/mesos/resources.ts'
+import { formatAmounts } from '../../../protocols/mesos/resources.ts'
 import type { Task } from '../../../protocols/mesos/state.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Part } from '../figure/AgentBars.tsx'
@@ -8,13 +8,13 @@ import { taskLabel } from '../identity.ts'
 import type { OpenAnswer } from '../picture/answers.ts'
 import styles from './AnswerSheet.module.css'
 import { type Scale, taskSegments } from './agentPictures.ts'
-import { agentsFor, changeDraft, type Draft, effectOf, leaveAnswer, leftOf } from './draft.ts'
+import { agentsFor, changeDraft, type Draft, effectOf, leftOf } from './draft.ts'
 import type { useCarry } from './useCarry.ts'
 
 /** More tasks than these are not laid out; the next ones come when these are placed. */
 const MOST_TASKS = 24
 /** How wide a bar of a task is, and how high at most. */
-const BAR = { width: 44, most: 96 } as const
+const BAR = { width: 30, most: 66 } as const
 
 /** The tasks that wait: one takes them up here, and puts them onto an agent. */
 export function TaskTray({
@@ -46,12 +46,9 @@ export function TaskTray({
     <div className={styles.tray}>
       <div className={styles.trayHead}>
         <h2>Your tasks</h2>
-        <p>Drag a task onto an agent, or click the task and then the agent.</p>
+        <p>Drag a task onto an agent, or click one, then the other.</p>
         <Button weight="quiet" disabled={!isLeft} onClick={onPlaceTheRest}>
           Place automatically
-        </Button>
-        <Button weight="quiet" onClick={leaveAnswer}>
-          Back to the cluster
         </Button>
       </div>
       <ul className={styles.tasks}>
@@ -61,7 +58,7 @@ export function TaskTray({
               type="button"
               className={styles.task}
               // Whatever is in it: the agents above get the rest, and tasks are drawn to their scale.
-              style={{ height: BAR.most * zoom + 26 }}
+              style={{ height: BAR.most * zoom + 14 }}
               data-task={name}
               data-placed={places[name]}
               aria-pressed={held === name}
@@ -82,7 +79,7 @@ export function TaskTray({
               <span className={styles.about}>
                 <b>{taskLabel(identity, name, task.job)}</b>
                 <span className="visually-hidden">{name}</span>
-                {words(task)}
+                {formatAmounts(task)}
                 <small>{standingOf(answer, draft, name, task, left)}</small>
               </span>
             </button>

@@ -56,6 +56,7 @@ export function agentPictures(
       active: name === over,
       selected: false,
       lines: ['left:', ...kindsOf(offered).map((kind) => kindWords(kind, amountOf(offered, kind)))],
+      executors: [],
       file: files.get(name),
     }
   })
@@ -82,7 +83,7 @@ export function scaleOf(places: readonly AgentPlace[], offeredBy: (agent: string
 }
 
 /** Between the bars of a task. */
-const GAP = 12
+const GAP = 6
 
 /** A task as it would stand in an agent's bars, standing on a floor of its own. */
 export function taskSegments(

@@ -5,11 +5,18 @@ import type { OpenAnswer } from '../picture/answers.ts'
 import { agentsFor, type Draft, effectOf, leftOf, taskOf } from './draft.ts'
 
 /** What the narration says while the user puts an answer together: what would come of the next move. */
-export function sentenceOf(answer: OpenAnswer, draft: Draft, labelOf: (task: string) => string): Sentence {
+export function sentenceOf(
+  answer: OpenAnswer,
+  draft: Draft,
+  labelOf: (task: string) => string,
+  feedback?: string,
+): Sentence {
   const { places, held, over } = draft
   const you = say`You are ${node(answer.framework)}’s scheduler.`
   if (held === undefined) {
     const placed = Object.entries(places).map(([task, agent]) => `${labelOf(task)} on ${agent}`)
+    if (placed.length > 0 && feedback !== undefined)
+      return say`You will launch ${shortList(placed)}. ${change(feedback)}`
     if (placed.length > 0)
       return say`${you} You will launch ${change(shortList(placed))} and decline the rest of the offer.`
     return answer.waiting.length === 0

@@ -3,13 +3,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { bookOf, leaderOf } from '../../../protocols/mesos/leader.ts'
 import { shortList } from '../../../protocols/mesos/messages.ts'
-import {
-  amountOf,
-  formatAmounts,
-  type Kind,
-  type Resources,
-  words,
-} from '../../../protocols/mesos/resources.ts'
+import { amountOf, type Kind, type Resources, words } from '../../../protocols/mesos/resources.ts'
 import {
   type AgentEntry,
   type AgentState,
@@ -21,7 +15,8 @@ import {
 } from '../../../protocols/mesos/state.ts'
 import { changeOf, type Focus } from '../../../scene/focus.ts'
 import type { Box } from '../../../scene/geometry.ts'
-import { allIdentities, fillOf, type Identity, taskLabel, taskLine } from '../identity.ts'
+import { allIdentities, fillOf, type Identity, taskLabel } from '../identity.ts'
+import { type ExecutorMark, executorMarks } from './executors.ts'
 import type { AgentPlace, StageLayout } from './layout.ts'
 
 /** A part of an agent's bar, from the bottom. */
@@ -54,8 +49,9 @@ export interface AgentMark {
   readonly standing: 'member' | 'joining' | 'down'
   readonly active: boolean
   readonly selected: boolean
-  /** Its name, what it has, what it runs; shown where there is room. */
+  /** Its capacity and status, shown where there is room. */
   readonly lines: readonly string[]
+  readonly executors: readonly ExecutorMark[]
   /** What it stores: the input of the tasks that prefer it, before, while and after they run. */
   readonly file: string | undefined
 }
@@ -85,16 +81,22 @@ export function agentMarks(
     const entry = known?.state === 'active' ? known : undefined
     const isFresh = (task: BookedTask) =>
       before[name]?.tasks.some((one) => sameAttempt(one, task) && one.state === task.state) !== true
+    const isUp = world.status(name) === 'up'
+    const earlierExecutors = changeOf(focus, name, 'executors')?.before ?? state.executors
+    const executors = isUp
+      ? executorMarks(state, earlierExecutors as AgentState['executors'], identities)
+      : []
     return {
       name,
       place,
       bars: place.bars.map(({ kind, box }) =>
         barOf(kind, box, state.total, entry, identities, layout, isFresh),
       ),
-      standing: world.status(name) !== 'up' ? 'down' : entry === undefined ? 'joining' : 'member',
+      standing: !isUp ? 'down' : entry === undefined ? 'joining' : 'member',
       active: inFocus.has(name),
       selected: name === selected,
-      lines: [words(state.total), ...runningLines(entry, world.status(name) === 'up', identities)],
+      lines: [words(state.total), ...(executors.length > 0 ? [] : [formatStatus(entry, isUp)])],
+      executors,
       file: files.get(name),
     }
   })
@@ -159,21 +161,10 @@ export function barOf(
   }
 }
 
-/** One line for each task that runs, as far as there is room. */
-function runningLines(
-  entry: AgentEntry | undefined,
-  isUp: boolean,
-  identities: ReadonlyMap<string, Identity>,
-): string[] {
-  if (entry === undefined || (!isUp && entry.tasks.length === 0)) return [isUp ? 'not registered' : 'down']
-  if (entry.tasks.length === 0) return ['no tasks']
-  const lines = entry.tasks.map(
-    (task) =>
-      taskLine(task.task, task.job) ??
-      `${taskLabel(identities.get(task.framework), task.task)}: ${formatAmounts(task)}`,
-  )
-  const more = lines.length - 3
-  return more > 0 ? [...lines.slice(0, 2), `and ${more + 1} more tasks`] : lines
+/** The status of an agent that has no executor. */
+function formatStatus(entry: AgentEntry | undefined, isUp: boolean): string {
+  if (!isUp) return 'down'
+  return entry === undefined ? 'not registered' : 'no tasks running'
 }
 
 /** By agent: the files on its disk, named by the jobs that read them; they outlast tasks and frameworks. */

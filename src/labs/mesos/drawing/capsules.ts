@@ -3,6 +3,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
+import type { MesosState } from '../../../protocols/mesos/state.ts'
 import { type Box, type Curve, lerp, type Point } from '../../../scene/geometry.ts'
 import { byImportance, type MessageLook, shownMessages } from '../../../scene/messages.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
@@ -40,6 +41,19 @@ interface OnLeg {
 /** Letters of a capsule; the list beside the figure has all words. */
 const LONGEST = { wide: 20, narrow: 14 } as const
 
+/** More arrows than these would hide the agents of a large cluster. */
+const MAX_AGENT_MESSAGES = 12
+
+function involvesAgent({ from, to }: MessageRecord, frame: Frame<unknown>): boolean {
+  return [from, to].some((address) => (frame.state(address) as MesosState | undefined)?.role === 'agent')
+}
+
+/** The number of messages in flight to and from agents, if there are too many to draw; otherwise 0. */
+export function countBurst(frame: Frame<unknown>, layout: StageLayout): number {
+  const count = layout.large ? 0 : frame.inFlight.filter((record) => involvesAgent(record, frame)).length
+  return count > MAX_AGENT_MESSAGES ? count : 0
+}
+
 /**
  * What is on its way besides the tickets. Routine messages, those of large clusters, and those that there is no
  * room for are dots; dots stand beside the capsules.
@@ -51,9 +65,17 @@ export function capsules(
   layout: StageLayout,
   tickets: ReadonlySet<MessageId | undefined>,
 ): DrawnMessage[] {
-  const all = shownMessages(frame).flatMap(({ record, look }): OnLeg[] => {
+  const shown = shownMessages(frame)
+  const isBurst =
+    !layout.large &&
+    shown.filter(({ record, look }) => look.tone !== 'waiting' && involvesAgent(record, frame)).length >
+      MAX_AGENT_MESSAGES
+  const all = shown.flatMap(({ record, look }): OnLeg[] => {
     // Of thousands of agents there are thousands of messages: only those that the step is about can be told apart.
-    const isHidden = tickets.has(record.id) || (layout.map !== undefined && look.tone === 'waiting')
+    const isHidden =
+      tickets.has(record.id) ||
+      (layout.map !== undefined && look.tone === 'waiting') ||
+      (isBurst && involvesAgent(record, frame))
     const leg = isHidden ? undefined : legOf(record.from, record.to, layout)
     if (leg === undefined) return []
     const label = cut(shortLabel(record.message as MesosMessage), LONGEST[layout.narrow ? 'narrow' : 'wide'])
@@ -65,11 +87,16 @@ export function capsules(
   const places = new Map<MessageId, Place>()
   const small = new Set<MessageId>()
   const walls = [...layout.frameworks.values(), layout.master]
-  for (const { record, leg, width } of all) {
+  for (const { record, look, leg, width } of all) {
+    // A framework that is still registering must not distract from an offer.
+    const isMinor =
+      tickets.size > 0 &&
+      look.tone !== 'told' &&
+      (record.message as MesosMessage).kind === 'registerFramework'
     const size = { width, height: CAPSULE.height * layout.zoom }
     const isShort = Math.abs(leg.to.y - leg.from.y) < size.height + 4
     const place =
-      layout.large && !isQuiet(record)
+      layout.large && !isQuiet(record) && !isMinor
         ? freePlace([leg], size, isShort ? [0.5] : RESTS.capsule, isShort ? taken : [...taken, ...walls])
         : undefined
     if (place === undefined) small.add(record.id)

@@ -13,7 +13,7 @@ export interface AgentPlace {
   /** The middle of the top, where messages arrive. */
   readonly door: { readonly x: number; readonly y: number }
   /** Where its words begin; undefined: there is no room for more than its name. */
-  readonly words: { readonly x: number; readonly y: number } | undefined
+  readonly words: Omit<Box, 'width'> | undefined
   /** How wide they, or its name, may be. */
   readonly wordsWidth: number
   /** Where its name stands in the middle, when it has no words; undefined: nowhere. */
@@ -32,6 +32,8 @@ export interface StageLayout {
   readonly agents: readonly AgentPlace[]
   /** Where there are more agents than bars with names fit: a square for each, and no places of their own. */
   readonly map: AgentSquares | undefined
+  /** The place of the table of dominant shares, which fits beside a single agent. */
+  readonly shareTable: Box | undefined
   /** Large bars with labels, or small ones. */
   readonly large: boolean
   /** There is room for a line of words in the frameworks' boxes. */
@@ -98,19 +100,47 @@ export function layOut(cast: Cast, size: Size, zoom: number, below: number): Sta
     Math.max(master.y + masterHeight, ticket.y + ticketHeight) + (narrow ? 30 : low ? 28 : 62) * zoom
   const area = { x: side, y: top, width, height: size.height - below - top }
   const small = large ? undefined : smallAgents(cast.agents, area, zoom)
+  const shareTable = shareTableBox(cast, kinds.length, area, zoom)
+  const agentArea = shareTable === undefined ? area : { ...area, width: shareTable.x - area.x }
   return {
     frameworks: shelf.boxes,
     master,
     rows,
     ticket,
     ticketRows,
-    agents: large ? largeAgents(cast.agents, area, zoom, narrow ? 'narrow' : 'wide') : (small ?? []),
+    agents: large ? largeAgents(cast.agents, agentArea, zoom, narrow ? 'narrow' : 'wide') : (small ?? []),
     map: large || small !== undefined ? undefined : squares(cast.agents, area, zoom),
+    shareTable,
     large,
     wordy: shelf.wordy,
     narrow,
     zoom,
   }
+}
+
+/** Sizes before zoom: the agent with two kinds of resources or with more, and the table beside it. */
+const SHARE_TABLE = {
+  agent: 345,
+  wideAgent: 470,
+  minWidth: 330,
+  maxWidth: 560,
+  header: 20,
+  minRow: 26,
+} as const
+
+function shareTableBox(
+  { agents, frameworks }: Cast,
+  kinds: number,
+  area: Box,
+  zoom: number,
+): Box | undefined {
+  const { agent, wideAgent, minWidth, maxWidth, header, minRow } = SHARE_TABLE
+  const offset = (kinds > 2 ? wideAgent : agent) * zoom
+  const width = Math.min(maxWidth * zoom, area.width - offset)
+  const hasRoom = width >= minWidth * zoom && area.height >= (header + minRow * frameworks.length) * zoom
+  return agents.length === 1 && frameworks.length > 1 && hasRoom
+    ? { ...area, x: area.x + offset, width }
+    : undefined
 }
 
 interface Shelf {
@@ -153,6 +183,9 @@ function frameworkBoxes(
 /** From so much room for an agent, words stand beside its bars; with less than `roomy`, everything is closer. */
 const BESIDE = { tight: 215, roomy: 250 } as const
 
+/** The name, the capacity and three executors beside an agent's bars. */
+const WORDS_HEIGHT = 156
+
 /** Container bars to scale: as high as the largest of their kind asks for. */
 export function largeAgents(
   agents: Cast['agents'],
@@ -167,14 +200,16 @@ export function largeAgents(
   const isTight = column < BESIDE.roomy * zoom
   const between = (!beside ? 8 : isTight ? 10 : 15) * zoom
   const apart = beside ? (isTight ? 132 : 150) * zoom : captions === 'none' ? 24 : 14
-  const bar = Math.min(60 * zoom, (column - apart - gaps * between) / kinds.length)
+  const bar = Math.min((kinds.length > 2 ? 44 : 60) * zoom, (column - apart - gaps * between) / kinds.length)
   const caption = { wide: 22, narrow: 18, none: 0 }[captions] * zoom
-  const under = beside || captions === 'none' ? 0 : 20 * zoom
+  const under = beside || captions === 'none' ? 0 : 42 * zoom
   const highest = Math.max(24, area.height - caption - under)
   const most = (kind: Kind) => Math.max(1, ...agents.map(({ total }) => amountOf(total, kind)))
   const scale = new Map(kinds.map((kind) => [kind, highest / most(kind)]))
   const width = kinds.length * bar + gaps * between
   const floor = area.y + highest
+  const wordsHeight = Math.min(area.height, WORDS_HEIGHT * zoom)
+  const wordsY = area.y + area.height - wordsHeight
   return agents.map(({ name, total }, i) => {
     const x = area.x + i * column
     const bars = kinds.flatMap((kind, place) => {
@@ -190,8 +225,10 @@ export function largeAgents(
       bars,
       frame: { x, y: top, width, height: floor - top },
       door: { x: middle, y: top - 8 * zoom },
-      wordsWidth: beside ? column - width - (isTight ? 18 : 32) * zoom : Math.max(column, width) - 6,
-      words: beside ? { x: x + width + (isTight ? 10 : 18) * zoom, y: floor } : undefined,
+      wordsWidth: beside ? column - width - (isTight ? 16 : 24) * zoom : Math.max(column, width) - 6,
+      words: beside
+        ? { x: x + width + (isTight ? 10 : 14) * zoom, y: wordsY, height: wordsHeight }
+        : undefined,
       nameAt: beside || captions === 'none' ? undefined : { x: middle, y: floor + caption + 12 * zoom },
     }
   })

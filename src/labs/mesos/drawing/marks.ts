@@ -14,8 +14,9 @@ import { heldOffers } from '../picture/answers.ts'
 import { standingsBefore } from '../picture/standings.ts'
 import { frameworkWords } from '../words.ts'
 import { type AgentMark, agentMarks } from './agentMarks.ts'
-import { capsules } from './capsules.ts'
+import { capsules, countBurst } from './capsules.ts'
 import type { StageLayout } from './layout.ts'
+import { type ShareTable, shareTable } from './shareTable.ts'
 import { type TicketMark, ticketMarks } from './tickets.ts'
 
 export interface FrameworkMark {
@@ -45,6 +46,7 @@ export interface MesosMarks {
   readonly rows: readonly ShareRow[]
   /** Frameworks that the master's box has no room for. */
   readonly moreRows: number
+  readonly shareTable: ShareTable | undefined
   /** Who decides where tasks run. */
   readonly scheduling: string
   /** The one that leads. */
@@ -56,6 +58,8 @@ export interface MesosMarks {
   }
   readonly tickets: readonly TicketMark[]
   readonly messages: readonly DrawnMessage[]
+  /** The number of messages to and from agents, if there are too many to draw; otherwise 0. */
+  readonly undrawnMessages: number
 }
 
 /** Everything that the stage shows of a frame. */
@@ -90,6 +94,7 @@ export function mesosMarks(
     agents: agentMarks(frame, focus, layout, identities, selected, layers.files),
     rows: withPicked(rows, layout.rows),
     moreRows: Math.max(0, rows.length - layout.rows),
+    shareTable: layout.shareTable && shareTable(master, identities),
     scheduling:
       master.scheduler === undefined
         ? `Allocation module: ${allocators[master.allocator].title}`
@@ -102,6 +107,7 @@ export function mesosMarks(
     },
     tickets,
     messages: capsules(frame, layout, new Set(tickets.map(({ message }) => message))),
+    undrawnMessages: countBurst(frame, layout),
   }
 }
 

@@ -17,6 +17,7 @@ export function thumbnailLayout(cast: Cast, width: number, height: number, zoom:
     ticketRows: 0,
     agents: largeAgents(agents, area, zoom, 'none'),
     map: undefined,
+    shareTable: undefined,
     large: true,
     wordy: false,
     narrow: true,

@@ -4,6 +4,7 @@ import { fitText } from '../../../scene/fitText.ts'
 import type { Box, Point } from '../../../scene/geometry.ts'
 import type { AgentMark, BarMark, Segment } from '../drawing/agentMarks.ts'
 import type { StageLayout } from '../drawing/layout.ts'
+import { ExecutorBoxes, ExecutorTags } from './Executors.tsx'
 import { Halo } from './Halo.tsx'
 import styles from './MesosFigure.module.css'
 
@@ -42,11 +43,19 @@ export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: Agent
             {UNITS[kind]}
           </text>
         ))}
-      {place.words && <Words mark={mark} x={place.words.x} floor={place.words.y} zoom={zoom} />}
+      {place.words && <Words mark={mark} area={{ ...place.words, width: place.wordsWidth }} zoom={zoom} />}
       {place.nameAt && (
         <text className={styles.agentName} x={place.nameAt.x} y={place.nameAt.y} fontSize={nameSize}>
           {shortName}
         </text>
+      )}
+      {place.nameAt && large && (
+        <ExecutorTags
+          executors={mark.executors}
+          center={{ x: place.nameAt.x, y: place.nameAt.y + 7 * zoom }}
+          width={place.wordsWidth}
+          zoom={zoom}
+        />
       )}
       {mark.file !== undefined && place.nameAt && large && (
         <File at={besideName(shortName, place.nameAt, zoom)} zoom={0.75 * zoom} />
@@ -156,18 +165,16 @@ export function Part({ segment, zoom, large }: { segment: Segment; zoom: number;
   )
 }
 
-/** What an agent has, and three lines of what it runs. */
-const MOST_LINES = 4
-
-/** The name of the agent with what it has and runs: it stands still, however many lines follow. */
-function Words({ mark, x, floor, zoom }: { mark: AgentMark; x: number; floor: number; zoom: number }) {
-  const step = 21 * zoom
-  const width = mark.place.wordsWidth
-  const first = floor - MOST_LINES * step + 4 * zoom
+/** The agent's name, capacity and executors, from the top of the area down. */
+function Words({ mark, area, zoom }: { mark: AgentMark; area: Box; zoom: number }) {
+  const { x, width } = area
+  const step = 19 * zoom
+  const first = area.y + 22 * zoom
+  const used = (22 + 19 * mark.lines.length) * zoom
   return (
     <g>
       <text className={styles.agentTitle} x={x} y={first - 6 * zoom} fontSize={19 * zoom}>
-        {fitText(mark.name, mark.file === undefined ? width : 38 * zoom, 19 * zoom)}
+        {fitText(mark.name, mark.file === undefined ? width : 31 * zoom, 19 * zoom)}
       </text>
       {mark.lines.map((line, i) => (
         <text
@@ -175,15 +182,20 @@ function Words({ mark, x, floor, zoom }: { mark: AgentMark; x: number; floor: nu
           className={styles.words}
           x={x}
           y={first + (i + 1) * step - 6 * zoom}
-          fontSize={14.5 * zoom}
+          fontSize={14 * zoom}
         >
-          {fitText(line, width, 14.5 * zoom)}
+          {fitText(line, width, 14 * zoom)}
         </text>
       ))}
+      <ExecutorBoxes
+        executors={mark.executors}
+        area={{ ...area, y: area.y + used, height: area.height - used }}
+        zoom={zoom}
+      />
       {mark.file !== undefined && (
         <g>
-          <File at={{ x: x + 40 * zoom, y: first - 24 * zoom }} zoom={zoom} />
-          <text className={styles.fileText} x={x + 62 * zoom} y={first - 7 * zoom} fontSize={13.5 * zoom}>
+          <File at={{ x: x + 32 * zoom, y: first - 24 * zoom }} zoom={zoom} />
+          <text className={styles.fileText} x={x + 52 * zoom} y={first - 7 * zoom} fontSize={13 * zoom}>
             {mark.file}
           </text>
         </g>

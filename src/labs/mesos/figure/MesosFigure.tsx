@@ -4,6 +4,7 @@ import type { StageLayout } from '../drawing/layout.ts'
 import type { FrameworkMark, MesosMarks } from '../drawing/marks.ts'
 import { fillOf } from '../identity.ts'
 import { AgentBars } from './AgentBars.tsx'
+import { DominantShares } from './DominantShares.tsx'
 import { frameClass } from './frameClass.ts'
 import { Halo } from './Halo.tsx'
 import { MasterBox } from './MasterBox.tsx'
@@ -27,6 +28,9 @@ export const MesosFigure = memo(function MesosFigure({
       {marks.agents.map((agent) => (
         <AgentBars key={agent.name} mark={agent} layout={layout} />
       ))}
+      {layout.shareTable && marks.shareTable && (
+        <DominantShares table={marks.shareTable} box={layout.shareTable} zoom={layout.zoom} />
+      )}
     </>
   )
 })

@@ -2,7 +2,7 @@ import { useSession } from '../../../store/session.ts'
 import { Field } from '../../../ui/Inspector.tsx'
 import { Stepper } from '../../../ui/Stepper.tsx'
 import { changeFramework, settingsOf } from '../frameworkSettings.ts'
-import styles from '../MesosParameters.module.css'
+import styles from './FrameworkControls.module.css'
 
 /** Seconds for which what is declined is not offered again; others come from the scenario. */
 const REFUSALS = [0, 1, 5, 30, 60, 300]

@@ -7,7 +7,6 @@ import { useSelectedNode } from '../../../ui/useSelectedNode.ts'
 import { ActionBar } from '../ActionBar.tsx'
 import { identitiesOf } from '../identity.ts'
 import { nodeButtons } from '../nodeActions.ts'
-import styles from './nodeFields.module.css'
 import { AgentFields, FrameworkFields, MasterFields } from './nodeFields.tsx'
 
 /** The state of the selected node, with what can be done to it. */
@@ -27,17 +26,15 @@ export function MesosInspector() {
   }
   const focus = focusOf(opened.frame)
   return (
-    <div className={styles.steady}>
-      <Inspector
-        address={name}
-        tone={world.status(name) === 'up' ? 'plain' : 'down'}
-        actions={nodeButtons(String(name), world)}
-        narrow={<ActionBar />}
-      >
-        {state.role === 'agent' && <AgentFields name={name} state={state} focus={focus} />}
-        {state.role === 'framework' && <FrameworkFields name={name} state={state} focus={focus} />}
-        {state.role === 'master' && <MasterFields state={state} identities={identitiesOf(world)} />}
-      </Inspector>
-    </div>
+    <Inspector
+      address={name}
+      tone={world.status(name) === 'up' ? 'plain' : 'down'}
+      actions={nodeButtons(String(name), world)}
+      narrow={<ActionBar />}
+    >
+      {state.role === 'agent' && <AgentFields name={name} state={state} focus={focus} />}
+      {state.role === 'framework' && <FrameworkFields name={name} state={state} focus={focus} />}
+      {state.role === 'master' && <MasterFields state={state} identities={identitiesOf(world)} />}
+    </Inspector>
   )
 }

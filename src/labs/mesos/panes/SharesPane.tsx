@@ -1,4 +1,4 @@
-import { useMemo } from 'react'
+import { useMemo, useState } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Standing } from '../../../protocols/mesos/allocator/modules.ts'
 import { bookOf } from '../../../protocols/mesos/leader.ts'
@@ -15,6 +15,7 @@ import {
 import type { MasterState, MesosState } from '../../../protocols/mesos/state.ts'
 import { type Focus, focusOf } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
+import { Button } from '../../../ui/Button.tsx'
 import { Diff } from '../../../ui/Diff.tsx'
 import { allIdentities, fillOf, type Identity, identitiesOf } from '../identity.ts'
 import { standingsBefore } from '../picture/standings.ts'
@@ -25,6 +26,7 @@ import { UsageChart } from './UsageChart.tsx'
 /** The shares of the frameworks written out, and how much of the cluster is in use over the steps. */
 export function SharesPane() {
   const opened = useSession((session) => session.opened)
+  const [showsCharts, setShowsCharts] = useState(false)
   const recording = opened?.recording
   const length = opened?.length ?? 0
   // Once a recording grows, not at every step.
@@ -50,18 +52,28 @@ export function SharesPane() {
         focus={focusOf(frame)}
         identities={identitiesOf(frame as World<MesosState>)}
       />
-      <div className={styles.charts}>
-        <UsageChart
-          {...chart}
-          kind="cpus"
-          title={total.cpus === 0 ? 'CPU in use' : `CPU use (% of ${total.cpus})`}
-        />
-        <UsageChart
-          {...chart}
-          kind="mem_gb"
-          title={total.mem_gb === 0 ? 'Memory in use' : `Memory (% of ${total.mem_gb} GB)`}
-        />
-      </div>
+      <Button
+        weight="quiet"
+        className={styles.toggle}
+        aria-expanded={showsCharts}
+        onClick={() => setShowsCharts(!showsCharts)}
+      >
+        {showsCharts ? 'Hide usage charts' : 'Show usage charts'}
+      </Button>
+      {showsCharts && (
+        <div className={styles.charts}>
+          <UsageChart
+            {...chart}
+            kind="cpus"
+            title={total.cpus === 0 ? 'CPU in use' : `CPU use (% of ${total.cpus})`}
+          />
+          <UsageChart
+            {...chart}
+            kind="mem_gb"
+            title={total.mem_gb === 0 ? 'Memory in use' : `Memory (% of ${total.mem_gb} GB)`}
+          />
+        </div>
+      )}
     </section>
   )
 }

@@ -1,20 +1,16 @@
 import { use, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { AllocatorName, MesosConfig } from '../../../protocols/mesos/config.ts'
+import type { AllocatorName } from '../../../protocols/mesos/config.ts'
 import type { AgentState, Decision, FrameworkState, MasterState } from '../../../protocols/mesos/state.ts'
 import { changeOf, type Focus } from '../../../scene/focus.ts'
-import { useSession } from '../../../store/session.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import { Field } from '../../../ui/Inspector.tsx'
 import { InLayer } from '../../../ui/inLayer.ts'
-import { WORDS } from '../four/architectures.ts'
 import type { Identity } from '../identity.ts'
-import { AllocationParameters } from '../MesosParameters.tsx'
 import { cut, decisionWords, executorWords, runningWords, taskCounts } from '../words.ts'
 import { FrameworkControls } from './FrameworkControls.tsx'
 import { Ledger } from './Ledger.tsx'
 import styles from './nodeFields.module.css'
-import { QuotaField } from './QuotaField.tsx'
 
 /** What an agent runs, and for which frameworks it keeps an executor. */
 export function AgentFields({ name, state, focus }: { name: Address; state: AgentState; focus: Focus }) {
@@ -67,7 +63,7 @@ export function FrameworkFields({
   )
 }
 
-/** The master's ledger: why the last offer went where it went; and the module that decides. */
+/** The master's ledger: why the last offer went where it went. */
 export function MasterFields({
   state,
   identities,
@@ -75,7 +71,6 @@ export function MasterFields({
   state: MasterState
   identities: ReadonlyMap<string, Identity>
 }) {
-  const config = useSession((session) => session.opened?.scenario.config as MesosConfig | undefined)
   const [open, setOpen] = useState(false)
   const [last, ...earlier] = state.ledger.toReversed()
   return (
@@ -109,13 +104,6 @@ export function MasterFields({
             ))}
           </ol>
         </dd>
-      )}
-      {state.scheduler === undefined && !use(InLayer) && <QuotaField />}
-      {!use(InLayer) && (
-        <Field title="allocation" name="allocator">
-          {config && state.scheduler === undefined && <AllocationParameters config={config} />}
-          {state.scheduler && <Text>{WORDS[state.scheduler.kind].inText}</Text>}
-        </Field>
       )}
     </>
   )

@@ -51,10 +51,8 @@ describe('M7 (CS162 slide 60) on the stage', () => {
       [['8'], ['16']],
       [['16'], ['16']],
     ])
-    // What confirms the registrations is on its way beside it, as dots.
-    const capsules = marks.messages.filter(({ small }) => !small)
-    expect(capsules.map(messageOf)).toMatchObject([{ kind: 'registerFramework' }])
-    expect(capsules[0].label).toMatchInlineSnapshot(`"register"`)
+    // The registrations and their confirmations are dots beside it.
+    expect(marks.messages.map(({ small }) => small)).toEqual(Array(5).fill(true))
   })
 
   test('MPI is offered what Hadoop’s tasks leave: 6 and 4, 4 and 12, 16 and 16', () => {
@@ -75,7 +73,9 @@ describe('M7 (CS162 slide 60) on the stage', () => {
         ['offered', '4'],
       ],
     ])
-    expect([s1?.lines, s2?.lines, s3?.lines]).toMatchInlineSnapshot(`
+    expect(
+      [s1, s2, s3].map(({ lines, executors }) => [...lines, ...executors.map(({ tasks }) => tasks)]),
+    ).toMatchInlineSnapshot(`
       [
         [
           "<8 CPU, 8 GB>",
@@ -87,7 +87,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
         ],
         [
           "<16 CPU, 16 GB>",
-          "no tasks",
+          "no tasks running",
         ],
       ]
     `)
@@ -175,11 +175,11 @@ describe('M3 (CS162 slide 49): jobs on the stage', () => {
     const { marks } = drawn(run, launched + 2)
     const [s1] = marks.agents
     expect(s1?.bars[0]?.segments.map(({ label }) => label)).toEqual(['J1·1', 'J1·2'])
-    expect(s1?.lines).toMatchInlineSnapshot(`
+    expect(
+      drawn(run, launched + 12).marks.agents[0].executors.map(({ tasks }) => tasks),
+    ).toMatchInlineSnapshot(`
       [
-        "<4 CPU, 8 GB>",
-        "J1 task 1",
-        "J1 task 2",
+        "J1·1, J1·2",
       ]
     `)
     expect(marks.frameworks[0]?.words).toMatchInlineSnapshot(`"job 1: 4 tasks, job 2: 3 tasks"`)

@@ -1,0 +1,48 @@
+import { useState } from 'react'
+import type { MesosConfig } from '../../protocols/mesos/config.ts'
+import { amountOf, KINDS, type Resources, sum, words } from '../../protocols/mesos/resources.ts'
+import { agentSpecs } from '../../protocols/mesos/specs.ts'
+import { useSession } from '../../store/session.ts'
+import { Choice } from '../../ui/Choice.tsx'
+import { changeQuota, quotasOf } from './frameworkSettings.ts'
+
+const EIGHTHS = [1, 2, 3, 4, 5, 6, 7, 8]
+
+const optionValue = (kept: Resources | undefined): string =>
+  kept === undefined ? 'none' : KINDS.map((kind) => amountOf(kept, kind)).join('/')
+
+/** What the master keeps for a role, whatever others want, in eighths of the cluster: a change runs the scenario again. */
+export function QuotaParameters() {
+  const scenario = useSession((session) => session.opened?.scenario)
+  const [chosen, choose] = useState<string>()
+  const quotas = scenario === undefined ? [] : quotasOf(scenario)
+  const quota =
+    quotas.find(({ role }) => role === chosen) ?? quotas.find(({ kept }) => kept !== undefined) ?? quotas[0]
+  if (scenario === undefined || quota === undefined) return null
+  const total = sum(agentSpecs((scenario.config as MesosConfig).agents))
+  const eighths = EIGHTHS.map((count) => partOf(total, count / 8))
+  const choices = new Map([undefined, quota.kept, ...eighths].map((kept) => [optionValue(kept), kept]))
+  return (
+    <>
+      <Choice
+        label="Role for the quota"
+        options={Object.fromEntries(quotas.map(({ role }) => [role, role]))}
+        value={quota.role}
+        onChange={choose}
+      />
+      <Choice
+        label="Quota"
+        options={Object.fromEntries(
+          [...choices].map(([value, kept]) => [value, kept === undefined ? 'none' : words(kept)]),
+        )}
+        value={optionValue(quota.kept)}
+        onChange={(value) => changeQuota(quota.role, choices.get(value))}
+      />
+    </>
+  )
+}
+
+const partOf = ({ cpus, mem_gb }: Resources, part: number): Resources => ({
+  cpus: Math.round(cpus * part * 1000) / 1000,
+  mem_gb: Math.round(mem_gb * part * 1000) / 1000,
+})

@@ -1,0 +1,117 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import { shortList } from '../../../protocols/mesos/messages.ts'
+import { fits, minus, words } from '../../../protocols/mesos/resources.ts'
+import type { FrameworkState, MesosState, Task } from '../../../protocols/mesos/state.ts'
+import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
+import { identitiesOf, taskLabel } from '../identity.ts'
+import { castOf } from '../picture/cast.ts'
+import { counted } from '../words.ts'
+import { agentsFor, type Draft } from './draft.ts'
+
+/** One condition of a good answer to an offer, with feedback on the user's placement. */
+export interface GoalPart {
+  readonly id: 'launch' | 'locality' | 'room'
+  readonly label: string
+  readonly status: InvariantStatus
+  readonly feedback: string
+}
+
+/** A task of the user's framework, with the agent that it was launched on or is placed on in the draft. */
+interface PlacedTask {
+  readonly label: string
+  readonly task: Task
+  readonly agent: string | undefined
+  readonly isDrafted: boolean
+}
+
+const tasksOf = (world: World<MesosState>, framework: string) =>
+  (world.state(framework) as FrameworkState).tasks
+
+/**
+ * Checks the tasks that a framework has launched together with those in the user's draft. A condition that does not
+ * apply to the cluster is left out.
+ */
+export function checkGoal(world: World<MesosState>, framework: string, places: Draft['places']): GoalPart[] {
+  const identity = identitiesOf(world).get(framework)
+  const tasks = Object.entries(tasksOf(world, framework)).map(([name, task]) => ({
+    label: taskLabel(identity, name, task.job),
+    task,
+    agent: task.state === 'waiting' ? places[name] : (task.agent ?? undefined),
+    isDrafted: places[name] !== undefined,
+  }))
+  if (tasks.length === 0) return []
+  return [checkLaunches(tasks), checkLocality(tasks), checkRoom(world, framework, tasks)].filter(
+    (part) => part !== undefined,
+  )
+}
+
+export const isGoalMet = (parts: readonly GoalPart[]): boolean =>
+  parts.length > 0 && parts.every(({ status }) => status === 'holds')
+
+/** One sentence about the first mistake or about success; undefined while neither is certain. */
+export function formatFeedback(parts: readonly GoalPart[]): string | undefined {
+  if (isGoalMet(parts)) return 'This answer meets the goal.'
+  return parts.find(({ status }) => status === 'violated')?.feedback
+}
+
+const countPlaced = (tasks: readonly PlacedTask[]) => tasks.filter(({ agent }) => agent !== undefined).length
+const statusOfProgress = (tasks: readonly PlacedTask[]) =>
+  countPlaced(tasks) === tasks.length ? 'holds' : 'pending'
+
+function checkLaunches(tasks: readonly PlacedTask[]): GoalPart {
+  return {
+    id: 'launch',
+    label: 'Place all your tasks',
+    status: statusOfProgress(tasks),
+    feedback: `You have placed ${countPlaced(tasks)} of ${counted(tasks.length, 'task')}.`,
+  }
+}
+
+function checkLocality(tasks: readonly PlacedTask[]): GoalPart | undefined {
+  const readers = tasks.filter(({ task }) => task.prefers.length > 0)
+  if (readers.length === 0) return undefined
+  const part = { id: 'locality', label: 'Run each task where its input is stored' } as const
+  const remote = readers.find(({ task, agent }) => agent !== undefined && !task.prefers.includes(agent))
+  if (remote !== undefined)
+    return {
+      ...part,
+      status: 'violated',
+      feedback: `Agent ${remote.agent} does not store ${remote.label}’s input.`,
+    }
+  const feedback = `Local input for ${countPlaced(readers)} of ${counted(readers.length, 'task')}.`
+  return { ...part, status: statusOfProgress(readers), feedback }
+}
+
+/** Whether the next waiting task of another framework still fits on an agent. */
+function checkRoom(
+  world: World<MesosState>,
+  framework: string,
+  tasks: readonly PlacedTask[],
+): GoalPart | undefined {
+  const { agents, frameworks } = castOf(world)
+  const [rival] = frameworks.flatMap((name) => {
+    const next = Object.values(tasksOf(world, name)).find(
+      (task) => task.state === 'waiting' && agents.some(({ total }) => fits(task, total)),
+    )
+    return name === framework || next === undefined ? [] : [{ name, next }]
+  })
+  if (rival === undefined) return undefined
+  const running = frameworks
+    .flatMap((name) => Object.values(tasksOf(world, name)))
+    .filter(({ state }) => state === 'staging' || state === 'running')
+  const drafted = tasks.flatMap(({ task, agent, isDrafted }) => (isDrafted ? [{ ...task, agent }] : []))
+  const left = new Map(agents.map(({ name, total }) => [name, total]))
+  for (const task of [...running, ...drafted]) {
+    const free = left.get(task.agent ?? '')
+    if (task.agent && free !== undefined) left.set(task.agent, minus(free, task))
+  }
+  const roomy = agentsFor(rival.next, left)
+  const part = { id: 'room', label: `Leave ${words(rival.next)} for ${rival.name}’s task` } as const
+  return roomy.length === 0
+    ? { ...part, status: 'violated', feedback: `${rival.name}’s task fits on no agent and must wait.` }
+    : {
+        ...part,
+        status: statusOfProgress(tasks),
+        feedback: `${rival.name}’s task fits on ${shortList(roomy)}.`,
+      }
+}

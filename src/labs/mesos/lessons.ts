@@ -1,0 +1,155 @@
+import type { Destination, Lessons, Suggestion } from '../lesson.ts'
+import { withAgents } from './sizes.ts'
+import { answerOpenOffer, performAtKeyStep, rerunWith, showOutcomeWith } from './suggestions.ts'
+
+const scenario = (title: string, name: string): Destination => ({ title, path: `/mesos/${name}` })
+
+const DRF = scenario('Dominant resource fairness', 'mesos-drf-contended')
+const LOCALITY = scenario('Data locality', 'mesos-blue-file')
+const MAPREDUCE: Destination = { title: 'MapReduce', path: '/mapreduce' }
+const DRF_PAPER = 'Ghodsi et al., NSDI 2011'
+
+const ANSWER_YOURSELF: Suggestion = {
+  question: 'Can you place Hadoop’s tasks near their input and still leave room for MPI?',
+  label: 'Answer an offer yourself',
+  path: '/mesos/mesos-place-tasks',
+}
+
+export const lessons: Lessons = {
+  byScenario: {
+    'mesos-two-frameworks': {
+      subject: 'Resource offers',
+      source: 'slides 58 to 60',
+      summary:
+        'Mesos schedules on two levels. The master decides which framework is offered the free resources. That framework decides which tasks to run on them.',
+      suggestion: ANSWER_YOURSELF,
+      next: DRF,
+    },
+    'mesos-drf-contended': {
+      subject: 'Dominant resource fairness',
+      source: DRF_PAPER,
+      summary:
+        'A framework’s dominant share is its largest share of any resource. DRF always serves the lowest dominant share first, so A and B both end at 67%.',
+      suggestion: {
+        question: 'How many tasks does B get if the master always serves A first?',
+        label: 'Use strict priority',
+        run: () =>
+          showOutcomeWith('the allocation module', (config) => ({ ...config, allocator: 'priority' })),
+      },
+      next: LOCALITY,
+    },
+    'mesos-blue-file': {
+      subject: 'Data locality',
+      source: 'slide 61',
+      summary:
+        'The master does not know where files are stored. A framework still gets data locality, by rejecting offers until it is offered an agent that stores its input.',
+      suggestion: {
+        question: 'Where does Hadoop’s first task run if Hadoop does not wait?',
+        label: 'Accept any offer',
+        run: () =>
+          rerunWith('the scheduling policy', (config) => ({
+            ...config,
+            frameworks: config.frameworks.map((framework) => ({ ...framework, policy: 'greedy' })),
+          })),
+      },
+      next: scenario('Jobs, tasks and executors', 'mesos-jobs-and-tasks'),
+    },
+    'mesos-jobs-and-tasks': {
+      subject: 'Jobs, tasks and executors',
+      source: 'slide 49',
+      summary:
+        'A framework splits its jobs into tasks and chooses an agent for each task. On that agent, the framework’s own executor runs the task.',
+      suggestion: {
+        question: 'Agent S3 runs tasks of both frameworks. What happens to these tasks if S3 crashes?',
+        label: 'Crash agent S3',
+        run: () => performAtKeyStep('runTask master>S3 #3', { do: 'crash', node: 'S3' }),
+      },
+      next: scenario('Sharing one agent', 'mesos-remainder'),
+    },
+    'mesos-remainder': {
+      subject: 'Sharing one agent',
+      source: 'slide 51',
+      summary:
+        'A framework takes only the resources that its tasks need. The master offers the rest to other frameworks, so they can share one machine.',
+      suggestion: {
+        question: 'How much longer do jobs take if each framework has its own fixed machines?',
+        label: 'Compare four schedulers',
+        path: '/mesos/four',
+      },
+      next: scenario('Scaling to 200 agents', 'mesos-200-agents'),
+    },
+    'mesos-200-agents': {
+      subject: 'Scalability',
+      source: 'slide 53',
+      summary:
+        'Three offers placed 600 tasks on 200 agents. The master has little work, because each framework chooses the agents for its own tasks.',
+      suggestion: {
+        question: 'Can all 600 tasks still run at the same time on half as many agents?',
+        label: 'Use 100 agents',
+        run: () => rerunWith('agents', (config) => withAgents(config, 100)),
+      },
+      next: scenario('Master failover', 'mesos-three-masters'),
+    },
+    'mesos-three-masters': {
+      subject: 'Master failover',
+      source: 'Mesos paper, NSDI 2011',
+      summary:
+        'Tasks keep running when the master crashes. A standby master takes over and rebuilds its state from what the agents and frameworks report.',
+      suggestion: {
+        question: 'Do the tasks still finish if the new leader crashes too?',
+        label: 'Crash master 2',
+        run: () => performAtKeyStep('becomeLeader(master 2)', { do: 'failMaster' }),
+      },
+      next: scenario('DRF with GPUs', 'mesos-gpus'),
+    },
+    'mesos-gpus': {
+      subject: 'DRF with four resources',
+      source: DRF_PAPER,
+      summary:
+        'DRF compares frameworks by their dominant shares, whatever the resource. Here each framework held 50% of a different resource.',
+      suggestion: {
+        question: 'Two GPUs stayed free. Does DRF let Torch go above 50% if no other framework wants them?',
+        label: 'Submit two GPU tasks',
+        run: () =>
+          performAtKeyStep('runTask master>S1 #6', {
+            do: 'submit',
+            framework: 'Torch',
+            task: { cpus: 4, mem_gb: 12, gpus: 1, duration_s: 12, count: 2 },
+          }),
+      },
+      next: scenario('Answer the offers yourself', 'mesos-place-tasks'),
+    },
+    'mesos-place-tasks': {
+      subject: 'You are the scheduler',
+      source: 'slides 60 and 61',
+      summary:
+        'The master leaves the placement of tasks to the framework. Until you answer, no other framework can use the offered resources.',
+      suggestion: { question: ANSWER_YOURSELF.question, label: 'Place the tasks', run: answerOpenOffer },
+      next: MAPREDUCE,
+    },
+    'mesos-drf': {
+      subject: 'Dominant resource fairness',
+      source: DRF_PAPER,
+      summary:
+        'DRF offers resources to the framework with the lowest dominant share. Here all five tasks fit, so DRF decides only the order in which they start.',
+      suggestion: {
+        question: 'Who gets the resources when both frameworks have more tasks than fit?',
+        label: 'Run with more tasks',
+        path: DRF.path,
+      },
+      next: LOCALITY,
+    },
+    'mesos-answer-yourself': {
+      subject: 'You are the scheduler',
+      source: 'slide 60',
+      summary: 'An offer locks its resources. MPI must wait until you accept or decline the offer to Hadoop.',
+      suggestion: {
+        question: 'Which agents will you choose for Hadoop’s two tasks?',
+        label: 'Place the tasks',
+        run: answerOpenOffer,
+      },
+      next: MAPREDUCE,
+    },
+  },
+  fallback: { suggestion: ANSWER_YOURSELF, next: MAPREDUCE },
+}

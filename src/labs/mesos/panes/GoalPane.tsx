@@ -1,0 +1,75 @@
+import type { World } from '../../../engine/kernel/world.ts'
+import { wordOf } from '../../../engine/run/eventNames.ts'
+import type { FrameworkState, MesosState } from '../../../protocols/mesos/state.ts'
+import type { Opened } from '../../../store/opened.ts'
+import { usePlayer } from '../../../store/player.ts'
+import { useSession } from '../../../store/session.ts'
+import { Button } from '../../../ui/Button.tsx'
+import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
+import { answeredBy, useDraft } from '../answer/draft.ts'
+import { checkGoal, isGoalMet } from '../answer/goal.ts'
+import { openAnswers } from '../picture/answers.ts'
+import { castOf } from '../picture/cast.ts'
+import { answerOpenOffer } from '../suggestions.ts'
+import styles from './GoalPane.module.css'
+
+const STATUS_LABELS = { holds: 'Met', violated: 'Missed', pending: 'Open' } as const
+
+/** The goal of a user who answers offers. It follows the draft, and afterward keeps the verdict on the answer. */
+export function GoalPane() {
+  const opened = useSession((session) => session.opened)
+  const draft = useDraft((answering) => answering.draft)
+  if (opened === undefined) return null
+  const world = opened.frame as World<MesosState>
+  const answer = answeredBy(draft, world)
+  const framework =
+    answer?.framework ??
+    castOf(world).frameworks.find((name) => (world.state(name) as FrameworkState).policy === 'manual')
+  if (framework === undefined) return null
+  const canPlaceTasks = openAnswers(world).some(
+    (open) => open.framework === framework && open.waiting.length > 0,
+  )
+  // Judged at the answer: later, finished tasks free the resources that the answer took from others.
+  const answerStep = canPlaceTasks ? undefined : lastAnswerStep(opened, framework)
+  const judged = answerStep === undefined ? world : (opened.recording.frame(answerStep) as World<MesosState>)
+  const parts = checkGoal(judged, framework, (answer && draft?.places) ?? {})
+  const isMet = isGoalMet(parts)
+  const verdict = isMet ? 'Your answer met the goal' : 'Your answer missed the goal'
+  const retry = (step: number) => {
+    usePlayer.getState().seek(step - 1)
+    answerOpenOffer()
+  }
+  return (
+    <section className={styles.pane} aria-label="Your goal" data-goal-met={answerStep && isMet}>
+      <header>
+        <h2 aria-live="polite">
+          {answerStep === undefined || parts.length === 0 ? `Your goal as ${framework}’s scheduler` : verdict}
+        </h2>
+        {answerStep !== undefined && !isMet && <Button onClick={() => retry(answerStep)}>Try again</Button>}
+      </header>
+      {parts.length === 0 && <p>Submit tasks to {framework}, then place them on the offered agents.</p>}
+      <ul>
+        {parts.map(({ id, label, status, feedback }) => (
+          <li key={id} data-goal-part={id} data-status={status}>
+            <PropertyIcon state={status} />
+            <span>
+              <span className="visually-hidden">{STATUS_LABELS[status]}: </span>
+              {label}
+              <small>{feedback}</small>
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+function lastAnswerStep({ recording, cursor }: Opened, framework: string): number | undefined {
+  return recording.steps.findLast(
+    ({ index, kind, node, input }) =>
+      index <= cursor &&
+      kind === 'command' &&
+      node === framework &&
+      ['accept', 'decline'].includes(wordOf(input)),
+  )?.index
+}

@@ -1,0 +1,114 @@
+import { describe, expect, test } from 'vitest'
+import { placeTheRest } from '../../../../src/labs/mesos/answer/draft.ts'
+import { checkGoal, formatFeedback, isGoalMet } from '../../../../src/labs/mesos/answer/goal.ts'
+import { openAnswers } from '../../../../src/labs/mesos/picture/answers.ts'
+import { placeBeats } from '../../../../src/scene/beats.ts'
+import { publicScenario } from '../../../support/scenarios.ts'
+import { run } from '../../protocols/mesos/support.ts'
+import { drawn, publicRun, recordedMesos } from './support.ts'
+
+/** The stage at 1280x720, the smallest screen on which it must show the whole lesson. */
+const LAPTOP = { width: 848, height: 384 }
+
+const keyStepsOf = (name: string, recording) =>
+  placeBeats(recording, publicScenario(name).beats, true).map(({ step }) => step)
+
+describe('contended DRF (Ghodsi et al., NSDI 2011, section 4.1)', () => {
+  const name = 'mesos-drf-contended'
+  const scenario = publicScenario(name)
+
+  test.each([
+    ['drf', ['A', 'A', 'A', 'B', 'B'], [12 / 18, 6 / 9]],
+    ['priority', ['A', 'A', 'A', 'A', 'B'], [16 / 18, 3 / 9]],
+  ])('%s ends with tasks of %j running and the rest waiting', (allocator, running, dominant) => {
+    const { tasks, shares } = run({ ...scenario, config: { ...scenario.config, allocator } })
+    const frameworksOf = (wanted) =>
+      tasks.filter(({ state }) => state === wanted).map((task) => task.framework)
+    expect(frameworksOf('running')).toEqual(running)
+    expect(new Set(frameworksOf('waiting'))).toEqual(new Set(['A', 'B']))
+    expect([shares.A.dominant, shares.B.dominant]).toEqual(dominant)
+  })
+
+  test('the stage shows equal dominant shares from the sixth key step to the end', () => {
+    const recording = publicRun(name)
+    const tables = [...keyStepsOf(name, recording), recording.length].map(
+      (step) => drawn(recording, step, LAPTOP).marks.shareTable,
+    )
+    expect(tables.map(({ isEqual }) => isEqual)).toEqual([
+      false,
+      false,
+      false,
+      false,
+      false,
+      true,
+      true,
+      true,
+    ])
+    const dominantResources = tables.at(-1).rows.map(({ shares }) => shares.filter((one) => one.isDominant))
+    expect(dominantResources).toMatchObject([[{ kind: 'mem_gb', held: 12 }], [{ kind: 'cpus', held: 6 }]])
+  })
+})
+
+test('an executor is drawn from the step in which its agent starts it until the agent crashes', () => {
+  const name = 'mesos-jobs-and-tasks'
+  const step = keyStepsOf(name, publicRun(name))[4]
+  const recording = recordedMesos({
+    ...publicScenario(name),
+    actions: [{ do: 'crash', node: 'S3', at_step: step }],
+  })
+  const executorsAt = (cursor: number) =>
+    drawn(recording, cursor).marks.agents[2].executors.map(({ framework, isNew }) => [framework, isNew])
+  expect(executorsAt(step - 1)).toEqual([['Hadoop', false]])
+  expect(executorsAt(step)).toEqual([
+    ['Hadoop', false],
+    ['MPI', true],
+  ])
+  expect(executorsAt(step + 1)).toEqual([])
+})
+
+test('300 tasks sent to 200 agents are counted instead of drawn', { tags: ['slow'] }, () => {
+  const recording = publicRun('mesos-200-agents')
+  const marks = keyStepsOf('mesos-200-agents', recording).map((step) => drawn(recording, step).marks)
+  expect(marks[2].undrawnMessages).toBe(300)
+  expect(Math.max(...marks.map(({ messages }) => messages.length))).toBeLessThan(5)
+})
+
+describe('the goal of answering an offer', () => {
+  const scenario = publicScenario('mesos-place-tasks')
+  const recording = recordedMesos(scenario)
+  const world = recording.frame(recording.length)
+  const check = (places) => checkGoal(world, 'Hadoop', places)
+  const statuses = (parts) => parts.map(({ status }) => status)
+  const solution = { 'task 1': 'S2', 'task 2': 'S1', 'task 3': 'S2' }
+
+  test('is open before a task is placed, and met by the solution', () => {
+    expect(statuses(check({}))).toEqual(['pending', 'pending', 'pending'])
+    expect(formatFeedback(check({}))).toBeUndefined()
+    expect(isGoalMet(check(solution))).toBe(true)
+  })
+
+  test('is missed by a task that runs away from its input', () => {
+    const parts = check({ 'task 2': 'S2' })
+    expect(statuses(parts)).toEqual(['pending', 'violated', 'pending'])
+    expect(formatFeedback(parts)).toMatchInlineSnapshot(`"Agent S2 does not store H2’s input."`)
+  })
+
+  test('is missed by automatic placement, which leaves no room for MPI', () => {
+    const parts = check(placeTheRest(openAnswers(world)[0], {}, world.state('Hadoop')))
+    expect(statuses(parts)).toEqual(['holds', 'holds', 'violated'])
+    expect(formatFeedback(parts)).toMatchInlineSnapshot(`"MPI’s task fits on no agent and must wait."`)
+  })
+
+  test.each([
+    [solution, true],
+    [{ ...solution, 'task 3': 'S3' }, false],
+  ])('agrees with the run after the answer %j', (places, isMet) => {
+    const launches = Object.entries(places).map(([task, agent]) => ({ task, agent }))
+    const answered = { ...scenario, actions: [{ do: 'accept', framework: 'Hadoop', launches, at_step: 16 }] }
+    expect(isGoalMet(checkGoal(recordedMesos(answered).frame(17), 'Hadoop', {}))).toBe(isMet)
+    expect(run(answered).tasks.at(-1)).toMatchObject({
+      framework: 'MPI',
+      state: isMet ? 'running' : 'waiting',
+    })
+  })
+})
