@@ -9,7 +9,7 @@ import { type DialogName, useDialogs } from './dialogs.ts'
 import { ErrorPage } from './ErrorPage.tsx'
 import { ExtraPage } from './ExtraPage.tsx'
 import { FirstMinute } from './firstMinute/FirstMinute.tsx'
-import { Header } from './Header.tsx'
+import { Header } from './header/Header.tsx'
 import { useLayer } from './inside/useLayer.ts'
 import { Keyboard } from './Keyboard.tsx'
 import { listLabs, loadLabPage, useLabViews, useListedLab } from './labParts.ts'
@@ -79,7 +79,7 @@ function Page() {
   const lecture = /^slides:(.+)/.exec(dialog ?? '')?.[1]
   return (
     <div className={`${styles.app} ${presenting ? styles.presenting : ''}`}>
-      {!presenting && <Header labs={labs} lab={lab} page={page} views={views} />}
+      {!presenting && <Header lab={lab} page={page} views={views} />}
       <Notices />
       {page?.kind === 'home' && (
         <Suspense>

@@ -1,4 +1,5 @@
 import { type ComponentType, type CSSProperties, Fragment, type ReactNode, useRef } from 'react'
+import { createPortal } from 'react-dom'
 import type { Lab, LabViews } from '../labs/lab.ts'
 import { useAsked } from '../store/futures/asked.ts'
 import { usePlayer } from '../store/player.ts'
@@ -16,13 +17,19 @@ import { Timeline } from '../ui/timeline/Timeline.tsx'
 import { LaneSourceContext } from '../ui/useNodeTone.ts'
 import { Voice } from '../ui/Voice.tsx'
 import { WHY } from '../ui/why/pane.ts'
-import { WhyButton } from '../ui/why/Why.tsx'
+import { WhyButton } from '../ui/why/WhyThisStep.tsx'
 import { useInertWhileAwaited } from './asked.ts'
 import styles from './LabPage.module.css'
-import { panesOf, Rail } from './Rail.tsx'
+import { panesOf } from './panesOf.ts'
+import rail from './Rail.module.css'
+import { Rail } from './Rail.tsx'
 import { Stuck } from './Stuck.tsx'
+import { SummaryCard } from './summary/SummaryCard.tsx'
+import { SUMMARY, useSummaryPlace } from './summary/useSummaryPlace.ts'
+import { TopicLine } from './TopicLine.tsx'
 import { useKeyStepNotice } from './useKeyStepNotice.ts'
 import { usePrint } from './usePrint.ts'
+import { ViewsContext } from './viewsContext.ts'
 
 export { challengePane } from './challengePane.ts'
 
@@ -55,74 +62,86 @@ export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
   const run = useInertWhileAwaited()
   const asksFutures = useAsked((asked) => asked.isOpen)
   const asksWhy = useWhy((why) => why.questions.length > 0)
+  const isLayer = Whole !== Fragment
   // One layer of the stack has only a part of the milestones.
-  useKeyStepNotice(Whole === Fragment ? opened : undefined)
+  useKeyStepNotice(isLayer ? undefined : opened)
+  const summaryPlace = useSummaryPlace(isLayer ? undefined : opened)
   if (opened === undefined) return <main className={styles.page} />
   const { scenario } = opened
-  const panes = asksWhy ? [WHY] : asksFutures ? [FUTURES] : panesOf(views, scenario, presenting, pane)
+  const labPanes = panesOf(views, scenario, presenting, pane, isLayer)
+  // On a projector the last key step keeps the whole width. The summary follows with one more key press.
+  const hasSummary = summaryPlace === 'sidebar' && (!presenting || pane === 'Summary')
+  const panes = asksWhy ? [WHY] : asksFutures ? [FUTURES] : hasSummary ? [SUMMARY, ...labPanes] : labPanes
   const isAsking = predicting && !asksFutures && !asksWhy
   const Around = asksWhy || asksFutures ? Whole : Fragment
   const isAlone = panes.length === 0
   const zoom = pageZoom * (isAlone ? ALONE : presenting && (asksFutures || asksWhy) ? BESIDE_ORDERS : 1)
   return (
     <LaneSourceContext value={views}>
-      <main
-        ref={run}
-        className={`${styles.page} ${presenting ? styles.presenting : ''}`}
-        tabIndex={-1}
-        data-ready="true"
-        data-lab={lab.id}
-        data-recording={opened.recordingOn}
-        data-step={opened.cursor}
-        data-steps={opened.length}
-      >
-        <h1 className="visually-hidden">
-          {lab.title}: {scenario.title}
-        </h1>
-        <p className={styles.printed}>
-          {lab.title}: {scenario.title}, step {opened.cursor} of {opened.length}
-        </p>
-        {children}
-        <FigureDefs />
-        <section className={styles.stage} aria-label="Figure" data-stage>
-          <div className={styles.voice}>
-            <div className={styles.sentence}>
-              <Voice opened={opened} />
+      <ViewsContext value={views}>
+        <main
+          ref={run}
+          className={`${styles.page} ${presenting ? styles.presenting : ''}`}
+          tabIndex={-1}
+          data-ready="true"
+          data-lab={lab.id}
+          data-presenting={presenting || undefined}
+          data-recording={opened.recordingOn}
+          data-step={opened.cursor}
+          data-steps={opened.length}
+        >
+          <h1 className="visually-hidden">
+            {lab.title}: {scenario.title}
+          </h1>
+          <p className={styles.printed}>
+            {lab.title}: {scenario.title}, step {opened.cursor} of {opened.length}
+          </p>
+          {children}
+          <FigureDefs />
+          <section className={styles.stage} aria-label="Figure" data-stage>
+            <div className={styles.voice}>
+              <div className={styles.topic}>
+                <TopicLine opened={opened} lessons={views.lessons} />
+                {!presenting && <WhyButton label="Why this step?" />}
+              </div>
+              <div className={styles.sentence}>
+                <Voice opened={opened} />
+              </div>
+              {said === undefined && !(presenting && byBeats) && (
+                <Stuck opened={opened} views={views} presenting={presenting} />
+              )}
             </div>
-            {!presenting && <WhyButton />}
-            {said === undefined && !(presenting && byBeats) && (
-              <Stuck opened={opened} views={views} presenting={presenting} />
-            )}
+            <div
+              className={styles.figure}
+              ref={figure}
+              data-figure={isAlone ? 'alone' : ''}
+              style={{ '--zoom': zoom } as CSSProperties}
+            >
+              <FigureZoom value={zoom}>
+                <views.Stage />
+              </FigureZoom>
+            </div>
+          </section>
+          {summaryPlace instanceof HTMLElement && createPortal(<SummaryCard />, summaryPlace)}
+          {isAsking && (
+            <LazyPredict
+              opened={opened}
+              figure={figure}
+              railClass={rail.rail}
+              loadQuestions={views.loadQuestions}
+            />
+          )}
+          {!isAlone && (presenting || !isAsking) && (
+            <Around>
+              <Rail panes={panes} presenting={presenting} QuickSettings={views.QuickSettings} />
+            </Around>
+          )}
+          <div className={styles.timeline} data-part="timeline">
+            {presenting ? <PresenterBar /> : <Timeline lab={views} />}
           </div>
-          <div
-            className={styles.figure}
-            ref={figure}
-            data-figure={isAlone ? 'alone' : ''}
-            style={{ '--zoom': zoom } as CSSProperties}
-          >
-            <FigureZoom value={zoom}>
-              <views.Stage />
-            </FigureZoom>
-          </div>
-        </section>
-        {isAsking && (
-          <LazyPredict
-            opened={opened}
-            figure={figure}
-            railClass={styles.rail}
-            loadQuestions={views.loadQuestions}
-          />
-        )}
-        {!isAlone && (presenting || !isAsking) && (
-          <Around>
-            <Rail panes={panes} presenting={presenting} />
-          </Around>
-        )}
-        <div className={styles.timeline} data-part="timeline">
-          {presenting ? <PresenterBar /> : <Timeline lab={views} />}
-        </div>
-        <Pointing opened={opened} />
-      </main>
+          <Pointing opened={opened} />
+        </main>
+      </ViewsContext>
     </LaneSourceContext>
   )
 }

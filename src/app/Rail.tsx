@@ -1,39 +1,43 @@
-import { Fragment, useEffect, useMemo, useState } from 'react'
-import type { Scenario } from '../engine/scenario/scenario.ts'
-import type { LabViews, Pane } from '../labs/lab.ts'
+import { type ComponentType, Fragment, useEffect, useMemo, useState } from 'react'
+import type { Pane } from '../labs/lab.ts'
 import { useCanBreak } from '../store/explore/canBreak.ts'
 import type { PaneId } from '../store/paneId.ts'
-import { type SidebarTab, useSidebar } from '../store/sidebar.ts'
+import { tabOf, useSidebar } from '../store/sidebar.ts'
 import { useView } from '../store/view.ts'
 import { InvariantSlots } from '../ui/invariants/InvariantSummary.tsx'
-import styles from './LabPage.module.css'
+import { WhyThisStep } from '../ui/why/WhyThisStep.tsx'
+import styles from './Rail.module.css'
 import { SidebarTabs } from './SidebarTabs.tsx'
 
-const tabOf = (pane: PaneId): SidebarTab => (pane === 'Checks' ? 'invariants' : 'step')
+/** These panes get more height on a phone. */
+const TALL_PANES: readonly PaneId[] = ['Summary', 'TryIt']
 
-/** Code, state and checks beside the figure. On a narrow screen it shows one of its panes at a time. */
-export function Rail({ panes, presenting }: { panes: readonly Pane[]; presenting: boolean }) {
-  const [chosen, setTab] = useState<PaneId>()
+interface Props {
+  readonly panes: readonly Pane[]
+  readonly presenting: boolean
+  readonly QuickSettings: ComponentType | undefined
+}
+
+/** The sidebar beside the figure. On a narrow screen it shows one of its panes at a time. */
+export function Rail({ panes, presenting, QuickSettings }: Props) {
+  const { tab: chosenTab, pane: chosen, reveal } = useSidebar()
+  const has = (pane: PaneId) => panes.some(({ id }) => id === pane)
   // The answer stands among the checks, wherever it was asked for.
   useEffect(
     () =>
       useCanBreak.subscribe(({ asked }, before) => {
-        if (asked && !before.asked) useSidebar.getState().showTab('invariants')
+        if (asked && !before.asked) useSidebar.getState().reveal('Checks')
       }),
     [],
   )
   const [badge, setBadge] = useState<HTMLElement | null>(null)
   const [alert, setAlert] = useState<HTMLElement | null>(null)
   const slots = useMemo(() => ({ badge, alert }), [badge, alert])
-  const chosenTab = useSidebar((sidebar) => sidebar.tab)
   // Why? and What if? take over the whole sidebar.
-  const openTab = !presenting && panes.some(({ id }) => id === 'Checks') ? chosenTab : undefined
+  const tabs = [...new Set(panes.map(({ id }) => tabOf(id)))]
+  const openTab = presenting || !has('Checks') ? undefined : tabs.includes(chosenTab) ? chosenTab : 'step'
   const tabPanes = openTab === undefined ? panes : panes.filter(({ id }) => tabOf(id) === openTab)
   const tab = tabPanes.some(({ id }) => id === chosen) ? chosen : tabPanes[0]?.id
-  const showOnPhone = (id: PaneId) => {
-    setTab(id)
-    useSidebar.getState().showTab(tabOf(id))
-  }
   const sharing = presenting ? [] : panes.filter(({ id, tabbed }) => tabbed && tabOf(id) === 'step')
   const inFront = useInFront(sharing)
   return (
@@ -41,19 +45,21 @@ export function Rail({ panes, presenting }: { panes: readonly Pane[]; presenting
       {panes.length > 1 && (
         <div className={styles.tabs} role="group" aria-label="Panels">
           {panes.map(({ id, label }) => (
-            <button
-              key={id}
-              type="button"
-              aria-pressed={tab === id}
-              onClick={() => showOnPhone(id)}
-              data-tab={id}
-            >
+            <button key={id} type="button" aria-pressed={tab === id} onClick={() => reveal(id)} data-tab={id}>
               {label}
             </button>
           ))}
         </div>
       )}
-      {openTab && <SidebarTabs badgeRef={setBadge} />}
+      {QuickSettings && has('Settings') && (
+        <div
+          className={`${styles.quickSettings} ${tab === 'Settings' ? styles.shown : ''}`}
+          data-quick-settings
+        >
+          <QuickSettings />
+        </div>
+      )}
+      {openTab && <SidebarTabs tabs={tabs} openTab={openTab} badgeRef={setBadge} />}
       <InvariantSlots value={slots}>
         {panes.map((pane) => {
           const { id, Content, kind, onlyNarrow } = pane
@@ -64,6 +70,9 @@ export function Rail({ panes, presenting }: { panes: readonly Pane[]; presenting
               {pane === sharing[0] && !isInClosedTab && <SharedPlace panes={sharing} inFront={inFront} />}
               <div
                 data-pane={id}
+                data-shown={
+                  tab === id ? (sharesPlace ? 'tabbed' : TALL_PANES.includes(id) ? 'full' : kind) : undefined
+                }
                 className={[
                   styles[kind],
                   onlyNarrow && !presenting && styles.onlyNarrow,
@@ -82,30 +91,14 @@ export function Rail({ panes, presenting }: { panes: readonly Pane[]; presenting
           )
         })}
       </InvariantSlots>
+      {openTab === 'step' && (
+        <div className={styles.why}>
+          <WhyThisStep />
+        </div>
+      )}
       {openTab && openTab !== 'invariants' && <div ref={setAlert} className={styles.alert} />}
     </aside>
   )
-}
-
-/**
- * What stands beside the figure of a run: on a projection nothing, until the user asks for the code or for another
- * pane that is made for it.
- */
-export function panesOf(
-  views: LabViews,
-  scenario: Scenario,
-  presenting: boolean,
-  wanted: PaneId | undefined,
-): readonly Pane[] {
-  const own = views.panes.filter(({ isFor }) => isFor?.(scenario) ?? true)
-  if (presenting)
-    return own.filter(({ id, kind, projected }) => id === wanted && (projected || kind === 'code'))
-  // A challenge has the rail for its goal: what else there is to see stands behind it, and nothing can be set.
-  if (scenario.goal !== undefined) return own.map((pane) => ({ ...pane, tabbed: true }))
-  return [
-    ...own,
-    { id: 'Settings', label: 'Settings', Content: views.Parameters, kind: 'state', onlyNarrow: true },
-  ]
 }
 
 /** The pane that is shown of those that share a place. The state comes to the front when a node is selected. */

@@ -5,18 +5,27 @@ import styles from './SidebarTabs.module.css'
 const TABS: readonly { readonly id: SidebarTab; readonly label: string }[] = [
   { id: 'step', label: 'Step' },
   { id: 'invariants', label: 'Invariants' },
+  { id: 'try', label: 'Try it' },
 ]
 
-/** The tabs of the sidebar on a wide screen. `badgeRef` receives the slot for the count of invariants. */
-export function SidebarTabs({ badgeRef }: { badgeRef: Ref<HTMLSpanElement> }) {
-  const { tab, showTab } = useSidebar()
+interface Props {
+  /** The tabs that have content. */
+  readonly tabs: readonly SidebarTab[]
+  readonly openTab: SidebarTab
+  /** Receives the slot for the count of invariants. */
+  readonly badgeRef: Ref<HTMLSpanElement>
+}
+
+/** The tabs of the sidebar on a wide screen. */
+export function SidebarTabs({ tabs, openTab, badgeRef }: Props) {
+  const showTab = useSidebar((sidebar) => sidebar.showTab)
   return (
     <div className={styles.tabs} role="group" aria-label="Sidebar tabs">
-      {TABS.map(({ id, label }) => (
+      {TABS.filter(({ id }) => tabs.includes(id)).map(({ id, label }) => (
         <button
           key={id}
           type="button"
-          aria-pressed={id === tab}
+          aria-pressed={id === openTab}
           onClick={() => showTab(id)}
           data-sidebar-tab={id}
         >

@@ -10,6 +10,7 @@ import { usePlayer } from '../store/player.ts'
 import { LETTERS, useAsking } from '../store/predict/asking.ts'
 import { useSession } from '../store/session.ts'
 import { nextStop } from '../store/stops.ts'
+import { canShowSummary, showSummary } from '../store/summary.ts'
 import { compareIn } from '../store/versus/side.ts'
 import { useView } from '../store/view.ts'
 import { closeWhy, isAskingWhy, toggleWhy } from '../store/why.ts'
@@ -122,6 +123,14 @@ export const keyCommands: readonly Command[] = [
       -1,
       stepping('back', () => player().back(), canStepBack),
     ),
+  },
+  {
+    id: 'summary',
+    title: 'Show the summary after the last step in presenter mode',
+    group: 'steps',
+    keys: ['ArrowRight', 'PageDown', '.'],
+    run: showSummary,
+    enabled: () => isOpen() && canShowSummary(),
   },
   // Before the other uses of their keys.
   ...LETTERS.map(

@@ -21,7 +21,7 @@ export function paneCommands(panes: readonly Pane[]): readonly LabCommand[] {
     group: 'view',
     run() {
       view().showPane(pane.id)
-      useSidebar.getState().showTab(pane.id === 'Checks' ? 'invariants' : 'step')
+      useSidebar.getState().reveal(pane.id)
     },
     enabled: () =>
       canShow(pane) &&

@@ -23,18 +23,18 @@ export function useLink(labs: readonly Lab[]): void {
   }, [labs])
 }
 
-/** Opens a built-in scenario, as following a link to it does. */
-export function openBuiltIn(lab: string, name: string): void {
-  // The entry of the history that is left names the very last step.
+/** Opens a URL of the app, given without its `#`, as following a link does. */
+export function openPath(path: string): void {
+  // The history entry that is left must name the current step.
   sync?.flush()
-  location.hash = `/${lab}/${name}`
+  location.hash = path
 }
 
-/** Opens a page of a lab, as following a link to it does; `rest` is what the page keeps in the address. */
-export function openPage(lab: string, id: string, rest = ''): void {
-  sync?.flush()
-  location.hash = `/${lab}/${id}${rest === '' ? '' : `/${rest}`}`
-}
+export const openBuiltIn = (lab: string, name: string): void => openPath(`/${lab}/${name}`)
+
+/** Opens a page of a lab. `rest` is the state that the page keeps in the URL. */
+export const openPage = (lab: string, id: string, rest = ''): void =>
+  openPath(`/${lab}/${id}${rest === '' ? '' : `/${rest}`}`)
 
 /** Keeps in the address what the page of a lab shows, without an entry of its own in the history. */
 export function keepInAddress(lab: string, id: string, rest: string): void {

@@ -12,7 +12,7 @@ const subscribe = (changed: () => void) => {
 }
 
 /** The theme that is shown: the one that the user prefers, or the system's. */
-export function useShownTheme(): 'light' | 'dark' {
+function useShownTheme(): 'light' | 'dark' {
   const theme = usePreferences((preferences) => preferences.theme)
   const systemIsDark = useSyncExternalStore(subscribe, () => matchMedia(DARK).matches)
   if (theme !== 'system') return theme

@@ -116,7 +116,7 @@ export interface LabCommand {
 export interface LabViews extends Explaining, LaneSource {
   /** The figure with its actions and layer switches, under the narration. */
   readonly Stage: ComponentType
-  /** Parameters in the header; on a narrow screen they are the last pane. */
+  /** The content of the header's Settings menu. On a narrow screen it is a pane. */
   readonly Parameters: ComponentType
   /** Where a run stands beside another one, in half the room and without a rail. */
   readonly beside?: {
@@ -128,6 +128,13 @@ export interface LabViews extends Explaining, LaneSource {
   /** The one or two parameters that the lesson invites users to change. They appear above the sidebar's tabs. */
   readonly QuickSettings?: ComponentType
   readonly lessons?: Lessons
+  /** Adapts the Try it tab to the lab. */
+  readonly tryIt?: {
+    /** The menu item that crashes a node, if it is not called "Crash". */
+    readonly crashLabel?: string
+    /** The lab's messages are an implementation detail, which users cannot drop or reorder. */
+    readonly hasNoNetwork?: true
+  }
   /** What the lab asks of who predicts, before the questions that every trace answers. */
   readonly loadQuestions?: () => Promise<{ askers: readonly Asker[] }>
   /** What violates a property, as a clause: for a lab whose figure does not show it. It stands under the sentence. */

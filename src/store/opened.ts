@@ -28,3 +28,7 @@ export interface Opened extends Snapshot {
   readonly recordingOn: boolean
   readonly frame: Frame<unknown>
 }
+
+/** The name of the built-in scenario that is open, or that the open scenario was edited from. */
+export const builtInNameOf = ({ source, scenario }: Snapshot): string | undefined =>
+  source.builtIn ?? scenario.basedOn

@@ -21,6 +21,8 @@ export type PaneId =
   | 'Shares'
   | 'Sizes'
   | 'State'
+  | 'Summary'
   | 'Tail'
+  | 'TryIt'
   | 'Why'
   | 'Word'

@@ -1,20 +1,35 @@
 import { create } from 'zustand'
+import type { PaneId } from './paneId.ts'
 import { useSession } from './session.ts'
 
-export type SidebarTab = 'step' | 'invariants'
+export type SidebarTab = 'step' | 'invariants' | 'try'
+
+/** The tab that shows a pane on a wide screen. */
+export const tabOf = (pane: PaneId): SidebarTab =>
+  pane === 'Checks' ? 'invariants' : pane === 'TryIt' ? 'try' : 'step'
 
 interface Sidebar {
   readonly tab: SidebarTab
+  /** The pane that was chosen last. A narrow screen shows only one pane at a time. */
+  readonly pane: PaneId | undefined
   showTab: (tab: SidebarTab) => void
+  /** Opens the tab that contains a pane, on wide and narrow screens. */
+  reveal: (pane: PaneId) => void
 }
+
+const INITIAL = { tab: 'step', pane: undefined } as const
 
 /** The open tab of the sidebar. */
 export const useSidebar = create<Sidebar>()((set) => ({
-  tab: 'step',
+  ...INITIAL,
   showTab: (tab) => set({ tab }),
+  reveal: (pane) => set({ pane, tab: tabOf(pane) }),
 }))
 
-// Each lab opens on its lesson, not on the tab that was last used in another lab.
-useSession.subscribe(({ opened }, before) => {
-  if (opened?.scenario.lab !== before.opened?.scenario.lab) useSidebar.setState({ tab: 'step' })
+useSession.subscribe(({ opened }, { opened: before }) => {
+  const name = opened?.source.builtIn
+  const isOtherLesson = name !== undefined && name !== before?.source.builtIn
+  // Each lab opens on its lesson, not on the tab that was last used in another lab.
+  if (opened?.scenario.lab !== before?.scenario.lab || (isOtherLesson && useSidebar.getState().tab === 'try'))
+    useSidebar.setState(INITIAL)
 })

@@ -25,6 +25,7 @@ import { type MenuItem, PointMenu } from './Menu.tsx'
 import { type DrawnMessage, MessageLayer } from './MessageLayer.tsx'
 import { MessageMenu } from './MessageMenu.tsx'
 import { pointIn } from './pointIn.ts'
+import { useRequestedMenu } from './useRequestedMenu.ts'
 import type { Size } from './useSize.ts'
 
 const LONG_PRESS_ms = 500
@@ -130,6 +131,15 @@ export function Figure({
     return text === undefined ? undefined : ids.find((id) => String(id) === text)
   }
   const press = useLongPress(nodeAt, openNode)
+  useRequestedMenu((request) => {
+    if (box.current === null || 'line' in request) return false
+    if ('message' in request) openMessage(request.message, cornerOf(box.current, 'message', request.message))
+    else {
+      const node = request.nodes.find((one) => ids.includes(one)) ?? ids[0]
+      if (node !== undefined) openNode(node, cornerOf(box.current, 'node', node))
+    }
+    return true
+  })
   return (
     <div className={styles.stage}>
       <div
@@ -230,10 +240,15 @@ function chooseByKey(
     select(ids[(here + move + ids.length) % ids.length] as Address)
   } else if ((event.key === 'Enter' || event.key === 'ContextMenu') && selected !== undefined) {
     event.preventDefault()
-    const node = event.currentTarget.querySelector(`[data-node="${CSS.escape(String(selected))}"]`)
-    const box = viewportRect(node ?? event.currentTarget)
-    openMenu(selected, { x: box.right, y: box.bottom })
+    openMenu(selected, cornerOf(event.currentTarget, 'node', selected))
   }
+}
+
+/** The bottom right corner of a mark, where its menu opens. Without such a mark, the center of the figure. */
+function cornerOf(figure: HTMLElement, kind: 'node' | 'message', id: Address): At {
+  const mark = figure.querySelector(`[data-${kind}="${CSS.escape(String(id))}"]`)
+  const { left, top, right, bottom } = viewportRect(mark ?? figure)
+  return mark ? { x: right, y: bottom } : { x: (left + right) / 2, y: (top + bottom) / 2 }
 }
 
 /** A long press on a node opens its menu where the browser has no context menu for touch. */

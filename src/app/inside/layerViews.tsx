@@ -26,6 +26,7 @@ export function layerViews(lens: Lens, own: LabViews, whole: LabViews) {
   const views: LabViews = {
     ...own,
     ...(!lens.hasBars && { bars: undefined }),
+    QuickSettings: undefined,
     hiddenProperties: () => lens.hidden,
     Parameters: () => (
       <Whole>

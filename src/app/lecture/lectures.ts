@@ -1,3 +1,5 @@
+import { LECTURE_1, LECTURE_2 } from './lectureTitles.ts'
+
 /** What of a lecture can be gone through at one place. */
 export interface Stop {
   /** The rows of the lecture that it shows, by their names; `test/unit/app/lectures.test.ts` has all of them. */
@@ -26,9 +28,7 @@ const at = (lab: string, name: string, rest?: string): Stop['place'] => ({ lab, 
 
 /** Quorums, directories, Chord and Mesos, in the order of the slides. */
 const lecture1: Lecture = {
-  id: 'lecture-1',
-  title: 'Lecture 1',
-  about: 'Quorums, Chord and Mesos',
+  ...LECTURE_1,
   stops: [
     {
       rows: ['Q1'],
@@ -264,9 +264,7 @@ const lecture1: Lecture = {
 
 /** Cloud computing, MapReduce and HDFS. */
 const lecture2: Lecture = {
-  id: 'lecture-2',
-  title: 'Lecture 2',
-  about: 'Cloud computing, MapReduce and HDFS',
+  ...LECTURE_2,
   stops: [
     {
       rows: ['K1'],

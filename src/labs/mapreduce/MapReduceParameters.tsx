@@ -32,9 +32,7 @@ export function MapReduceParameters() {
         max={LIMITS.reducers}
         onChange={(reducers) => edit('reducers', (old) => ({ ...old, reducers }))}
       />
-      <span className={styles.roomy}>
-        <WorkersStepper />
-      </span>
+      <WorkersStepper />
       <span className={styles.folded}>
         <span className={styles.phone}>
           <JobMenu />

@@ -28,6 +28,7 @@ export const threadsViews: LabViews = {
     },
     { id: 'Checks', label: 'Invariants', Content: ThreadsChecks, kind: 'state', projected: true },
   ],
+  tryIt: { crashLabel: 'Kill thread', hasNoNetwork: true },
   glossary,
   signs: threadsSigns,
   lanes: (recording, length) => recording.addressesAt(length).filter((name) => name !== MEMORY),

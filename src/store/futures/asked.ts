@@ -24,7 +24,7 @@ export const useAsked = create<Asked>()((set) => ({
 }))
 
 /** Whether messages can change places after the step on screen. */
-export function canAsk({ frame }: Opened): boolean {
+export function canAsk({ frame }: Pick<Opened, 'frame'>): boolean {
   return frame.foretells && frame.inFlight.filter(({ from, to }) => from !== to).length > 1
 }
 

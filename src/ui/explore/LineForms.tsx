@@ -1,8 +1,10 @@
 import { DropdownMenu } from 'radix-ui'
+import { useRef, useState } from 'react'
 import type { Bend } from '../../engine/scenario/bends.ts'
 import { type Form, formIn, setForm, shownScenario } from '../../store/explore/bending.ts'
 import { useSession } from '../../store/session.ts'
 import menu from '../Menu.module.css'
+import { useRequestedMenu } from '../useRequestedMenu.ts'
 import styles from './LineForms.module.css'
 
 /** What can be done to a line of the listing, and how it stands; undefined where it is as it is for everybody. */
@@ -16,10 +18,20 @@ export function useBend(line: string): { readonly bend: Bend; readonly form: For
 export function LineForms({ bend, form, text }: { bend: Bend; form: Form; text: string }) {
   const set = (next: Form) => setForm(bend.line, text, next)
   const forms = Object.entries(bend.instead ?? {})
+  const [isOpen, setOpen] = useState(false)
+  const trigger = useRef<HTMLButtonElement>(null)
+  useRequestedMenu((request) => {
+    // A lab can render its listing twice, for wide and for narrow screens.
+    if (!('line' in request) || request.line !== bend.line || !trigger.current?.offsetParent) return false
+    trigger.current.scrollIntoView({ block: 'nearest' })
+    setOpen(true)
+    return true
+  })
   return (
     <>
-      <DropdownMenu.Root modal={false}>
+      <DropdownMenu.Root modal={false} open={isOpen} onOpenChange={setOpen}>
         <DropdownMenu.Trigger
+          ref={trigger}
           className={styles.line}
           aria-label={`Disable or change this line: ${text}`}
           title="Disable or change this line"

@@ -1,14 +1,20 @@
 import { type RefObject, useEffect } from 'react'
 
-/** Gives a part the focus while it is there, and then gives it back to who had it, or to what opens the part. */
-export function useFocusWhileOpen(part: RefObject<HTMLElement | null>): void {
+/**
+ * Focuses a panel while it is open, and then returns the focus to the element that had it.
+ *
+ * @param opener selects the button that opens the panel. It gets the focus if that element was unmounted.
+ */
+export function useFocusWhileOpen(part: RefObject<HTMLElement | null>, opener = '[data-asks-futures]'): void {
   useEffect(() => {
     const before = document.activeElement
     part.current?.focus({ preventScroll: true })
     return () => {
-      const isThere = before instanceof HTMLElement && before.isConnected
-      const back = isThere ? before : document.querySelector<HTMLElement>('[data-asks-futures], main')
-      back?.focus({ preventScroll: true })
+      const candidates = [before, ...document.querySelectorAll(opener), document.querySelector('main')]
+      candidates
+        .filter((element) => element instanceof HTMLElement)
+        .find((element) => element !== document.body && element.getClientRects().length > 0)
+        ?.focus({ preventScroll: true })
     }
-  }, [part])
+  }, [part, opener])
 }

@@ -2,7 +2,7 @@ import { ArrowLeft, X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
-import { askBefore, closeWhy, toggleWhy, turnTo, useWhy } from '../../store/why.ts'
+import { askBefore, closeWhy, turnTo, useWhy } from '../../store/why.ts'
 import { Button } from '../Button.tsx'
 import { useFocusWhileOpen } from '../futures/useFocusWhileOpen.ts'
 import { Answer } from './Answer.tsx'
@@ -24,7 +24,7 @@ export function Why() {
   const presenting = useView((view) => view.presenting)
   const box = useRef<HTMLElement>(null)
   const question = questions.at(-1)
-  useFocusWhileOpen(box)
+  useFocusWhileOpen(box, '[data-asks-why]')
   useEffect(() => {
     if (question === undefined) return
     // The button that asked has gone with the answer before.
@@ -69,22 +69,5 @@ export function Why() {
         <Answer key={`${side} ${questions.length}`} opened={opened} question={question} />
       )}
     </section>
-  )
-}
-
-/** A tab in the margin of the sentence, which needs all of its lines. */
-export function WhyButton() {
-  const isOpen = useWhy((why) => why.questions.length > 0)
-  return (
-    <button
-      type="button"
-      className={styles.opener}
-      aria-expanded={isOpen}
-      title="Show the causes and effects of this step, and the glossary (Y)"
-      data-asks-why
-      onClick={toggleWhy}
-    >
-      <span>Why?</span>
-    </button>
   )
 }

@@ -18,7 +18,7 @@ export const whatIf = {
 
 export const why = {
   pane: byRole('region', 'Why?'),
-  open: button('Why?'),
+  open: button(/^(Show all causes|Why this step\?)$/),
   messageItem: menuItem(/^Why was it sent\?/),
   explainTerm: button('Show causes'),
   staleVerdict: byText('a stale read'),

@@ -1,0 +1,86 @@
+import { Menu, Share } from 'lucide-react'
+import { DropdownMenu } from 'radix-ui'
+import type { Lab } from '../../labs/lab.ts'
+import { compareIn } from '../../store/versus/side.ts'
+import { useView } from '../../store/view.ts'
+import menu from '../../ui/Menu.module.css'
+import type { MenuItem } from '../../ui/Menu.tsx'
+import { type DialogName, useDialogs } from '../dialogs.ts'
+import { exportScenario, pickFile } from '../files.ts'
+import { openSpeaker } from '../speaker/open.ts'
+import { copyEmbedCode, copyLink } from '../useLink.ts'
+import { toggleTheme } from '../useTheme.ts'
+import styles from './Header.module.css'
+import { HeaderMenu } from './HeaderMenu.tsx'
+
+const dialogItem = (label: string, dialog: DialogName): MenuItem => ({
+  label,
+  run: () => useDialogs.getState().show(dialog),
+})
+
+const SHARE_ITEMS: readonly MenuItem[] = [
+  { label: 'Copy link to this step', run: () => void copyLink() },
+  dialogItem('Show a QR code (R)', 'qr'),
+  { label: 'Copy embed code', run: () => void copyEmbedCode() },
+  { label: 'Save scenario as a file', run: exportScenario },
+  dialogItem('Export…', 'take-along'),
+]
+
+const PAGE_ITEMS: readonly MenuItem[] = [
+  dialogItem('Search commands… (/)', 'palette'),
+  dialogItem('Shortcuts and legend (?)', 'help'),
+  dialogItem('Glossary', 'glossary'),
+  { label: 'Switch light/dark theme', run: toggleTheme },
+  { label: 'Open a file…', run: pickFile },
+  { label: 'Speaker view (S)', run: openSpeaker },
+]
+
+const renderItems = (items: readonly MenuItem[]) =>
+  items.map(({ label, run }) => (
+    <DropdownMenu.Item key={label} className={menu.item} onSelect={run}>
+      {label}
+    </DropdownMenu.Item>
+  ))
+
+export function ShareMenu() {
+  return (
+    <HeaderMenu
+      label={
+        <>
+          <Share size={18} aria-hidden="true" />
+          <span className={styles.label}>Share</span>
+        </>
+      }
+      align="end"
+    >
+      {renderItems(SHARE_ITEMS)}
+    </HeaderMenu>
+  )
+}
+
+/** Help and page commands. With a run it also repeats the header's buttons, which a phone has no space for. */
+export function MainMenu({ lab }: { lab: Lab | undefined }) {
+  const { present, predict } = useView.getState()
+  const predicting = useView((view) => view.predicting)
+  return (
+    <HeaderMenu label={<Menu size={18} aria-hidden="true" />} name="More" align="end">
+      {renderItems(PAGE_ITEMS)}
+      {lab && (
+        <>
+          <DropdownMenu.Separator className={menu.separator} />
+          {renderItems([
+            dialogItem('About this run', 'run'),
+            { label: 'Present (P)', run: () => present(true) },
+            {
+              label: predicting ? 'Stop predicting (Q)' : 'Predict the next step (Q)',
+              run: () => predict(!predicting),
+            },
+            { label: 'Compare with another run (D)', run: () => compareIn(lab.id) },
+          ])}
+          <DropdownMenu.Separator className={menu.separator} />
+          {renderItems(SHARE_ITEMS)}
+        </>
+      )}
+    </HeaderMenu>
+  )
+}

@@ -1,0 +1,70 @@
+import { ChevronDown } from 'lucide-react'
+import { DropdownMenu } from 'radix-ui'
+import { TOPICS, topicOf } from '../../labs/topics.ts'
+import { useLecture } from '../../store/lecture.ts'
+import { builtInNameOf } from '../../store/opened.ts'
+import { useSession } from '../../store/session.ts'
+import type { Page } from '../../store/view.ts'
+import menu from '../../ui/Menu.module.css'
+import { LECTURE_1, LECTURE_2 } from '../lecture/lectureTitles.ts'
+import styles from './Header.module.css'
+import { HeaderMenu } from './HeaderMenu.tsx'
+
+const CHEVRON = <ChevronDown size={15} aria-hidden="true" />
+
+/** The Lectures and Topics menus. A narrow screen lists the lectures in the Topics menu. */
+export function NavigationMenus({ lab = '', page }: { lab: string | undefined; page: Page | undefined }) {
+  const followedLecture = useLecture(({ lecture }) => lecture)
+  const scenarioName = useSession(({ opened }) => opened && builtInNameOf(opened))
+  const currentLecture =
+    page?.kind === 'lecture' ? page.id : page?.kind === 'home' ? undefined : followedLecture
+  const currentTopic = topicOf(lab, page?.kind === 'lab' ? page.id : scenarioName)
+  const lectureLinks = (className?: string) =>
+    [LECTURE_1, LECTURE_2].map(({ id, title, about }) => (
+      <MenuLink
+        key={id}
+        path={`/${id}`}
+        title={title}
+        hint={about}
+        isCurrent={id === currentLecture}
+        className={className}
+      />
+    ))
+  const topicLinks = (isCore: boolean) =>
+    TOPICS.filter((topic) => topic.isCore === isCore).map((topic) => (
+      <MenuLink key={topic.id} path={topic.path} title={topic.title} isCurrent={topic === currentTopic} />
+    ))
+  return (
+    <nav className={styles.navigation} aria-label="Lectures and topics">
+      <HeaderMenu label={<>Lectures{CHEVRON}</>} align="start" className={styles.onlyWide}>
+        {lectureLinks()}
+      </HeaderMenu>
+      <HeaderMenu label={<>Topics{CHEVRON}</>} align="start">
+        {lectureLinks(styles.onlyNarrow)}
+        <DropdownMenu.Label className={menu.title}>Core topics</DropdownMenu.Label>
+        {topicLinks(true)}
+        <DropdownMenu.Label className={menu.title}>More topics</DropdownMenu.Label>
+        {topicLinks(false)}
+      </HeaderMenu>
+    </nav>
+  )
+}
+
+interface LinkProps {
+  readonly path: string
+  readonly title: string
+  readonly hint?: string
+  readonly isCurrent: boolean
+  readonly className?: string
+}
+
+function MenuLink({ path, title, hint, isCurrent, className = '' }: LinkProps) {
+  return (
+    <DropdownMenu.Item className={`${menu.item} ${styles.link} ${className}`} asChild>
+      <a href={`#${path}`} aria-current={isCurrent ? 'page' : undefined}>
+        {title}
+        {hint && <span className={menu.hint}>{hint}</span>}
+      </a>
+    </DropdownMenu.Item>
+  )
+}

@@ -1,0 +1,72 @@
+import { ArrowRight } from 'lucide-react'
+import { use, useMemo } from 'react'
+import type { LabViews } from '../../labs/lab.ts'
+import type { Destination, Lesson, Suggestion } from '../../labs/lesson.ts'
+import { summarizeRun } from '../../scene/runSummary.ts'
+import { besideStop, goOn, useLecture } from '../../store/lecture.ts'
+import type { Opened } from '../../store/opened.ts'
+import { useSession } from '../../store/session.ts'
+import { Button } from '../../ui/Button.tsx'
+import { openPath } from '../useLink.ts'
+import { ViewsContext } from '../viewsContext.ts'
+import styles from './SummaryCard.module.css'
+
+/** The lesson of a built-in scenario that the user has not changed. */
+export function unchangedLesson({ source, branch }: Opened, { lessons }: LabViews): Lesson | undefined {
+  return source.builtIn === undefined || branch !== 0 ? undefined : lessons?.byScenario[source.builtIn]
+}
+
+/** The end of a run: its main idea or its outcome, one thing to try, and the next topic. */
+export function SummaryCard() {
+  const opened = useSession((session) => session.opened)
+  const views = use(ViewsContext)
+  if (opened === undefined || views === undefined) return null
+  const lesson = unchangedLesson(opened, views)
+  const { suggestion, next } = lesson ?? views.lessons?.fallback ?? {}
+  return (
+    <section className={styles.card} aria-label="Summary" data-summary>
+      <h2>Summary</h2>
+      <p className={styles.idea}>{lesson?.summary ?? <Outcome opened={opened} views={views} />}</p>
+      {suggestion && (
+        <div className={styles.suggestion}>
+          <h3>Try this</h3>
+          <p>{suggestion.question}</p>
+        </div>
+      )}
+      <div className={styles.buttons}>
+        {suggestion && (
+          <Button onClick={() => follow(suggestion)} data-suggestion>
+            {suggestion.label}
+          </Button>
+        )}
+        {next && <NextButton next={next} />}
+      </div>
+    </section>
+  )
+}
+
+const follow = (suggestion: Suggestion) =>
+  'path' in suggestion ? openPath(suggestion.path) : suggestion.run()
+
+function Outcome({ opened: { recording, protocol, scenario }, views }: { opened: Opened; views: LabViews }) {
+  return useMemo(
+    () => summarizeRun(recording, protocol.suite.properties, views.hiddenProperties?.(scenario.config)),
+    [recording, protocol, scenario, views],
+  )
+}
+
+/** A lecture has its own order, which replaces the next topic. */
+function NextButton({ next }: { next: Destination }) {
+  const isInLecture = useLecture(() => besideStop(1) !== undefined)
+  return (
+    <Button
+      weight="solid"
+      className={styles.next}
+      onClick={() => (isInLecture ? goOn(1) : openPath(next.path))}
+      data-next-topic
+    >
+      {isInLecture ? 'Continue the lecture' : `Next: ${next.title}`}
+      <ArrowRight size={16} aria-hidden="true" />
+    </Button>
+  )
+}

@@ -1,0 +1,185 @@
+import { CircleX, Columns2, Flag, ListX, type LucideIcon, MailX, Search, Split } from 'lucide-react'
+import type { BuiltIn, LabViews } from '../../labs/lab.ts'
+import { topicOf } from '../../labs/topics.ts'
+import {
+  findFromCursor,
+  lineToDisable,
+  messageToDrop,
+  nodesToCrash,
+  stepWithFuture,
+} from '../../scene/startingPoints.ts'
+import { useCanBreak } from '../../store/explore/canBreak.ts'
+import { canAsk, useAsked } from '../../store/futures/asked.ts'
+import { requestMenu } from '../../store/menuRequest.ts'
+import { useNotices } from '../../store/notices.ts'
+import { builtInNameOf, type Opened } from '../../store/opened.ts'
+import { usePlayer } from '../../store/player.ts'
+import { useSidebar } from '../../store/sidebar.ts'
+import { compareIn } from '../../store/versus/side.ts'
+import { useView } from '../../store/view.ts'
+import { openBuiltIn } from '../useLink.ts'
+
+export interface FeatureContext {
+  readonly opened: Opened
+  readonly views: LabViews
+  /** The built-in scenarios of the lab. */
+  readonly scenarios: readonly BuiltIn[]
+}
+
+/** How a feature starts in this run, or why it cannot start. Undefined if the lab does not have the feature. */
+export type Plan = { start(): void } | { readonly obstacle: string } | undefined
+
+/** An entry of the Try it tab. */
+export interface Feature {
+  readonly id: string
+  readonly title: string
+  readonly description: string
+  readonly Icon: LucideIcon
+  plan(context: FeatureContext): Plan
+}
+
+const seek = (step: number) => usePlayer.getState().seek(step)
+
+const instruct = (title: string, ...lines: string[]) =>
+  useNotices.getState().show({ kind: 'info', title, lines, ofPlace: true, ofStep: true, isPersistent: true })
+
+function planDrop({ opened: { recording, cursor }, views }: FeatureContext): Plan {
+  if (views.tryIt?.hasNoNetwork) return undefined
+  const point = findFromCursor(recording, cursor, messageToDrop)
+  if (point === undefined) return { obstacle: 'No node sends a message in this run.' }
+  return {
+    start() {
+      seek(point.step)
+      requestMenu({ message: point.found })
+      instruct(
+        'Choose “Drop” or “Delay” in the menu',
+        'Then step forward to see the effect. A click on any message opens this menu.',
+      )
+    },
+  }
+}
+
+function planCrash({ opened: { recording, cursor }, views }: FeatureContext): Plan {
+  const step = stepWithFuture(recording, cursor)
+  const nodes = nodesToCrash(recording, step)
+  if (nodes.length === 0) return { obstacle: 'No node is running at this step.' }
+  return {
+    start() {
+      seek(step)
+      requestMenu({ nodes })
+      instruct(
+        `Choose “${views.tryIt?.crashLabel ?? 'Crash'}” in the menu`,
+        'Then step forward to see the effect. To open the menu of another node, click that node twice.',
+      )
+    },
+  }
+}
+
+function planDisableLine({ opened: { recording, cursor, protocol, listing } }: FeatureContext): Plan {
+  const lines = (protocol.format.bends ?? []).filter(({ canGo }) => canGo).map(({ line }) => line)
+  if (lines.length === 0) return undefined
+  const point = findFromCursor(recording, cursor, (frame) => lineToDisable(frame, listing, lines))
+  if (point === undefined) return { obstacle: 'This run uses no line that can be disabled.' }
+  return {
+    start() {
+      seek(point.step)
+      useView.getState().showPane('Code')
+      useSidebar.getState().reveal('Code')
+      requestMenu({ line: point.found })
+      instruct(
+        'Choose “Disable this line” in the menu',
+        'Then step forward to see the effect. Each line marked ⋮ has this menu.',
+      )
+    },
+  }
+}
+
+function planModelCheck({ opened: { recording, cursor, protocol, scenario }, views }: FeatureContext): Plan {
+  const step = stepWithFuture(recording, cursor)
+  const { verdicts } = recording.frame(step)
+  const hidden = views.hiddenProperties?.(scenario.config) ?? []
+  const relevant = protocol.suite.properties
+    .map((property, i) => ({ ...property, holds: verdicts[i]?.holds }))
+    .filter(({ name }) => !hidden.includes(name))
+  const property = relevant.find(({ holds }) => holds) ?? relevant[0]
+  if (property === undefined) return undefined
+  return {
+    start() {
+      seek(step)
+      useCanBreak.getState().ask(property.name)
+      useSidebar.getState().reveal('Checks')
+    },
+  }
+}
+
+function planDeliveryOrders({ opened: { recording, cursor }, views }: FeatureContext): Plan {
+  if (views.tryIt?.hasNoNetwork) return undefined
+  const point = findFromCursor(recording, cursor, (frame) => canAsk({ frame }) || undefined)
+  if (point === undefined) return { obstacle: 'This run never has two messages in flight at once.' }
+  return {
+    start() {
+      seek(point.step)
+      useAsked.getState().open()
+    },
+  }
+}
+
+function planChallenge({ opened, scenarios }: FeatureContext): Plan {
+  const { lab } = opened.scenario
+  const challenges = scenarios.filter(({ name }) => name.startsWith(`${lab}-challenge-`))
+  const topic = topicOf(lab, builtInNameOf(opened))
+  const challenge = challenges.find(({ name }) => topicOf(lab, name) === topic) ?? challenges[0]
+  return challenge && { start: () => openBuiltIn(lab, challenge.name) }
+}
+
+export const FEATURES: readonly Feature[] = [
+  {
+    id: 'drop',
+    title: 'Drop or delay a message',
+    description: 'Pick a message and see how the run changes.',
+    Icon: MailX,
+    plan: planDrop,
+  },
+  {
+    id: 'crash',
+    title: 'Crash a node',
+    description: 'Stop a node and see how the others react.',
+    Icon: CircleX,
+    plan: planCrash,
+  },
+  {
+    id: 'disable',
+    title: 'Disable a line of code',
+    description: 'Run without a line to see why it is needed.',
+    Icon: ListX,
+    plan: planDisableLine,
+  },
+  {
+    id: 'break',
+    title: 'Can this break?',
+    description: 'Search for a run that violates an invariant.',
+    Icon: Search,
+    plan: planModelCheck,
+  },
+  {
+    id: 'orders',
+    title: 'Try all delivery orders',
+    description: 'See whether the order changes the result.',
+    Icon: Split,
+    plan: planDeliveryOrders,
+  },
+  {
+    id: 'compare',
+    title: 'Compare two runs',
+    description: 'See side by side where two runs diverge.',
+    Icon: Columns2,
+    plan: ({ opened }) => ({ start: () => compareIn(opened.scenario.lab) }),
+  },
+  {
+    id: 'challenge',
+    title: 'Challenges',
+    description: 'Reach a goal in as few moves as possible.',
+    Icon: Flag,
+    plan: planChallenge,
+  },
+]

@@ -1,0 +1,71 @@
+import type { MessageId } from '../engine/kernel/instruction.ts'
+import type { Address } from '../engine/kernel/role.ts'
+import type { Frame } from '../engine/record/frame.ts'
+import type { Recording } from '../engine/record/recording.ts'
+import { runningLine } from '../engine/record/step.ts'
+import type { Procedure } from '../engine/run/protocol.ts'
+import { toldMessages } from './messages.ts'
+
+type AnyRecording = Recording<unknown>
+
+/** A search looks at no more steps than this on each side of the cursor, so that it never blocks the page. */
+const MAX_SEARCHED_STEPS = 400
+
+/** The first result of `find` from the cursor on, or else from the start of the run. Background events are skipped. */
+export function findFromCursor<Found>(
+  recording: AnyRecording,
+  cursor: number,
+  find: (frame: Frame<unknown>) => Found | undefined,
+): { readonly step: number; readonly found: Found } | undefined {
+  for (let step of [Math.max(cursor, recording.stopAfter(0)), recording.stopAfter(0)]) {
+    for (let count = 0; count < MAX_SEARCHED_STEPS; count++) {
+      const found = find(recording.frame(step))
+      if (found !== undefined) return { step, found }
+      const next = recording.stopAfter(step)
+      if (next <= step) break
+      step = next
+    }
+  }
+  return undefined
+}
+
+/** A message between two nodes that the sentence of this step mentions. */
+export function messageToDrop(frame: Frame<unknown>): MessageId | undefined {
+  return toldMessages(frame).find(({ from, to }) => from !== to)?.id
+}
+
+/** One of `lines` in the procedure that runs in this step. */
+export function lineToDisable(
+  { last }: Frame<unknown>,
+  listing: readonly Procedure[],
+  lines: readonly string[],
+): string | undefined {
+  const running = last && runningLine(last)
+  const procedure = listing.find((candidate) => candidate.lines.some(({ id }) => id === running))
+  return procedure?.lines.find(({ id }) => lines.includes(id) && last?.notes.some(({ line }) => line === id))
+    ?.id
+}
+
+/** The cursor, or the middle of the run if too little follows the cursor to show the effect of a fault. */
+export function stepWithFuture(recording: AnyRecording, cursor: number): number {
+  const next = recording.stopAfter(cursor)
+  if (cursor > 0 && recording.stopAfter(next) > next) return cursor
+  return recording.stopAt(Math.ceil(recording.placeOf(recording.length) / 2))
+}
+
+/**
+ * The running nodes, with the most instructive crash first. That is a node with a common role, such as a worker or
+ * a replica, that the run is about to need.
+ */
+export function nodesToCrash(recording: AnyRecording, cursor: number): readonly Address[] {
+  const frame = recording.frame(cursor)
+  const upcoming = recording.steps.slice(cursor, cursor + MAX_SEARCHED_STEPS).map(({ node }) => node)
+  const running = [...new Set([...upcoming, ...frame.addresses])].filter(
+    (node): node is Address => node !== null && frame.status(node) === 'up',
+  )
+  const roleOf = (node: Address) => (frame.state(node) as { role?: unknown } | undefined)?.role
+  const counts = new Map<unknown, number>()
+  for (const node of running) counts.set(roleOf(node), (counts.get(roleOf(node)) ?? 0) + 1)
+  const peersOf = (node: Address) => counts.get(roleOf(node)) ?? 0
+  return running.sort((a, b) => peersOf(b) - peersOf(a))
+}

@@ -1,0 +1,22 @@
+import { create } from 'zustand'
+import type { MessageId } from '../engine/kernel/instruction.ts'
+import type { Address } from '../engine/kernel/role.ts'
+import { useSession } from './session.ts'
+
+/** A menu that Try it opens for the user. Of `nodes`, the first one that the figure shows gets the menu. */
+export type MenuRequest =
+  | { readonly message: MessageId }
+  | { readonly nodes: readonly Address[] }
+  | { readonly line: string }
+
+/** The component that owns the menu opens it and clears the request. */
+export const useMenuRequest = create<{ readonly request: MenuRequest | undefined }>()(() => ({
+  request: undefined,
+}))
+
+export const requestMenu = (request: MenuRequest | undefined): void => useMenuRequest.setState({ request })
+
+// A request refers to one step.
+useSession.subscribe(({ opened }, before) => {
+  if (opened?.frame !== before.opened?.frame) requestMenu(undefined)
+})

@@ -1,0 +1,19 @@
+import { useEffect, useRef } from 'react'
+import { type MenuRequest, requestMenu, useMenuRequest } from '../store/menuRequest.ts'
+
+/** The page needs a moment to draw the step, and a menu opens beside the mark that it belongs to. */
+const LAYOUT_ms = 80
+
+/** Passes each request for a menu to `open`, which returns whether it has opened the menu. */
+export function useRequestedMenu(open: (request: MenuRequest) => boolean): void {
+  const request = useMenuRequest((state) => state.request)
+  const latest = useRef(open)
+  useEffect(() => {
+    latest.current = open
+  })
+  useEffect(() => {
+    if (request === undefined) return
+    const timer = setTimeout(() => latest.current(request) && requestMenu(undefined), LAYOUT_ms)
+    return () => clearTimeout(timer)
+  }, [request])
+}

@@ -1,0 +1,49 @@
+import { useMemo } from 'react'
+import { Causes } from '../../engine/causes/causes.ts'
+import { directCause } from '../../scene/why/directCause.ts'
+import type { Opened } from '../../store/opened.ts'
+import { useSession } from '../../store/session.ts'
+import { toggleWhy, useWhy } from '../../store/why.ts'
+import { QuietNarration } from '../Narration.tsx'
+import styles from './WhyThisStep.module.css'
+
+/** The direct cause of the current step, with a button that opens the whole chain of causes. */
+export function WhyThisStep() {
+  const opened = useSession((session) => session.opened)
+  return (
+    <section className={styles.block} aria-label="Why this step?" data-why-block>
+      <header>
+        <h2>Why this step?</h2>
+        <WhyButton label="Show all causes" />
+      </header>
+      {opened && <Cause opened={opened} />}
+    </section>
+  )
+}
+
+function Cause({ opened: { recording, protocol, tree, branch, frame } }: { opened: Opened }) {
+  const { scenario } = tree.branch(branch)
+  const causes = useMemo(
+    () => new Causes(recording, protocol.behaviour(scenario)),
+    [recording, protocol, scenario],
+  )
+  return (
+    <QuietNarration sentence={directCause(frame.last, causes, protocol, scenario)} toneOf={() => 'plain'} />
+  )
+}
+
+export function WhyButton({ label }: { label: string }) {
+  const isOpen = useWhy((why) => why.questions.length > 0)
+  return (
+    <button
+      type="button"
+      className={styles.opener}
+      aria-expanded={isOpen}
+      title="Show the causes and effects of this step, and the glossary (Y)"
+      data-asks-why
+      onClick={toggleWhy}
+    >
+      {label}
+    </button>
+  )
+}
