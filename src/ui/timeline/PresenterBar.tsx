@@ -6,6 +6,9 @@ import { besideStop, goOn, isLastStop } from '../../store/lecture.ts'
 import type { Opened } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
+import { nextStop } from '../../store/stops.ts'
+import { isSummaryStop, showSummary, useSummary } from '../../store/summary.ts'
+import { useView } from '../../store/view.ts'
 import { useSize } from '../useSize.ts'
 import { BeatTrack } from './BeatTrack.tsx'
 import styles from './PresenterBar.module.css'
@@ -13,27 +16,33 @@ import { Scrubber } from './Scrubber.tsx'
 import type { TrackLook } from './Track.tsx'
 import { useStepWindow } from './useStepWindow.ts'
 import { UNMEASURED, useAxis, useMilestones } from './useTrace.ts'
-import { grouped, shortWords } from './words.ts'
+import { shortWords } from './words.ts'
 
 const LOOK = { height: 6, dot: 8, thumb: 12.5 }
 const DOT_GAP = 19
 const NONE: readonly never[] = []
 
-/** The timeline of a projection: what was before, what comes next, and how far the run is. */
+/** The footer of presenter mode: the question to the class or a hint at the next step, and the progress of the run. */
 export function PresenterBar() {
   const opened = useSession((session) => session.opened)
   const pace = usePlayer((player) => player.pace)
+  const isSummaryAvailable = useSummary(({ isAvailable }) => isAvailable)
+  const isSummaryOpen = useView((view) => view.pane === 'Summary')
   if (opened === undefined) return <section className={styles.bar} aria-label="Timeline" />
-  const { cursor, length, recording } = opened
-  const { back, forward } = usePlayer.getState()
-  const beats = pace === 'beats' ? beatsOf(opened) : NONE
-  const next = recording.stopAfter(cursor)
-  const { before, after } = beats.length > 0 ? besideBeat(beats, opened) : besideEvent(opened)
+  const { cursor, length } = opened
   const player = usePlayer.getState()
-  const isOver = !player.isAhead() && (next <= cursor || player.beatsAreOver())
-  const stop = isOver ? besideStop(1) : undefined
-  const stopBefore = cursor === 0 ? besideStop(-1) : undefined
+  const beats = pace === 'beats' ? beatsOf(opened) : NONE
+  const isAtEnd = nextStop(opened) <= cursor
+  const isOver = !player.isAhead() && (isAtEnd || player.beatsAreOver())
+  const lectureStop = isOver ? besideStop(1) : undefined
+  const continuesLecture = isOver && (lectureStop !== undefined || isLastStop())
+  const isSummaryNext = isSummaryAvailable && !isSummaryOpen && !isSummaryStop(opened, pace === 'beats')
+  const hasStopBefore = player.isAtStart() && besideStop(-1) !== undefined
   const question = beats.find(({ step }) => step === cursor)?.beat.question
+  const next =
+    lectureStop?.question ??
+    (beats.length > 0 ? formatNextKeyStep(beats, opened) : formatNextEvent(opened)) ??
+    (!continuesLecture && (isSummaryNext || !isAtEnd) && !player.isAhead() ? 'Summary' : undefined)
   return (
     <section
       className={styles.bar}
@@ -42,79 +51,56 @@ export function PresenterBar() {
       data-steps={length}
       data-branch={opened.branch}
     >
-      <div className={styles.side}>
-        <button
-          type="button"
-          className={styles.button}
-          aria-label="Step back"
-          title="Step back (←)"
-          disabled={cursor === 0 && stopBefore === undefined}
-          onClick={stopBefore ? () => goOn(-1) : back}
-        >
-          <ArrowLeft aria-hidden="true" />
-        </button>
-        <span className={styles.words}>{question === undefined ? before : <b>{question}</b>}</span>
-      </div>
+      <p className={styles.words}>
+        {question !== undefined ? (
+          <>
+            <span>Question</span> <b>{question}</b>
+          </>
+        ) : next !== undefined ? (
+          <>
+            <span>Next:</span> {next}
+          </>
+        ) : player.isAhead() ? (
+          'Simulating…'
+        ) : (
+          'End of run'
+        )}
+      </p>
       {beats.length > 0 ? <Beats beats={beats} cursor={cursor} /> : <Progress opened={opened} />}
-      <div className={`${styles.side} ${styles.coming}`}>
-        <span className={styles.words}>
-          {(after ?? stop) === undefined ? (
-            player.isAhead() ? (
-              'Simulating…'
-            ) : (
-              lastWords(length - cursor, cursor)
-            )
-          ) : (
-            <>
-              Next: <b>{after ?? stop?.question}</b>
-            </>
-          )}
-        </span>
-        <button
-          type="button"
-          className={styles.button}
-          aria-label="Step forward"
-          title="Step forward (→)"
-          disabled={isOver && stop === undefined && !isLastStop()}
-          onClick={isOver && (stop !== undefined || isLastStop()) ? () => goOn(1) : forward}
-        >
-          <ArrowRight aria-hidden="true" />
-        </button>
-      </div>
+      <button
+        type="button"
+        className={`${styles.button} ${styles.back}`}
+        aria-label="Step back"
+        title="Step back (←)"
+        disabled={player.isAtStart() && !hasStopBefore}
+        onClick={hasStopBefore ? () => goOn(-1) : player.back}
+      >
+        <ArrowLeft aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        className={styles.button}
+        aria-label="Step forward"
+        title="Step forward (→)"
+        disabled={isOver && isAtEnd && !continuesLecture && !isSummaryNext}
+        onClick={continuesLecture ? () => goOn(1) : isOver && isAtEnd ? showSummary : player.forward}
+      >
+        <ArrowRight aria-hidden="true" />
+      </button>
     </section>
   )
 }
 
-/** What was before and what comes, in words; undefined where there is nothing. */
-interface Beside {
-  readonly before: string | undefined
-  readonly after: string | undefined
-}
-
-function besideEvent({ cursor, recording, protocol, frame }: Opened): Beside {
-  const words = (index: number) => {
-    const step = recording.step(index)
-    return step && shortWords(step, protocol)
-  }
-  const stop = recording.stopBefore(cursor)
+function formatNextEvent({ cursor, recording, protocol, frame }: Opened): string | undefined {
   const next = recording.stopAfter(cursor)
-  return {
-    before: stop > 0 ? words(stop) : cursor > 0 ? 'Start of run' : undefined,
-    after: next > cursor ? (frame.foretells ? words(next) : '?') : undefined,
-  }
+  const step = next > cursor ? recording.step(next) : undefined
+  return step && (frame.foretells ? shortWords(step, protocol) : '?')
 }
 
-function besideBeat(beats: readonly PlacedBeat[], { cursor, frame }: Opened): Beside {
-  const before = beats.findLast(({ step }) => step < cursor)?.beat
+/** The label names the next key step without giving away its headline. */
+function formatNextKeyStep(beats: readonly PlacedBeat[], { cursor, frame }: Opened): string | undefined {
   const next = beats.find(({ step }) => step > cursor)?.beat
-  return {
-    before: before && shortClaim(before.claim),
-    after: next && (frame.foretells ? shortClaim(next.claim) : '?'),
-  }
-}
-
-function lastWords(routine: number, cursor: number): string {
-  return routine === 0 ? `End of run (step ${grouped(cursor)})` : 'End of run'
+  return next && (frame.foretells ? (next.label ?? shortClaim(next.claim)) : '?')
 }
 
 /** The beats of a run, each to be gone to. */
