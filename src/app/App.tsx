@@ -12,7 +12,7 @@ import { FirstMinute } from './firstMinute/FirstMinute.tsx'
 import { Header } from './header/Header.tsx'
 import { useLayer } from './inside/useLayer.ts'
 import { Keyboard } from './Keyboard.tsx'
-import { listLabs, loadLabPage, useLabViews, useListedLab } from './labParts.ts'
+import { loadLabPage, useLabViews, useListedLab } from './labParts.ts'
 import { LectureBar } from './lecture/LectureBar.tsx'
 import { Notices } from './Notices.tsx'
 import { Palette } from './Palette.tsx'
@@ -37,10 +37,7 @@ export function App() {
 }
 
 // The first load has neither: only one of them is shown.
-const Home = lazy(async () => {
-  const [{ Home }, listed] = await Promise.all([import('./home/Home.tsx'), listLabs(labs)])
-  return { default: () => <Home labs={listed} /> }
-})
+const Home = lazy(async () => ({ default: (await import('./home/Home.tsx')).Home }))
 const LecturePage = lazy(async () => ({
   default: (await import('./lecture/LecturePage.tsx')).LecturePage,
 }))

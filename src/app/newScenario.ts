@@ -7,7 +7,7 @@ import { askFor } from './asked.ts'
 import { openScenario } from './openScenario.ts'
 
 /** Opens a scenario of the user's own: it begins almost empty, and what is done at its end is added to it. */
-export function newScenario({ blank }: LabContents): Promise<void> {
+export function newScenario({ blank }: Pick<LabContents, 'blank'>): Promise<void> {
   return askFor(async (isWanted) => {
     const loaded = await loadBuiltIn(blank)
     if (!isWanted()) return

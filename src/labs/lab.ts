@@ -1,5 +1,4 @@
 import type { ComponentType, ReactNode } from 'react'
-import type { Address } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import type { Facts } from '../engine/run/claim.ts'
 import type { Beat, Scenario } from '../engine/scenario/scenario.ts'
@@ -182,15 +181,9 @@ export interface Pane {
   readonly projected?: true
 }
 
-/** The picture of a lab on the home page: a small, silent drawing of a frame. The build draws it. */
+/** A small drawing of a frame without text, for lecture pages and the scenario picker. The build draws it. */
 export interface Thumbnail {
   readonly lab: string
-  /** The built-in scenario that it shows. */
-  readonly scenario: string
-  /** The step that it shows. */
-  readonly step: number
-  /** The nodes of a frame that are machines, for the row of machines under the labs. */
-  machines(frame: Frame<unknown>): readonly Address[]
   /** Draws the frame into an SVG of this size, without `style` attributes: the page's policy forbids them. */
   readonly Drawing: ComponentType<{
     readonly frame: Frame<unknown>

@@ -6,8 +6,23 @@ import { readScenario } from '../../protocols/readScenario.ts'
 import { protocolOf } from '../../protocols/registry.ts'
 import { placeBeats } from '../../scene/beats.ts'
 import { lectures, pathOf, type Stop } from '../lecture/lectures.ts'
-import { type Picture, STOP_PICTURE, type StopPicture } from './pictures.ts'
-import { STACK, WHOLE_STACK } from './stack.ts'
+import { chordCover } from './covers/chordCover.tsx'
+import type { Cover } from './covers/cover.ts'
+import { hdfsCover } from './covers/hdfsCover.tsx'
+import { mapReduceCover } from './covers/mapReduceCover.tsx'
+import { mesosCover } from './covers/mesosCover.tsx'
+import { quorumCover } from './covers/quorumCover.tsx'
+import { START_SCENARIO } from './entries.ts'
+import { type HomePictures, STOP_PICTURE, type StopPicture } from './pictures.ts'
+
+/** By topic id. */
+const COVERS: Readonly<Record<string, Cover>> = {
+  chord: chordCover,
+  quorum: quorumCover,
+  mesos: mesosCover,
+  mapreduce: mapReduceCover,
+  hdfs: hdfsCover,
+}
 
 const thumbnails = Object.values(
   import.meta.glob<Thumbnail>('../../labs/*/*Thumbnail.tsx', { eager: true, import: 'thumbnail' }),
@@ -15,17 +30,14 @@ const thumbnails = Object.values(
 
 const texts = import.meta.glob<string>('/public/scenarios/*.json', { query: '?raw', import: 'default' })
 
-/** The step after the shown one decides what stands out in it; routine may lie between them. */
-const STEPS_BEYOND = 100
-
 /** Draws the stops of the lectures by their addresses: runs at the beat in their middle, and what there is of pages. */
 export async function drawStops(): Promise<Record<string, StopPicture>> {
   const drawn = lectures.flatMap(({ stops }) =>
     stops.map(async (stop) => {
       const { lab, name } = await pictured(stop)
       const thumbnail = thumbnails.find((one) => one.lab === lab)
-      const text = await texts[`/public/scenarios/${name}.json`]?.()
-      const picture = thumbnail && name && text ? await drawStop(thumbnail, name, text) : await pageOf(stop)
+      const isRun = `/public/scenarios/${name}.json` in texts
+      const picture = thumbnail && isRun ? await drawStop(thumbnail, name) : await pageOf(stop)
       return [pathOf(stop), picture] as const
     }),
   )
@@ -56,13 +68,18 @@ async function pageOf({ place }: Stop): Promise<StopPicture | undefined> {
   }
 }
 
-async function drawStop({ lab, Drawing }: Thumbnail, name: string, text: string): Promise<StopPicture> {
-  const read = await readScenario(text)
-  if (!read.ok) throw new Error(`The lecture refers to an invalid scenario: ${name}`)
-  const { config, beats = [] } = read.scenario
-  const recorder = new Recorder(protocolOf(lab), read.scenario)
+/** Runs a built-in scenario to its end. */
+async function record(name: string) {
+  const read = await readScenario((await texts[`/public/scenarios/${name}.json`]?.()) ?? '')
+  if (!read.ok) throw new Error(`A thumbnail refers to an invalid scenario: ${name}`)
+  const recorder = new Recorder(protocolOf(read.scenario.lab), read.scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
-  const { recording } = recorder
+  return { scenario: read.scenario, recording: recorder.recording }
+}
+
+async function drawStop({ Drawing }: Thumbnail, name: string): Promise<StopPicture> {
+  const { scenario, recording } = await record(name)
+  const { config, beats = [] } = scenario
   const placed = placeBeats(recording, beats, true)
   const frame = recording.frame(placed[placed.length >> 1]?.step ?? 0)
   const svg = withoutStyles(
@@ -72,27 +89,16 @@ async function drawStop({ lab, Drawing }: Thumbnail, name: string, text: string)
   return { svg, beats: placed.length }
 }
 
-/** Draws the picture of each lab from a run of one of its scenarios. Only the build calls this. */
-export async function drawPictures(): Promise<Record<string, Picture>> {
-  const drawn = thumbnails.map(async (thumbnail) => [thumbnail.lab, await draw(thumbnail)] as const)
-  return Object.fromEntries(await Promise.all(drawn))
-}
-
-async function draw({ lab, scenario: name, step, Drawing, machines }: Thumbnail): Promise<Picture> {
-  const size = [...STACK.flatMap(({ labs }) => labs), WHOLE_STACK].find((place) => place.lab === lab)?.picture
-  const read = await readScenario((await texts[`/public/scenarios/${name}.json`]?.()) ?? '')
-  if (size === undefined || !read.ok)
-    throw new Error(`The home page has no card or no valid scenario for the lab ${lab}`)
-  const recorder = new Recorder(protocolOf(lab), read.scenario)
-  recorder.advance(step + STEPS_BEYOND)
-  const frame = recorder.recording.frame(Math.min(step, recorder.recording.length))
-  const svg = renderToStaticMarkup(<Drawing frame={frame} config={read.scenario.config} {...size} />)
+/** Draws the thumbnails of the home page. Only the build calls this. */
+export async function drawPictures(): Promise<HomePictures> {
+  const covers = Object.entries(COVERS).map(async ([topic, { scenario, step, Drawing }]) => {
+    const { recording } = await record(scenario)
+    const frame = recording.frame(Math.min(step, recording.length))
+    return [topic, withoutStyles(renderToStaticMarkup(<Drawing frame={frame} />), scenario)] as const
+  })
   return {
-    svg: withoutStyles(svg, lab),
-    machines: machines(frame).map((address) => ({
-      name: String(address),
-      up: frame.status(address) === 'up',
-    })),
+    covers: Object.fromEntries(await Promise.all(covers)),
+    startSteps: (await record(START_SCENARIO)).recording.length,
   }
 }
 

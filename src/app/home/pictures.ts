@@ -1,12 +1,14 @@
 import type { PageBeat } from '../../labs/lab.ts'
 
-/** The picture of a lab, as the build drew it. */
-export interface Picture {
-  /** What is inside its SVG. */
-  readonly svg: string
-  /** The machines of the run that it shows. */
-  readonly machines: readonly { readonly name: string; readonly up: boolean }[]
+/** The data that the build computes for the home page. */
+export interface HomePictures {
+  /** The content of each core topic's SVG, by topic id. */
+  readonly covers: Readonly<Record<string, string>>
+  /** The number of steps in the run that the Start button opens. */
+  readonly startSteps: number
 }
+
+export const COVER_SIZE = { width: 210, height: 128 } as const
 
 /** What the build knows of a stop of a lecture. */
 export interface StopPicture {

@@ -34,7 +34,7 @@ async function drawAll(): Promise<Record<'drawPictures' | 'drawStops', string>> 
   })
   try {
     const drawing = (await server.ssrLoadModule(DRAWING)) as typeof import('./drawPictures.tsx')
-    const drawPictures = asModule(await drawing.drawPictures(), await stylesIn(server))
+    const drawPictures = asModule(await drawing.drawPictures(), [])
     return { drawPictures, drawStops: asModule(await drawing.drawStops(), await stylesIn(server)) }
   } finally {
     await server.close()
@@ -63,7 +63,7 @@ async function stylesIn(server: ViteDevServer): Promise<Style[]> {
  * The pictures as code that takes each class from its style sheet. What only stood in a text would not be seen to
  * be used, and the build would leave the style out.
  */
-function asModule(pictures: Readonly<Record<string, unknown>>, styles: readonly Style[]): string {
+function asModule(pictures: object, styles: readonly Style[]): string {
   const imports = styles.map(({ file }, i) => `import style${i} from ${JSON.stringify(file)}`)
   const sources = new Map(
     styles.flatMap(({ classes }, i) =>

@@ -1,5 +1,5 @@
 declare module 'virtual:home-pictures' {
-  const pictures: Readonly<Record<string, import('./pictures.ts').Picture>>
+  const pictures: import('./pictures.ts').HomePictures
   export default pictures
 }
 

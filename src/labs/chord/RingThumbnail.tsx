@@ -54,8 +54,5 @@ function RingThumbnail({
 
 export const thumbnail: Thumbnail = {
   lab: 'chord',
-  scenario: 'chord-join-50',
-  step: 9,
   Drawing: RingThumbnail,
-  machines: (frame) => frame.addresses,
 }

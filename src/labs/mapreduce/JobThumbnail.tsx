@@ -10,7 +10,7 @@ import boxes from './figure/boxes.module.css'
 import { CutCorner, identityFill } from './figure/shapes.tsx'
 import { SmallHdfs } from './hdfs/SmallHdfs.tsx'
 import styles from './JobThumbnail.module.css'
-import { pictureOf, workersIn } from './picture/picture.ts'
+import { pictureOf } from './picture/picture.ts'
 
 interface Drawn {
   readonly frame: Frame<unknown>
@@ -120,8 +120,5 @@ function Piece({ piece: { curve, standing, reducer, isNext } }: { piece: SmallPi
 
 export const thumbnail: Thumbnail = {
   lab: 'mapreduce',
-  scenario: 'mapreduce-worker-fails',
-  step: 258,
   Drawing: JobThumbnail,
-  machines: (frame) => workersIn(frame as Parameters<typeof workersIn>[0]),
 }

@@ -75,8 +75,5 @@ function MesosThumbnail({ frame, width, height }: { frame: Frame<unknown>; width
 
 export const thumbnail: Thumbnail = {
   lab: 'mesos',
-  scenario: 'mesos-two-frameworks',
-  step: 27,
   Drawing: MesosThumbnail,
-  machines: (frame) => castOf(frame as World<MesosState>).agents.map(({ name }) => name),
 }

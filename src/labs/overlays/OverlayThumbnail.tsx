@@ -88,9 +88,5 @@ function OverlayThumbnail({ frame, width, height }: Size & { frame: Frame<unknow
 
 export const thumbnail: Thumbnail = {
   lab: 'overlays',
-  scenario: 'overlays-can-lookup',
-  step: 8,
   Drawing: OverlayThumbnail,
-  // All sixteen would push those of the other labs out of the row.
-  machines: (frame) => pictureOf(frame as Frame<Peer>).featured,
 }

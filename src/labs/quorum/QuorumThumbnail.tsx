@@ -1,7 +1,6 @@
 import { useMemo } from 'react'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import type { QuorumState } from '../../protocols/quorum/messages.ts'
 import { focusOf } from '../../scene/focus.ts'
 import { MessageDots, Wordless } from '../../ui/ThumbnailParts.tsx'
 import type { Thumbnail } from '../lab.ts'
@@ -47,11 +46,5 @@ function QuorumThumbnail({
 
 export const thumbnail: Thumbnail = {
   lab: 'quorum',
-  scenario: 'quorum-put-at-3-get-at-3',
-  step: 28,
   Drawing: QuorumThumbnail,
-  machines: (frame) =>
-    frame.addresses.filter(
-      (address) => (frame.state(address) as QuorumState | undefined)?.role === 'replica',
-    ),
 }

@@ -1,5 +1,4 @@
 import type { Frame } from '../../engine/record/frame.ts'
-import { serversOf } from '../../protocols/raft/cluster.ts'
 import type { RaftConfig } from '../../protocols/raft/config.ts'
 import type { RaftState } from '../../protocols/raft/state.ts'
 import { MessageDots, Wordless } from '../../ui/ThumbnailParts.tsx'
@@ -14,12 +13,6 @@ const HEIGHT = 230
 
 export const thumbnail: Thumbnail = {
   lab: 'raft',
-  scenario: 'raft-minority',
-  step: 8,
-  machines: (frame) =>
-    serversOf(frame as Frame<RaftState>)
-      .slice(0, 3)
-      .map(([name]) => name),
   Drawing({ frame, config, width, height }) {
     const picture = pictureOf(frame as Frame<RaftState>, config as RaftConfig)
     const zoom = height / HEIGHT

@@ -9,10 +9,6 @@ const HEIGHT = 190
 
 export const thumbnail: Thumbnail = {
   lab: 'stack',
-  scenario: 'stack-machine-dies',
-  step: 300,
-  // It stands in the row of the machines itself.
-  machines: () => [],
   Drawing({ frame, config, width, height }) {
     const picture = pictureOf(frame, config as StackConfig)
     const zoom = height / HEIGHT

@@ -29,8 +29,5 @@ function ThreadsThumbnail({ frame, width, height }: Size & { frame: Frame<unknow
 
 export const thumbnail: Thumbnail = {
   lab: 'threads',
-  scenario: 'threads-philosophers',
-  step: 35,
   Drawing: ThreadsThumbnail,
-  machines: () => [],
 }

@@ -1,7 +1,6 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { TiersConfig } from '../../protocols/tiers/config.ts'
 import type { TiersState } from '../../protocols/tiers/messages.ts'
-import { WEBS } from '../../protocols/tiers/names.ts'
 import { MessageDots, Wordless } from '../../ui/ThumbnailParts.tsx'
 import type { Thumbnail } from '../lab.ts'
 import { planOf } from './drawing/plan.ts'
@@ -14,9 +13,6 @@ const HEIGHT = 215
 
 export const thumbnail: Thumbnail = {
   lab: 'tiers',
-  scenario: 'tiers-fan-out',
-  step: 20,
-  machines: () => WEBS,
   Drawing({ frame, config, width, height }) {
     const zoom = height / HEIGHT
     const picture = pictureOf(frame as Frame<TiersState>, config as TiersConfig)

@@ -1,0 +1,44 @@
+import { FolderOpen, Pencil, Table2, Target } from 'lucide-react'
+import { useView } from '../../store/view.ts'
+import { pickFile } from '../files.ts'
+import { newScenario } from '../newScenario.ts'
+
+/** The ways to work with the simulator besides watching a run, as list items. */
+export function Activities() {
+  return (
+    <>
+      <li>
+        <a
+          href="#/chord/chord-lookup-37"
+          onClick={() => useView.getState().predict(true)}
+          data-activity="predict"
+        >
+          <Pencil size={20} aria-hidden="true" />
+          <b>Predict</b>
+          <small>Guess each step and get feedback.</small>
+        </a>
+      </li>
+      <li>
+        <a href="#/quorum/quorum-challenge-stale" data-activity="challenge">
+          <Target size={20} aria-hidden="true" />
+          <b>Solve a challenge</b>
+          <small>Cause a stale read yourself.</small>
+        </a>
+      </li>
+      <li>
+        <button type="button" onClick={() => void newScenario({ blank: 'chord-new' })} data-activity="build">
+          <Table2 size={20} aria-hidden="true" />
+          <b>Build your own ring</b>
+          <small>Use your own Chord nodes and keys.</small>
+        </button>
+      </li>
+      <li>
+        <button type="button" onClick={pickFile} data-activity="open">
+          <FolderOpen size={20} aria-hidden="true" />
+          <b>Open a file</b>
+          <small>Run a scenario or count a text’s words.</small>
+        </button>
+      </li>
+    </>
+  )
+}

@@ -1,0 +1,44 @@
+import type { Destination } from '../../labs/lesson.ts'
+
+/** The run that the Start button and the → key open. */
+export const START_SCENARIO = 'chord-join-50'
+
+/** The card of a core topic. */
+export interface CardText {
+  readonly description: string
+  /** A second lesson of the topic that is worth a direct link. */
+  readonly secondLesson: Destination
+}
+
+/** By topic id, in the order of the page. Chord is first, because the Start button above it opens Chord. */
+export const CARDS: Readonly<Record<string, CardText>> = {
+  chord: {
+    description: 'Find the node that stores a key while nodes join and fail.',
+    secondLesson: { title: 'Finger tables', path: '/chord/chord-fingers-80' },
+  },
+  quorum: {
+    description: 'Write to W replicas and read from R. Can a read be stale?',
+    secondLesson: { title: 'A stale read', path: '/quorum/quorum-stale-read' },
+  },
+  mesos: {
+    description: 'Share a cluster by offering its resources to frameworks.',
+    secondLesson: { title: 'Fair sharing (DRF)', path: '/mesos/mesos-drf-contended' },
+  },
+  mapreduce: {
+    description: 'Count words in parallel with map, shuffle and reduce.',
+    secondLesson: { title: 'A worker crashes', path: '/mapreduce/mapreduce-worker-fails' },
+  },
+  hdfs: {
+    description: 'Replicate the blocks of a file so that it survives failures.',
+    secondLesson: { title: 'Two datanodes crash', path: '/mapreduce/mapreduce-hdfs-silent' },
+  },
+}
+
+/** The subtitles of the other topics, by topic id. */
+export const SUBTITLES: Readonly<Record<string, string>> = {
+  overlays: 'CAN, Pastry, Tapestry, Kademlia',
+  raft: 'Elections and replicated logs',
+  threads: 'Races, locks and deadlocks',
+  tiers: 'Caches and tail latency',
+  stack: 'One job through every layer',
+}
