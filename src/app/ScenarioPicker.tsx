@@ -1,7 +1,8 @@
 import { ChevronDown } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
-import { Fragment, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { ListedLab } from '../labs/lab.ts'
+import { topicOf } from '../labs/topics.ts'
 import { useSession } from '../store/session.ts'
 import type { Page } from '../store/view.ts'
 import { Button } from '../ui/Button.tsx'
@@ -10,10 +11,14 @@ import { useDialogs } from './dialogs.ts'
 import { exportScenario, pickFile } from './files.ts'
 import { STOP_PICTURE, type StopPicture } from './home/pictures.ts'
 import { newScenario } from './newScenario.ts'
+import { pickerSections } from './pickerSections.ts'
 import styles from './ScenarioPicker.module.css'
-import { openBuiltIn, openPage } from './useLink.ts'
+import { openPath } from './useLink.ts'
 
-/** What there is to open in a lab: a gallery, as far as a lecture has pictures of it. */
+/** The first lessons fill one row of thumbnails. */
+const MAX_THUMBNAILS = 4
+
+/** The menu of a lab's scenarios and pages. It starts with the lessons of the current topic. */
 export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: Page | undefined }) {
   const opened = useSession((session) => session.opened?.scenario.title)
   const openedFrom = useSession((session) => session.opened?.source.builtIn)
@@ -28,6 +33,7 @@ export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: Page | und
   const showDialog = useDialogs((dialogs) => dialogs.show)
   const [isOpen, setOpen] = useState(false)
   const pictures = usePictures(isOpen)
+  const topic = topicOf(lab.id, source ?? basedOn)
   return (
     <DropdownMenu.Root modal={false} open={isOpen} onOpenChange={setOpen}>
       <DropdownMenu.Trigger asChild>
@@ -44,62 +50,51 @@ export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: Page | und
           align="start"
           collisionPadding={8}
         >
-          <DropdownMenu.RadioGroup className={styles.tiles} value={source ?? ''}>
-            {/* Before the scenarios, whose long list would hide them. */}
-            {lab.pages.length > 0 && (
-              <DropdownMenu.Label className={menu.title}>Comparisons and experiments</DropdownMenu.Label>
-            )}
-            {lab.pages.map(({ id, title: words, hint }) => (
-              <DropdownMenu.RadioItem
-                key={id}
-                value={id}
-                className={menu.item}
-                onSelect={() => openPage(lab.id, id)}
-              >
-                <Tile picture={pictureOf(`/${lab.id}/${id}`, pictures)} />
-                {words}
-                <span className={menu.hint}>{hint}</span>
-              </DropdownMenu.RadioItem>
-            ))}
-            {lab.scenarios[0]?.group === undefined && (
-              <DropdownMenu.Label className={menu.title}>{lab.title} scenarios</DropdownMenu.Label>
-            )}
-            {lab.scenarios.map(({ name, title: words, group }, i) => (
-              <Fragment key={name}>
-                {group !== undefined && group !== lab.scenarios[i - 1]?.group && (
-                  <DropdownMenu.Label className={menu.title}>{group}</DropdownMenu.Label>
-                )}
-                <DropdownMenu.RadioItem
-                  value={name}
-                  className={menu.item}
-                  onSelect={() => openBuiltIn(lab.id, name)}
-                >
-                  <Tile picture={pictureOf(`/${lab.id}/${name}`, pictures)} />
-                  {words}
-                </DropdownMenu.RadioItem>
-              </Fragment>
-            ))}
+          <DropdownMenu.RadioGroup className={styles.sections} value={source ?? ''}>
+            {topic &&
+              pickerSections(lab, topic).map(({ heading, entries }, section) => (
+                <DropdownMenu.Group key={heading} aria-label={heading}>
+                  <DropdownMenu.Label className={menu.title}>{heading}</DropdownMenu.Label>
+                  {entries.map(({ name, title: label, hint }, i) => (
+                    <DropdownMenu.RadioItem
+                      key={name}
+                      value={name}
+                      className={menu.item}
+                      data-entry={name}
+                      onSelect={() => openPath(`/${lab.id}/${name}`)}
+                    >
+                      {section === 0 && i < MAX_THUMBNAILS && (
+                        <Tile picture={pictureOf(`/${lab.id}/${name}`, pictures)} />
+                      )}
+                      {label}
+                      {hint && <span className={menu.hint}>{hint}</span>}
+                    </DropdownMenu.RadioItem>
+                  ))}
+                </DropdownMenu.Group>
+              ))}
           </DropdownMenu.RadioGroup>
           <DropdownMenu.Separator className={menu.separator} />
-          <DropdownMenu.Item className={menu.item} onSelect={() => void newScenario(lab)}>
-            Build your own scenario
-            <span className={menu.hint}>Start from a blank scenario</span>
-          </DropdownMenu.Item>
-          {entry === undefined && title !== undefined && (
-            <DropdownMenu.Item className={menu.item} onSelect={() => showDialog('rename')}>
-              Rename…
+          <div className={styles.commands}>
+            <DropdownMenu.Item className={menu.item} onSelect={() => void newScenario(lab)}>
+              New scenario
+              <span className={menu.hint}>Build your own from scratch</span>
             </DropdownMenu.Item>
-          )}
-          <DropdownMenu.Item className={menu.item} onSelect={pickFile}>
-            Open a file…
-            <span className={menu.hint}>Or drop it on the page</span>
-          </DropdownMenu.Item>
-          {entry === undefined && (
-            <DropdownMenu.Item className={menu.item} onSelect={exportScenario}>
-              Save scenario as a file
-              <span className={menu.hint}>Includes your actions in this run</span>
+            {entry === undefined && title !== undefined && (
+              <DropdownMenu.Item className={menu.item} onSelect={() => showDialog('rename')}>
+                Rename…
+              </DropdownMenu.Item>
+            )}
+            <DropdownMenu.Item className={menu.item} onSelect={pickFile}>
+              Open a file…
+              <span className={menu.hint}>Or drop it on the page</span>
             </DropdownMenu.Item>
-          )}
+            {entry === undefined && (
+              <DropdownMenu.Item className={menu.item} onSelect={exportScenario}>
+                Save scenario as a file
+                <span className={menu.hint}>Includes your actions in this run</span>
+              </DropdownMenu.Item>
+            )}
+          </div>
         </DropdownMenu.Content>
       </DropdownMenu.Portal>
     </DropdownMenu.Root>

@@ -3,8 +3,10 @@ export const COMMAND_GROUP_LABELS = {
   steps: 'Steps',
   actions: 'Actions',
   branches: 'Branches',
+  topics: 'Topics',
   lectures: 'Lectures',
   scenarios: 'Scenarios',
+  challenges: 'Challenges',
   share: 'Share',
   view: 'View',
 } as const

@@ -1,4 +1,5 @@
 import type { LabCommand, ListedLab } from '../labs/lab.ts'
+import { TOPICS, topicOf } from '../labs/topics.ts'
 import type { Opened } from '../store/opened.ts'
 import { usePreferences } from '../store/preferences.ts'
 import { useSession } from '../store/session.ts'
@@ -11,7 +12,7 @@ import { type Command, isOpen, keyCommands, length, opened, seek } from './keyCo
 import { lectureCommands } from './lecture/lectureCommands.ts'
 import { newScenario } from './newScenario.ts'
 import { stopMotion } from './openScenario.ts'
-import { copyEmbedCode, copyLink, openBuiltIn, openPage } from './useLink.ts'
+import { copyEmbedCode, copyLink, openBuiltIn, openPage, openPath } from './useLink.ts'
 import { toggleTheme } from './useTheme.ts'
 
 const otherCommands: readonly Command[] = [
@@ -119,6 +120,17 @@ const otherCommands: readonly Command[] = [
   },
 ]
 
+const topicCommands = TOPICS.map(
+  ({ id, title, path }): Command => ({
+    id: `topic-${id}`,
+    title,
+    group: 'topics',
+    keys: [],
+    run: () => openPath(path),
+    enabled: () => true,
+  }),
+)
+
 /**
  * Every command that can be given now, in the order of the palette.
  *
@@ -133,6 +145,7 @@ export function listCommands(
     ...keyCommands,
     ...ofLab.map((command): Command => ({ group: 'actions', ...command, keys: [] })),
     ...(session === undefined ? [] : branchCommands(session)),
+    ...topicCommands,
     ...lectureCommands,
     ...labs.flatMap(openCommands),
     ...otherCommands,
@@ -152,12 +165,16 @@ export function stepCommand(step: number): Command {
 }
 
 function openCommands(lab: ListedLab): Command[] {
+  const openTitle = (name: string, title: string) => {
+    const topic = topicOf(lab.id, name)?.title ?? lab.title
+    return title.startsWith(`${topic}:`) ? `Open ${title}` : `Open ${topic}: ${title}`
+  }
   const open = lab.scenarios.map(
     ({ name, title, keywords, group = '' }): Command => ({
       id: `open-${lab.id}-${name}`,
       keywords: `${group} ${keywords ?? ''}`,
-      title: `Open ${lab.title}: ${title}`,
-      group: 'scenarios',
+      title: openTitle(name, title),
+      group: name.startsWith(`${lab.id}-challenge-`) ? 'challenges' : 'scenarios',
       keys: [],
       run: () => openBuiltIn(lab.id, name),
       enabled: () => true,
@@ -167,7 +184,7 @@ function openCommands(lab: ListedLab): Command[] {
     ({ id, title, hint }): Command => ({
       keywords: hint,
       id: `page-${lab.id}-${id}`,
-      title: `Open ${lab.title}: ${title}`,
+      title: openTitle(id, title),
       group: 'scenarios',
       keys: [],
       run: () => openPage(lab.id, id),
@@ -176,7 +193,8 @@ function openCommands(lab: ListedLab): Command[] {
   )
   const make: Command = {
     id: `new-${lab.id}`,
-    title: `${lab.title}: build your own scenario`,
+    title: `New scenario: ${lab.title}`,
+    keywords: 'build your own blank create',
     group: 'scenarios',
     keys: [],
     run: () => void newScenario(lab),

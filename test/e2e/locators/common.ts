@@ -58,7 +58,7 @@ export const common = {
   stateTab: button('State'),
   crashItem: menuItem(/^Crash/),
   dropItem: menuItem(/^Drop/),
-  newScenarioItem: menuItem(/Build your own scenario/),
+  newScenarioItem: menuItem(/New scenario/),
   editedBadge: (scope: Scope) => scope.getByText('edited'),
   anyBranchMenu: button(/^Branch \d+ of \d+/),
   /** An item of the open branch menu. Branch 1 is the scenario as it was opened. */

@@ -1,0 +1,39 @@
+import type { ListedLab } from '../labs/lab.ts'
+import { type Topic, topicOf } from '../labs/topics.ts'
+
+/** A built-in scenario or a page of a lab. */
+export interface PickerEntry {
+  /** The scenario's name or the page's id. */
+  readonly name: string
+  readonly title: string
+  readonly hint?: string
+}
+
+export interface PickerSection {
+  readonly heading: string
+  readonly entries: readonly PickerEntry[]
+}
+
+/**
+ * The sections of the scenario picker: the lessons of the current topic in their groups, then its comparisons
+ * and experiments, then the lab's other topic.
+ */
+export function pickerSections(lab: ListedLab, topic: Topic): PickerSection[] {
+  const pages = lab.pages.map(({ id, title, hint }) => ({ name: id, title, hint }))
+  const opening = pages.filter(({ name }) => topic.path === `/${lab.id}/${name}`)
+  const all = [
+    ...opening.map((entry) => ({ entry, heading: 'Start here' })),
+    ...lab.scenarios.map((entry) => ({ entry, heading: entry.group ?? `${topic.title} lessons` })),
+    ...pages
+      .filter((entry) => !opening.includes(entry))
+      .map((entry) => ({ entry, heading: 'Comparisons and experiments' })),
+  ].map((item) => ({ ...item, owner: topicOf(lab.id, item.entry.name) ?? topic }))
+  const ordered = [
+    ...all.filter(({ owner }) => owner === topic),
+    ...all.filter(({ owner }) => owner !== topic).map((item) => ({ ...item, heading: item.owner.title })),
+  ]
+  return [...new Set(ordered.map(({ heading }) => heading))].map((heading) => ({
+    heading,
+    entries: ordered.filter((item) => item.heading === heading).map(({ entry }) => entry),
+  }))
+}
