@@ -86,7 +86,7 @@ function Stage({ picture }: { picture: Picture }) {
       }
       still={
         drawn && (
-          <g transform={`scale(${zoom})`}>
+          <g transform={`scale(${zoom})`} data-key-object>
             {drawn.ground}
             <Hops hops={drawn.hops} />
             <Peers picture={picture} plan={drawn.plan} badges={layers.keys && overlay !== 'can'} />

@@ -7,12 +7,14 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'CAN: routing through zones',
       group: 'CAN',
       keywords: 'zone torus greedy lookup key 20',
+      opensInKeySteps: true,
     },
     {
       name: 'overlays-can-join',
       title: 'CAN: a join splits a zone',
       group: 'CAN',
       keywords: 'split zone node 27 joins',
+      opensInKeySteps: true,
     },
     {
       name: 'overlays-can-failure',
@@ -25,12 +27,14 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'Pastry: prefix routing',
       group: 'Pastry',
       keywords: 'prefix leaf set lookup key 20',
+      opensInKeySteps: true,
     },
     {
       name: 'overlays-pastry-join',
       title: 'Pastry: a join builds a routing table',
       group: 'Pastry',
       keywords: 'leaf set node 27 joins',
+      opensInKeySteps: true,
     },
     {
       name: 'overlays-pastry-failure',
@@ -43,12 +47,14 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'Tapestry: publish and locate an object',
       group: 'Tapestry',
       keywords: 'prefix surrogate root pointers lookup',
+      opensInKeySteps: true,
     },
     {
       name: 'overlays-tapestry-join',
       title: 'Tapestry: a new node becomes root',
       group: 'Tapestry',
       keywords: 'surrogate multicast node 20 joins',
+      opensInKeySteps: true,
     },
     {
       name: 'overlays-tapestry-failure',
@@ -61,6 +67,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'Kademlia: lookup by XOR distance',
       group: 'Kademlia',
       keywords: 'xor buckets replicas put get',
+      opensInKeySteps: true,
     },
     {
       name: 'overlays-kademlia-join',

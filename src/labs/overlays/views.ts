@@ -5,6 +5,7 @@ import { dhtCommands } from '../dht/commands.ts'
 import { lanes } from '../dht/lanes.ts'
 import type { LabViews } from '../lab.ts'
 import { glossary } from './glossary.ts'
+import { lessons } from './lessons.ts'
 import { OverlayParameters } from './OverlayParameters.tsx'
 import { OverlayStage } from './OverlayStage.tsx'
 import { OverlayChecks } from './panes/OverlayChecks.tsx'
@@ -21,6 +22,7 @@ export const overlayViews: LabViews = {
     { id: 'State', label: 'State', Content: OverlayInspector, kind: 'state' },
     { id: 'Checks', label: 'Invariants', Content: OverlayChecks, kind: 'state', projected: true },
   ],
+  lessons,
   glossary,
   signs: overlaySigns,
   commands: dhtCommands('overlays', 'Repair all nodes'),

@@ -1,11 +1,9 @@
-import { ArrowUpRight } from 'lucide-react'
-import { memo, useMemo, useRef } from 'react'
+import { ArrowRight } from 'lucide-react'
+import { memo, useRef } from 'react'
 import { titleOf } from '../../../experiments/overlays/contenders.ts'
-import { linkToRun } from '../../../store/linkToRun.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
 import { useSize } from '../../../ui/useSize.ts'
-import { scenarioOf } from './asRun.ts'
 import styles from './Column.module.css'
 import { countsOf } from './counts.ts'
 import type { Means } from './field.ts'
@@ -28,17 +26,16 @@ export const Column = memo(function Column({
 }) {
   const frame = useRef<HTMLDivElement>(null)
   const size = useSize(frame)
-  const link = useMemo(() => linkToRun(scenarioOf(trip, fail)), [trip, fail])
   const title = titleOf(trip.name)
-  const { keyText, rule, measure, distance } = READINGS[trip.name]
+  const { keyText, introduction, lessonPath, measure, distance } = READINGS[trip.name]
   const [before, after] = [distance(trip, Math.max(0, step - 1)), distance(trip, step)]
   return (
     <section className={styles.column} aria-label={title} data-overlay={trip.name}>
       <header>
         <h2>
-          <a href={link} title={`Open this ${title} lookup as a step-by-step run`}>
+          <a href={`#${lessonPath}`} title={`Open the lesson on routing in ${title}`}>
             {title}
-            <ArrowUpRight size={15} aria-hidden="true" data-aside />
+            <ArrowRight size={16} aria-hidden="true" data-aside />
           </a>
         </h2>
         <code>
@@ -46,8 +43,8 @@ export const Column = memo(function Column({
           {keyText(trip.key, trip.workload)}
         </code>
       </header>
-      <p className={styles.rule} data-aside>
-        {rule(trip.workload)}
+      <p className={styles.introduction} data-aside>
+        {introduction}
       </p>
       <div className={styles.picture} ref={frame}>
         {size && (

@@ -6,6 +6,7 @@ import type { PageProps } from '../../lab.ts'
 import { Column } from './Column.tsx'
 import styles from './ComparePage.module.css'
 import { HopBar } from './HopBar.tsx'
+import { NextStep } from './NextStep.tsx'
 import { formatPlace, type Place, readPlace } from './place.ts'
 import { RaceTable } from './RaceTable.tsx'
 import { raceOf } from './race.ts'
@@ -38,7 +39,9 @@ export function ComparePage({ rest, keep }: PageProps) {
       data-computed={(isBuilt && means !== undefined) || undefined}
       data-stepped={hasStepped || undefined}
     >
-      <h1 className="visually-hidden">Five DHTs side by side</h1>
+      <h1 className={styles.topic}>
+        <b>Other DHTs</b> · Comparison with Chord · slide 12
+      </h1>
       {!isBuilt && <progress value={share} aria-label="Building the routing tables" />}
       <div className={styles.voice}>
         <PageNarration
@@ -51,7 +54,7 @@ export function ComparePage({ rest, keep }: PageProps) {
           <RaceTable race={race} step={step} means={means} />
         </section>
       ) : (
-        <div className={styles.columns}>
+        <div className={styles.columns} data-key-object>
           {race?.trips.map((trip, i) => (
             <Column key={trip.name} trip={trip} step={step} fail={race.field.fail} means={means?.[i]} />
           ))}
@@ -63,7 +66,11 @@ export function ComparePage({ rest, keep }: PageProps) {
           Table view
         </label>
       </Settings>
-      {race && <HopBar race={race} step={step} onGo={go} />}
+      {race && (
+        <HopBar race={race} step={step} onGo={go}>
+          {step === race.end && <NextStep place={place} onPlace={(next) => setPlace(() => next)} />}
+        </HopBar>
+      )}
     </div>
   )
 }

@@ -1,6 +1,9 @@
+import { titleOf } from '../../../experiments/overlays/contenders.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Popup } from '../../../ui/Popup.tsx'
 import { MANY } from './field.ts'
+import type { Trip } from './race.ts'
+import { READINGS } from './readings.ts'
 import styles from './Settings.module.css'
 
 const MEANINGS = {
@@ -14,12 +17,13 @@ const MEANINGS = {
   From: 'The node that starts the lookup. A name such as “node 0” is hashed to an ID. If no live node has that ID, the next live node is used.',
 }
 
-/** What the figures of the columns mean. */
-export function Counting() {
+/** Defines the numbers in the columns and the routing rule of each DHT. */
+export function Counting({ trips }: { trips: readonly Trip[] }) {
+  const rules = trips.map(({ name, workload }) => [titleOf(name), READINGS[name].rule(workload)])
   return (
     <Popup trigger={<Button weight="quiet">Definitions</Button>}>
       <dl className={styles.meanings}>
-        {Object.entries(MEANINGS).map(([name, meaning]) => (
+        {[...Object.entries(MEANINGS), ...rules].map(([name, meaning]) => (
           <div key={name}>
             <dt>{name}</dt>
             <dd>{meaning}</dd>

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { PlayButton } from '../../../ui/PlayButton.tsx'
 import { StepButtons } from '../../../ui/StepButtons.tsx'
 import { usePlayback } from '../../../ui/usePlayback.ts'
@@ -9,7 +10,17 @@ import type { Race } from './race.ts'
 const REST_ms = 1100
 
 /** One playhead for the five lookups. */
-export function HopBar({ race, step, onGo }: { race: Race; step: number; onGo(step: number): void }) {
+export function HopBar({
+  race,
+  step,
+  onGo,
+  children,
+}: {
+  race: Race
+  step: number
+  onGo(step: number): void
+  children: ReactNode
+}) {
   const stops = Array.from({ length: race.end + 1 }, (_, i) => i)
   const milestones = stops.filter((stop) => race.trips.some(({ end }) => end === stop))
   const { moves, playing, goTo } = usePlayback(
@@ -38,6 +49,7 @@ export function HopBar({ race, step, onGo }: { race: Race; step: number; onGo(st
           onChange={({ target }) => goTo(target.valueAsNumber)}
         />
       </div>
+      {children}
     </section>
   )
 }

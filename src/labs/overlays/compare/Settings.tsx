@@ -1,9 +1,13 @@
 import { type ReactNode, useId, useState } from 'react'
+import { titleOf } from '../../../experiments/overlays/contenders.ts'
 import { identifierLookalike } from '../../../protocols/dht/identifierLookalikes.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import { isNumeral } from '../../../protocols/dht/naming.ts'
+import { linkToRun } from '../../../store/linkToRun.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Choice } from '../../../ui/Choice.tsx'
+import { MoreActions } from '../../../ui/MoreActions.tsx'
+import { scenarioOf } from './asRun.ts'
 import { Counting } from './Counting.tsx'
 import { LONGEST_NAME, needOf, type Place, withNodes } from './place.ts'
 import type { Race } from './race.ts'
@@ -28,42 +32,45 @@ export function Settings({
   const another = `key ${Number(/^key (\d{1,9})$/.exec(place.key)?.[1] ?? 0) + 1}`
   return (
     <div className={styles.settings} data-aside>
+      <Button onClick={() => onPlace({ ...place, key: another })}>Look up another key</Button>
       <Choice
         label="Nodes"
         options={SIZE_WORDS}
         value={String(nodes)}
         onChange={(chosen) => onPlace(withNodes(place, Number(chosen)))}
       />
-      <div className={styles.failures} role="group" aria-label="Fraction of nodes that crash">
-        <span>Crash</span>
-        {Object.entries(FAILURES).map(([percent, words]) => (
+      <Choice
+        label="Crashed nodes"
+        options={FAILURES as Record<string, string>}
+        value={String(place.fail)}
+        onChange={(percent) => onPlace({ ...place, fail: Number(percent) })}
+      />
+      <MoreActions>
+        <NameField
+          label="From"
+          text={place.from}
+          id={race?.from}
+          nodes={nodes}
+          onText={(from) => onPlace({ ...place, from })}
+        />
+        <NameField
+          label="Key"
+          text={place.key}
+          id={race?.key}
+          nodes={nodes}
+          onText={(key) => onPlace({ ...place, key })}
+        />
+        {race?.trips.map((trip) => (
           <Button
-            key={percent}
-            weight={place.fail === Number(percent) ? 'solid' : 'plain'}
-            aria-pressed={place.fail === Number(percent)}
-            data-fail={percent}
-            onClick={() => onPlace({ ...place, fail: Number(percent) })}
+            key={trip.name}
+            data-open-run={trip.name}
+            onClick={() => location.assign(linkToRun(scenarioOf(trip, race.field.fail)) ?? location.hash)}
           >
-            {words}
+            Step through this lookup in {titleOf(trip.name)}
           </Button>
         ))}
-      </div>
-      <NameField
-        label="From"
-        text={place.from}
-        id={race?.from}
-        nodes={nodes}
-        onText={(from) => onPlace({ ...place, from })}
-      />
-      <NameField
-        label="Key"
-        text={place.key}
-        id={race?.key}
-        nodes={nodes}
-        onText={(key) => onPlace({ ...place, key })}
-      />
-      <Button onClick={() => onPlace({ ...place, key: another })}>Look up another key</Button>
-      <Counting />
+      </MoreActions>
+      <Counting trips={race?.trips ?? []} />
       {children}
     </div>
   )

@@ -9,6 +9,10 @@ import { reachedBy, type Trip } from './race.ts'
 
 /** How an overlay reads a key, and what it calls near. */
 interface Reading {
+  /** One sentence that introduces the DHT by name. */
+  readonly introduction: string
+  /** The URL after `#` of its lookup lesson. */
+  readonly lessonPath: string
   readonly measure: string
   rule(workload: Workload): string
   keyText(key: Id, workload: Workload): string
@@ -18,7 +22,7 @@ interface Reading {
 
 const holder = (trip: Trip, step: number): Id => reachedBy(trip, step).at(-1) as Id
 
-const BY_PREFIX: Omit<Reading, 'rule'> = {
+const BY_PREFIX: Pick<Reading, 'measure' | 'keyText' | 'distance'> = {
   measure: 'Shared digits',
   keyText: inDigits,
   distance: (trip, step) => sharedDigits(holder(trip, step), trip.key, trip.workload),
@@ -26,6 +30,8 @@ const BY_PREFIX: Omit<Reading, 'rule'> = {
 
 export const READINGS: Readonly<Record<Name, Reading>> = {
   chord: {
+    introduction: 'Chord puts the nodes on a ring and jumps along it toward the key.',
+    lessonPath: '/chord/chord-lookup-37',
     measure: 'Ring distance',
     rule: ({ successors }) =>
       `Go to the closest node before the key: a finger or one of ${successors} successors.`,
@@ -37,6 +43,8 @@ export const READINGS: Readonly<Record<Name, Reading>> = {
     },
   },
   can: {
+    introduction: 'CAN gives each node a zone and routes from zone to zone.',
+    lessonPath: '/overlays/overlays-can-lookup',
     measure: 'Distance',
     rule: () => 'Go to the neighbor whose zone is closest to the key.',
     keyText: (key, workload) =>
@@ -49,14 +57,20 @@ export const READINGS: Readonly<Record<Name, Reading>> = {
     },
   },
   pastry: {
+    introduction: 'Pastry matches one more digit of the key with each hop.',
+    lessonPath: '/overlays/overlays-pastry-lookup',
     ...BY_PREFIX,
     rule: ({ leaves }) => `Match one more digit per hop, then use the leaf set of ${leaves} nodes.`,
   },
   tapestry: {
+    introduction: 'Tapestry also matches digits, but uses only its routing table.',
+    lessonPath: '/overlays/overlays-tapestry-lookup',
     ...BY_PREFIX,
     rule: () => 'Match one more digit per hop. If no node has it, try the next value.',
   },
   kademlia: {
+    introduction: 'Kademlia asks the nodes whose ID bits are closest to the key.',
+    lessonPath: '/overlays/overlays-kademlia-lookup',
     measure: 'XOR distance',
     rule: ({ k, alpha }) => `Query ${alpha} nodes at a time until the ${k} closest have replied.`,
     keyText: (key, { bits }) => inDigits(key, { bits, digitBits: 1 }),

@@ -41,7 +41,7 @@ function opening({ from, key: sought, field: { workload, live } }: Race): Senten
   const failed = workload.nodes - live.length
   const asks = say`Node ${node(from)} looks up ${key(sought)} in five DHTs with the same ${workload.nodes.toLocaleString('en')} nodes.`
   return failed === 0
-    ? asks
+    ? say`A distributed hash table (DHT) finds the node that stores a key. ${asks}`
     : say`${asks} ${wrong(`${failed.toLocaleString('en')} nodes have crashed`)}, and no routing table has been repaired.`
 }
 

@@ -1,5 +1,6 @@
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import type { Peer } from '../../../protocols/overlays/peer.ts'
+import { useView } from '../../../store/view.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import pane from '../../../ui/Inspector.module.css'
 import { Field, Inspector } from '../../../ui/Inspector.tsx'
@@ -24,16 +25,22 @@ const valuesText = (keys: Peer['keys']): string =>
     .map(([key, { value }]) => `${key}: ${value}`)
     .join(', ')
 
-/** The state of one node, before and after the event. */
+/**
+ * The state of one node, before and after the event. The figure shows the routing state, so this pane lists only
+ * the entries that change, unless the user has selected the node.
+ */
 export function OverlayInspector() {
   const picture = usePicture()
   const toneOf = useNodeTone()
+  const isSelected = useView((view) => view.selected !== undefined)
   if (picture === undefined) return null
   const { frame, subject, before, after, focus } = inspected(picture)
   const [was, is] = [whereabouts(subject, before), whereabouts(subject, after)]
   const [old, now] = [entriesOf(before), entriesOf(after)]
-  const rows = [...new Map([...now, ...old].map(({ id, label }) => [id, label]))]
   const nodesOf = (entries: readonly Entry[], id: string) => entries.find((one) => one.id === id)?.nodes ?? []
+  const rows = [...new Map([...now, ...old].map(({ id, label }) => [id, label]))].filter(
+    ([id]) => isSelected || nodesOf(old, id).join() !== nodesOf(now, id).join(),
+  )
   return (
     <Inspector
       address={subject}

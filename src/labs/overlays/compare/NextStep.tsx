@@ -1,0 +1,26 @@
+import { ArrowRight } from 'lucide-react'
+import { Button } from '../../../ui/Button.tsx'
+import styles from './ComparePage.module.css'
+import { type Place, withNodes } from './place.ts'
+import { READINGS } from './readings.ts'
+
+const MANY_NODES = 1000
+
+/** After the last step: one thing to try, and the next lesson. */
+export function NextStep({ place, onPlace }: { place: Place; onPlace(place: Place): void }) {
+  return (
+    <div className={styles.next} data-aside>
+      {place.nodes < MANY_NODES ? (
+        <Button onClick={() => onPlace(withNodes(place, MANY_NODES))}>Try 1,000 nodes</Button>
+      ) : (
+        place.fail === 0 && (
+          <Button onClick={() => onPlace({ ...place, fail: 50, step: 0 })}>Crash half of the nodes</Button>
+        )
+      )}
+      <a href={`#${READINGS.can.lessonPath}`}>
+        Next: Routing in CAN
+        <ArrowRight size={16} aria-hidden="true" />
+      </a>
+    </div>
+  )
+}
