@@ -1,24 +1,16 @@
 import { ChevronDown } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
-import { useEffect, useState } from 'react'
+import { type ComponentType, useState } from 'react'
 import type { ListedLab } from '../labs/lab.ts'
 import { topicOf } from '../labs/topics.ts'
+import { useNotices } from '../store/notices.ts'
 import { useSession } from '../store/session.ts'
 import type { Page } from '../store/view.ts'
 import { Button } from '../ui/Button.tsx'
-import menu from '../ui/Menu.module.css'
-import { useDialogs } from './dialogs.ts'
-import { exportScenario, pickFile } from './files.ts'
-import { STOP_PICTURE, type StopPicture } from './home/pictures.ts'
-import { newScenario } from './newScenario.ts'
-import { pickerSections } from './pickerSections.ts'
+import type { ScenarioMenuProps } from './ScenarioMenu.tsx'
 import styles from './ScenarioPicker.module.css'
-import { openPath } from './useLink.ts'
 
-/** The first lessons fill one row of thumbnails. */
-const MAX_THUMBNAILS = 4
-
-/** The menu of a lab's scenarios and pages. It starts with the lessons of the current topic. */
+/** The header's button with the title of the open scenario or page. Its menu is loaded when it is first opened. */
 export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: Page | undefined }) {
   const opened = useSession((session) => session.opened?.scenario.title)
   const openedFrom = useSession((session) => session.opened?.source.builtIn)
@@ -30,12 +22,26 @@ export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: Page | und
   const isEdited =
     source === undefined &&
     (basedOn !== undefined || lab.scenarios.some((builtIn) => builtIn.title === title))
-  const showDialog = useDialogs((dialogs) => dialogs.show)
   const [isOpen, setOpen] = useState(false)
-  const pictures = usePictures(isOpen)
-  const topic = topicOf(lab.id, source ?? basedOn)
+  const [Menu, setMenu] = useState<ComponentType<ScenarioMenuProps>>()
+  // React.lazy would remember a failure and never try again.
+  const onOpenChange = (shouldOpen: boolean) => {
+    setOpen(shouldOpen)
+    if (!shouldOpen) return
+    import('./ScenarioMenu.tsx').then(
+      ({ ScenarioMenu }) => setMenu(() => ScenarioMenu),
+      () => {
+        setOpen(false)
+        useNotices.getState().show({
+          kind: 'error',
+          title: 'Could not load the list of scenarios',
+          lines: ['Check your connection, then reload the page.'],
+        })
+      },
+    )
+  }
   return (
-    <DropdownMenu.Root modal={false} open={isOpen} onOpenChange={setOpen}>
+    <DropdownMenu.Root modal={false} open={isOpen} onOpenChange={onOpenChange}>
       <DropdownMenu.Trigger asChild>
         <Button className={styles.picker} title="Scenarios" data-scenario-picker>
           <span className={styles.title}>{title ?? 'Scenarios'}</span>
@@ -43,97 +49,14 @@ export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: Page | und
           <ChevronDown size={16} aria-hidden="true" />
         </Button>
       </DropdownMenu.Trigger>
-      <DropdownMenu.Portal>
-        <DropdownMenu.Content
-          className={`${menu.menu} ${styles.gallery}`}
-          sideOffset={6}
-          align="start"
-          collisionPadding={8}
-        >
-          <DropdownMenu.RadioGroup className={styles.sections} value={source ?? ''}>
-            {topic &&
-              pickerSections(lab, topic).map(({ heading, entries }, section) => (
-                <DropdownMenu.Group key={heading} aria-label={heading}>
-                  <DropdownMenu.Label className={menu.title}>{heading}</DropdownMenu.Label>
-                  {entries.map(({ name, title: label, hint }, i) => (
-                    <DropdownMenu.RadioItem
-                      key={name}
-                      value={name}
-                      className={menu.item}
-                      data-entry={name}
-                      onSelect={() => openPath(`/${lab.id}/${name}`)}
-                    >
-                      {section === 0 && i < MAX_THUMBNAILS && (
-                        <Tile picture={pictureOf(`/${lab.id}/${name}`, pictures)} />
-                      )}
-                      {label}
-                      {hint && <span className={menu.hint}>{hint}</span>}
-                    </DropdownMenu.RadioItem>
-                  ))}
-                </DropdownMenu.Group>
-              ))}
-          </DropdownMenu.RadioGroup>
-          <DropdownMenu.Separator className={menu.separator} />
-          <div className={styles.commands}>
-            <DropdownMenu.Item className={menu.item} onSelect={() => void newScenario(lab)}>
-              New scenario
-              <span className={menu.hint}>Build your own from scratch</span>
-            </DropdownMenu.Item>
-            {entry === undefined && title !== undefined && (
-              <DropdownMenu.Item className={menu.item} onSelect={() => showDialog('rename')}>
-                Rename…
-              </DropdownMenu.Item>
-            )}
-            <DropdownMenu.Item className={menu.item} onSelect={pickFile}>
-              Open a file…
-              <span className={menu.hint}>Or drop it on the page</span>
-            </DropdownMenu.Item>
-            {entry === undefined && (
-              <DropdownMenu.Item className={menu.item} onSelect={exportScenario}>
-                Save scenario as a file
-                <span className={menu.hint}>Includes your actions in this run</span>
-              </DropdownMenu.Item>
-            )}
-          </div>
-        </DropdownMenu.Content>
-      </DropdownMenu.Portal>
+      {isOpen && Menu && (
+        <Menu
+          lab={lab}
+          topic={topicOf(lab.id, source ?? basedOn)}
+          current={source}
+          isRun={entry === undefined}
+        />
+      )}
     </DropdownMenu.Root>
-  )
-}
-
-type Pictures = Readonly<Record<string, StopPicture>>
-const NONE: Pictures = {}
-
-/** The pictures of the lectures' stops, by their places. They are loaded once somebody opens the list. */
-function usePictures(isWanted: boolean): Pictures {
-  const [pictures, setPictures] = useState(NONE)
-  useEffect(() => {
-    // Without them the list has its words.
-    if (isWanted)
-      void import('virtual:lecture-pictures').then(
-        (module) => setPictures(module.default),
-        () => {},
-      )
-  }, [isWanted])
-  return pictures
-}
-
-/** A page has that of the first of its places. */
-function pictureOf(path: string, pictures: Pictures): StopPicture | undefined {
-  return pictures[path] ?? Object.entries(pictures).find(([place]) => place.startsWith(`${path}/`))?.[1]
-}
-
-function Tile({ picture }: { picture: StopPicture | undefined }) {
-  const { width, height } = STOP_PICTURE
-  return (
-    picture && (
-      <svg
-        className={styles.picture}
-        viewBox={`0 0 ${width} ${height}`}
-        aria-hidden="true"
-        // biome-ignore lint/security/noDangerouslySetInnerHtml: the build drew it; no text of a user's is in it
-        dangerouslySetInnerHTML={{ __html: picture.svg }}
-      />
-    )
   )
 }

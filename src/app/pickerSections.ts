@@ -1,6 +1,9 @@
 import type { ListedLab } from '../labs/lab.ts'
 import { type Topic, topicOf } from '../labs/topics.ts'
 
+/** The first entries of the first section fill one row of thumbnails. */
+export const MAX_THUMBNAILS = 4
+
 /** A built-in scenario or a page of a lab. */
 export interface PickerEntry {
   /** The scenario's name or the page's id. */

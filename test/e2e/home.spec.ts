@@ -1,23 +1,22 @@
-import { labs } from '../../src/labs/registry.ts'
+import { TOPICS } from '../../src/labs/topics.ts'
 import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
 import { expect, open, ready, test } from './support/fixtures.ts'
 import { expectStep } from './support/ring.ts'
 
-const titleOf = (lab: string) => labs.find(({ id }) => id === lab).title
-
-test('the home page shows every lab with a picture, and links to the comparisons', async ({ page }) => {
+test('the home page links to every topic and lecture, and core topics have a thumbnail', async ({ page }) => {
   await open(page, '')
-  await expect(page.locator('[data-lab-card]')).toHaveCount(labs.length)
-  for (const { id } of labs) {
-    await expect(
-      page.locator(`[data-lab-card="${id}"]`).locator('svg').first().locator('g, path, rect, circle').first(),
-    ).toBeAttached()
+  await expect(page.locator('main [data-topic]')).toHaveCount(TOPICS.length)
+  for (const { id, path, isCore } of TOPICS) {
+    await expect(home.topic(page, id)).toHaveAttribute('href', `#${path}`)
+    if (isCore) await expect(home.topic(page, id).locator('svg text').first()).toBeVisible()
   }
-  await expect(home.machinesWithFailures(page)).toBeVisible()
-
-  await home.variantsLink(page).click()
-  await expect(page.locator('main')).toHaveAttribute('data-page', 'chord/variants')
+  await page.locator('[data-lecture-card="lecture-2"]').click()
+  await expect(page.locator('main')).toHaveAttribute('data-lecture', 'lecture-2')
+  await page.goBack()
+  await page.locator('[data-activity="predict"]').click()
+  await expect(page.locator('main')).toHaveAttribute('data-lab', 'chord')
+  await expect(home.predictButton(page)).toHaveAttribute('aria-pressed', 'true')
 })
 
 test('Start opens join(50); the brand leads home, and Back to the step that was left', async ({ page }) => {
@@ -43,12 +42,19 @@ test('one step forward from the home page is the start of the first run', async 
   await expectStep(page, 0)
 })
 
-test('a card opens its lab by keyboard, and so does the header', async ({ page }) => {
+test('a card opens HDFS by keyboard, and the picker then leads with HDFS', async ({ page }) => {
   await open(page, '')
-  await page.locator('[data-lab-card="mesos"]').focus()
+  await home.topic(page, 'hdfs').focus()
   await page.keyboard.press('Enter')
-  await expect(page.locator('main')).toHaveAttribute('data-lab', 'mesos')
-  await home.labMenu(page, titleOf('mesos')).click()
-  await home.labItem(page, titleOf('quorum')).click()
-  await expect(page.locator('main')).toHaveAttribute('data-lab', 'quorum')
+  await expect(page.locator('main')).toHaveAttribute('data-lab', 'mapreduce')
+  await page.locator('[data-scenario-picker]').focus()
+  await page.keyboard.press('Enter')
+  await expect(page.locator('[data-entry]').first()).toHaveAttribute('data-entry', 'mapreduce-hdfs-write')
+  await expect(page.getByRole('menu').locator(':scope:focus-within')).toBeVisible()
+  await page.keyboard.press('Home')
+  await page.keyboard.press('ArrowDown')
+  await expect(page.locator('[data-entry="mapreduce-hdfs-read"]')).toBeFocused()
+  await page.keyboard.press('Enter')
+  await expect(page).toHaveURL(/mapreduce-hdfs-read/)
+  await expect(page.locator('[data-scenario-picker]')).toBeFocused()
 })

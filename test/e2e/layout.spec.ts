@@ -304,7 +304,7 @@ test('home and the pages beside the runs fit every screen', async ({ page }) => 
       id !== undefined
         ? `main[data-page="${lab}/${id}"]`
         : lab === undefined
-          ? '[data-lab-card] svg'
+          ? '[data-topic] svg'
           : `main[data-lecture="${lab}"]`
     await expect(page.locator(isThere).first()).toBeVisible()
     found.push(...(await faultsAt(page, process.env.LAYOUT === 'all' ? SIZES : PAGES_AT, place || 'home')))

@@ -7,6 +7,7 @@ import { expect, open, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 import { expectStep } from './support/ring.ts'
 import { asTable } from './support/ringTable.ts'
+import { clickMoreAction } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -47,7 +48,7 @@ test('the figures of Pastry, Tapestry and Kademlia', async ({ page }) => {
 
   await test.step('D5, Tapestry: an object that a user puts leaves pointers up to its root', async () => {
     await open(page, '#/overlays/overlays-tapestry-lookup/14')
-    await dht.put.opener(page).click()
+    await clickMoreAction(page, dht.put.opener(page))
     const form = dht.put.form(page)
     await dht.keyField(form).fill('22')
     const from = Number(await dht.startField(form).inputValue())

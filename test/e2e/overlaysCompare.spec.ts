@@ -10,6 +10,7 @@ import { common } from './locators/common.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { plainNarration } from './support/model.ts'
 import { asTable } from './support/ringTable.ts'
+import { clickMoreAction } from './support/stageMenus.ts'
 
 const noRest = async () => {}
 
@@ -45,14 +46,18 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, among few and
 
   await test.step('a key is a number or a name, and the address keeps all', async () => {
     const key = controls.keyField(page)
+    await common.moreActions(page).click()
     await key.fill('64')
     await expect(page.getByRole('alert').filter({ hasText: needOf('64', 16) })).toBeVisible()
     await key.fill('a/b & 5%+ü')
+    await page.keyboard.press('Escape')
     await controls.nodesField(page).selectOption({ value: '64' })
-    await page.locator('[data-fail="50"]').click()
+    await controls.crashedField(page).selectOption({ value: '50' })
     await expect(page).toHaveURL(/nodes=64&fail=50/)
     await page.reload()
+    await common.moreActions(page).click()
     await expect(key).toHaveValue('a/b & 5%+ü')
+    await page.keyboard.press('Escape')
     const halved = await modelAt({ nodes: 64, fail: 50, key: 'a/b & 5%+ü' })
     await expectSentence(halved, 0)
     const [chordMeans] = await meansOf(halved.field, noRest)
@@ -69,9 +74,14 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, among few and
     await expectSentence(of40, 0)
     expect(of40).toMatchObject({ key: 40, from: 8 })
     for (const trip of of40.trips.slice(0, 2)) {
-      await column(trip.name).getByRole('link').click()
+      await clickMoreAction(page, page.locator(`[data-open-run="${trip.name}"]`))
       await expect(page.getByRole('button', { name: scenarioOf(trip, 0).title })).toBeVisible()
       await page.goBack()
     }
+  })
+
+  await test.step('the name of a DHT opens its lesson', async () => {
+    await column('pastry').getByRole('link').click()
+    await expect(page).toHaveURL(/overlays-pastry-lookup/)
   })
 })

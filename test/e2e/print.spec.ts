@@ -33,9 +33,8 @@ test('a step is printed on one page, upright and across, black on white', async 
   await expect(common.playback(page)).toBeHidden()
 })
 
-test('no layer of the home page is parted between two sheets', async ({ page }) => {
+test('no card of the home page is split between two sheets', async ({ page }) => {
   await open(page, '#/')
   await page.emulateMedia({ media: 'print' })
-  const layers = home.layers(page).locator('section')
-  await expect(layers.first()).toHaveCSS('break-inside', 'avoid')
+  await expect(home.topic(page, 'chord').locator('..')).toHaveCSS('break-inside', 'avoid')
 })

@@ -2,21 +2,23 @@ import { FolderOpen, Pencil, Table2, Target } from 'lucide-react'
 import { useView } from '../../store/view.ts'
 import { pickFile } from '../files.ts'
 import { newScenario } from '../newScenario.ts'
+import { openBuiltIn } from '../useLink.ts'
+
+function startPredicting(): void {
+  useView.getState().predict(true)
+  openBuiltIn('chord', 'chord-lookup-37')
+}
 
 /** The ways to work with the simulator besides watching a run, as list items. */
 export function Activities() {
   return (
     <>
       <li>
-        <a
-          href="#/chord/chord-lookup-37"
-          onClick={() => useView.getState().predict(true)}
-          data-activity="predict"
-        >
+        <button type="button" onClick={startPredicting} data-activity="predict">
           <Pencil size={20} aria-hidden="true" />
           <b>Predict</b>
           <small>Guess each step and get feedback.</small>
-        </a>
+        </button>
       </li>
       <li>
         <a href="#/quorum/quorum-challenge-stale" data-activity="challenge">

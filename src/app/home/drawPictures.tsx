@@ -2,10 +2,12 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { Recorder } from '../../engine/record/recorder.ts'
 import type { Thumbnail } from '../../labs/lab.ts'
 import { labs } from '../../labs/registry.ts'
+import { TOPICS } from '../../labs/topics.ts'
 import { readScenario } from '../../protocols/readScenario.ts'
 import { protocolOf } from '../../protocols/registry.ts'
 import { placeBeats } from '../../scene/beats.ts'
 import { lectures, pathOf, type Stop } from '../lecture/lectures.ts'
+import { MAX_THUMBNAILS, pickerSections } from '../pickerSections.ts'
 import { chordCover } from './covers/chordCover.tsx'
 import type { Cover } from './covers/cover.ts'
 import { hdfsCover } from './covers/hdfsCover.tsx'
@@ -14,6 +16,8 @@ import { mesosCover } from './covers/mesosCover.tsx'
 import { quorumCover } from './covers/quorumCover.tsx'
 import { START_SCENARIO } from './entries.ts'
 import { type HomePictures, STOP_PICTURE, type StopPicture } from './pictures.ts'
+
+type Pictured = Pick<Stop, 'place'>
 
 /** By topic id. */
 const COVERS: Readonly<Record<string, Cover>> = {
@@ -30,22 +34,30 @@ const thumbnails = Object.values(
 
 const texts = import.meta.glob<string>('/public/scenarios/*.json', { query: '?raw', import: 'default' })
 
-/** Draws the stops of the lectures by their addresses: runs at the beat in their middle, and what there is of pages. */
+/** Draws the stops of the lectures and the first lessons of each topic, by URL. A run shows its middle key step. */
 export async function drawStops(): Promise<Record<string, StopPicture>> {
-  const drawn = lectures.flatMap(({ stops }) =>
-    stops.map(async (stop) => {
-      const { lab, name } = await pictured(stop)
-      const thumbnail = thumbnails.find((one) => one.lab === lab)
-      const isRun = `/public/scenarios/${name}.json` in texts
-      const picture = thumbnail && isRun ? await drawStop(thumbnail, name) : await pageOf(stop)
-      return [pathOf(stop), picture] as const
-    }),
-  )
+  const all = [...lectures.flatMap(({ stops }) => stops), ...(await firstLessons())]
+  const drawn = [...new Map(all.map((stop) => [pathOf(stop), stop]))].map(async ([path, stop]) => {
+    const { lab, name } = await pictured(stop)
+    const thumbnail = thumbnails.find((one) => one.lab === lab)
+    const isRun = `/public/scenarios/${name}.json` in texts
+    return [path, thumbnail && isRun ? await drawStop(thumbnail, name) : await pageOf(stop)] as const
+  })
   return Object.fromEntries((await Promise.all(drawn)).flatMap(([path, one]) => (one ? [[path, one]] : [])))
 }
 
+/** The entries that the scenario picker shows with a thumbnail. */
+async function firstLessons(): Promise<Pictured[]> {
+  const listed = await Promise.all(labs.map(async (lab) => ({ ...lab, ...(await lab.loadContents()) })))
+  return TOPICS.flatMap((topic) => {
+    const lab = listed.find(({ id }) => id === topic.lab)
+    const entries = (lab && pickerSections(lab, topic)[0]?.entries) ?? []
+    return entries.slice(0, MAX_THUMBNAILS).map(({ name }) => ({ place: { lab: topic.lab, name } }))
+  })
+}
+
 /** Two runs side by side have the picture of the first. */
-async function pictured({ place }: Stop): Promise<Stop['place']> {
+async function pictured({ place }: Pictured): Promise<Stop['place']> {
   const [, lab, name] = (await entryOf(place))?.runs?.[0].split('/') ?? []
   return lab && name ? { lab, name } : place
 }
@@ -55,7 +67,7 @@ async function entryOf({ lab, name }: Stop['place']) {
   return contents?.pages.find(({ id }) => id === name)
 }
 
-async function pageOf({ place }: Stop): Promise<StopPicture | undefined> {
+async function pageOf({ place }: Pictured): Promise<StopPicture | undefined> {
   const page = await (await entryOf(place))?.loadBeats?.()
   const beats = page?.beats.filter(({ rest }) => rest.startsWith(place.rest ?? ''))
   const middle = beats?.[beats.length >> 1]

@@ -17,7 +17,7 @@ export const CARDS: Readonly<Record<string, CardText>> = {
     secondLesson: { title: 'Finger tables', path: '/chord/chord-fingers-80' },
   },
   quorum: {
-    description: 'Write to W replicas and read from R. Can a read be stale?',
+    description: 'Write to W replicas and read from\u00a0R. Can a read be stale?',
     secondLesson: { title: 'A stale read', path: '/quorum/quorum-stale-read' },
   },
   mesos: {

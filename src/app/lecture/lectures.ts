@@ -456,6 +456,6 @@ const lecture2: Lecture = {
 export const lectures: readonly Lecture[] = [lecture1, lecture2]
 
 /** The address of a stop, as in links. */
-export function pathOf({ place }: Stop): string {
+export function pathOf({ place }: Pick<Stop, 'place'>): string {
   return ['', place.lab, place.name, ...(place.rest ? [place.rest] : [])].join('/')
 }

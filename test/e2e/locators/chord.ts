@@ -85,7 +85,8 @@ export const overlays = {
 export const overlayComparison = {
   column: (scope: Scope, overlay: string) => scope.locator(`section[data-overlay="${overlay}"]`),
   keyField: byRole('textbox', 'Key'),
-  nodesField: field('Nodes'),
+  nodesField: byRole('combobox', /^Nodes$/),
+  crashedField: field('Crashed nodes'),
   stepBack: button(/^Step back/),
   toStart: button(/^Go to start/),
 }

@@ -1,0 +1,119 @@
+import { DropdownMenu } from 'radix-ui'
+import { useEffect, useState } from 'react'
+import type { ListedLab } from '../labs/lab.ts'
+import type { Topic } from '../labs/topics.ts'
+import menu from '../ui/Menu.module.css'
+import { useDialogs } from './dialogs.ts'
+import { exportScenario, pickFile } from './files.ts'
+import { STOP_PICTURE, type StopPicture } from './home/pictures.ts'
+import { newScenario } from './newScenario.ts'
+import { MAX_THUMBNAILS, pickerSections } from './pickerSections.ts'
+import styles from './ScenarioMenu.module.css'
+import { openPath } from './useLink.ts'
+
+export interface ScenarioMenuProps {
+  readonly lab: ListedLab
+  readonly topic: Topic | undefined
+  /** The name of the built-in scenario or the id of the page that is open. */
+  readonly current: string | undefined
+  /** Whether a run is open, not a page. */
+  readonly isRun: boolean
+}
+
+/** The content of the scenario picker. It starts with the lessons of the current topic. */
+export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) {
+  const showDialog = useDialogs((dialogs) => dialogs.show)
+  const pictures = usePictures()
+  return (
+    <DropdownMenu.Portal>
+      <DropdownMenu.Content
+        className={`${menu.menu} ${styles.gallery}`}
+        sideOffset={6}
+        align="start"
+        collisionPadding={8}
+      >
+        <DropdownMenu.RadioGroup className={styles.sections} value={current ?? ''}>
+          {topic &&
+            pickerSections(lab, topic).map(({ heading, entries }, section) => (
+              <DropdownMenu.Group key={heading} aria-label={heading}>
+                <DropdownMenu.Label className={menu.title}>{heading}</DropdownMenu.Label>
+                {entries.map(({ name, title: label, hint }, i) => (
+                  <DropdownMenu.RadioItem
+                    key={name}
+                    value={name}
+                    className={menu.item}
+                    data-entry={name}
+                    onSelect={() => openPath(`/${lab.id}/${name}`)}
+                  >
+                    {section === 0 && i < MAX_THUMBNAILS && (
+                      <Tile picture={pictureOf(`/${lab.id}/${name}`, pictures)} />
+                    )}
+                    {label}
+                    {hint && <span className={menu.hint}>{hint}</span>}
+                  </DropdownMenu.RadioItem>
+                ))}
+              </DropdownMenu.Group>
+            ))}
+        </DropdownMenu.RadioGroup>
+        <DropdownMenu.Separator className={menu.separator} />
+        <div className={styles.commands}>
+          <DropdownMenu.Item className={menu.item} onSelect={() => void newScenario(lab)}>
+            New scenario
+            <span className={menu.hint}>Build your own from scratch</span>
+          </DropdownMenu.Item>
+          {isRun && (
+            <DropdownMenu.Item className={menu.item} onSelect={() => showDialog('rename')}>
+              Rename…
+            </DropdownMenu.Item>
+          )}
+          <DropdownMenu.Item className={menu.item} onSelect={pickFile}>
+            Open a file…
+            <span className={menu.hint}>Or drop it on the page</span>
+          </DropdownMenu.Item>
+          {isRun && (
+            <DropdownMenu.Item className={menu.item} onSelect={exportScenario}>
+              Save scenario as a file
+              <span className={menu.hint}>Includes your actions in this run</span>
+            </DropdownMenu.Item>
+          )}
+        </div>
+      </DropdownMenu.Content>
+    </DropdownMenu.Portal>
+  )
+}
+
+type Pictures = Readonly<Record<string, StopPicture>>
+const NONE: Pictures = {}
+
+/** The pictures of the lectures' stops, by their places. */
+function usePictures(): Pictures {
+  const [pictures, setPictures] = useState(NONE)
+  useEffect(() => {
+    // Without them the list has its words.
+    void import('virtual:lecture-pictures').then(
+      (module) => setPictures(module.default),
+      () => {},
+    )
+  }, [])
+  return pictures
+}
+
+/** A page has that of the first of its places. */
+function pictureOf(path: string, pictures: Pictures): StopPicture | undefined {
+  return pictures[path] ?? Object.entries(pictures).find(([place]) => place.startsWith(`${path}/`))?.[1]
+}
+
+function Tile({ picture }: { picture: StopPicture | undefined }) {
+  const { width, height } = STOP_PICTURE
+  return (
+    picture && (
+      <svg
+        className={styles.picture}
+        viewBox={`0 0 ${width} ${height}`}
+        aria-hidden="true"
+        // biome-ignore lint/security/noDangerouslySetInnerHtml: the build drew it; no text of a user's is in it
+        dangerouslySetInnerHTML={{ __html: picture.svg }}
+      />
+    )
+  )
+}

@@ -1,0 +1,53 @@
+import { describe, expect, test } from 'vitest'
+import { CARDS, SUBTITLES } from '../../../src/app/home/entries.ts'
+import { listLabs } from '../../../src/app/labParts.ts'
+import { pickerSections } from '../../../src/app/pickerSections.ts'
+import { READINGS } from '../../../src/labs/overlays/compare/readings.ts'
+import { labs as registered } from '../../../src/labs/registry.ts'
+import { TOPICS, topicOf } from '../../../src/labs/topics.ts'
+
+const labs = await listLabs(registered)
+const labOf = (id: string) => labs.find((lab) => lab.id === id)
+const namesIn = (id: string) => [
+  ...labOf(id).scenarios.map(({ name }) => name),
+  ...labOf(id).pages.map((page) => page.id),
+]
+
+/** The lab and the scenario or page that a path opens. */
+function resolve(path: string): [lab: string, name: string] {
+  const [, lab, name = labOf(lab).first] = path.split('/')
+  expect(namesIn(lab)).toContain(name)
+  return [lab, name]
+}
+
+test('every lab has a topic, and an unknown lab has none', () => {
+  expect(labs.map(({ id }) => topicOf(id)?.lab)).toEqual(labs.map(({ id }) => id))
+  expect(topicOf('hdfs')).toBeUndefined()
+})
+
+describe.each(TOPICS)('the topic $id', (topic) => {
+  test('opens one of its own lessons', () => {
+    expect(topicOf(...resolve(topic.path))).toBe(topic)
+  })
+
+  test('has a card or a subtitle on the home page', () => {
+    if (topic.isCore) expect(topicOf(...resolve(CARDS[topic.id].secondLesson.path))).toBe(topic)
+    else expect(SUBTITLES).toHaveProperty(topic.id)
+  })
+
+  test('leads the picker, which lists everything in the lab once', () => {
+    const sections = pickerSections(labOf(topic.lab), topic)
+    const names = sections.flatMap(({ entries }) => entries.map(({ name }) => name))
+    expect(names.toSorted()).toEqual(namesIn(topic.lab).toSorted())
+    expect(names[0]).toBe(resolve(topic.path)[1])
+    const isOwn = names.map((name) => topicOf(topic.lab, name) === topic)
+    expect(isOwn.slice(isOwn.lastIndexOf(true) + 1)).toEqual(isOwn.filter((own) => !own))
+    for (const { entries } of sections)
+      expect(new Set(entries.map(({ name }) => topicOf(topic.lab, name))).size).toBe(1)
+  })
+})
+
+test('each DHT of the comparison links to a lookup lesson', () => {
+  for (const [dht, { lessonPath }] of Object.entries(READINGS))
+    expect(resolve(lessonPath)[1]).toContain(`${dht}-lookup`)
+})
