@@ -52,7 +52,7 @@ test('the default lookup: Pastry goes from node 46 to node 43, and the five over
   expect(new Set(race.trips.map(({ owner }) => owner)).size).toBe(2)
   expect([0, race.end].map((step) => plain(sentenceAt(race, step)))).toMatchInlineSnapshot(`
     [
-      "Node 8 looks up key 40 in five DHTs with the same 16 nodes.",
+      "A distributed hash table (DHT) finds the node that stores a key. Node 8 looks up key 40 in five DHTs with the same 16 nodes.",
       "All five DHTs find the node responsible for key 40. Their rules differ, so they assign the key to 2 different nodes.",
     ]
   `)
