@@ -1,7 +1,6 @@
-import type { Future, Traveller } from '../engine/explore/futures.ts'
+import type { Future } from '../engine/explore/futures.ts'
 import type { Property } from '../engine/explore/property.ts'
-import type { MessageId } from '../engine/kernel/instruction.ts'
-import { type Address, type Segment, type Sentence, wrong } from '../engine/kernel/role.ts'
+import { type Segment, type Sentence, wrong } from '../engine/kernel/role.ts'
 
 /** Orders that come to the same, as far as milestones and checks tell. */
 export interface Outcome {
@@ -62,6 +61,23 @@ export function nameOf({ milestones, broken }: Outcome, all: readonly Outcome[])
   return all.some((other) => other.broken.length > 0) ? 'no invariant is violated' : 'no notable event'
 }
 
+/** The heading of an outcome: the events that happen only here, or else the event that all its orders end with. */
+export function headingOf(outcome: Outcome, all: readonly Outcome[]): string {
+  const { milestones, futures, broken } = outcome
+  if (milestones.length > 0) return milestones.join('; ')
+  const [lastEvent, ...others] = new Set(futures.map((future) => future.milestones.at(-1)?.label))
+  if (lastEvent !== undefined && others.length === 0) return lastEvent
+  if (broken.length > 0) return 'An invariant is violated'
+  if (all.length === 1) return 'The order does not change the result'
+  const missing = all.find((other) => other.milestones.length > 0)?.milestones[0]
+  return missing === undefined ? 'No invariant is violated' : `“${missing}” does not happen`
+}
+
+export function formatOrderCount(count: number, total: number): string {
+  if (count === total) return `${total === 2 ? 'Both' : `All ${total}`} delivery orders lead to this outcome.`
+  return `${count} of the ${total} delivery orders ${count === 1 ? 'leads' : 'lead'} to this outcome.`
+}
+
 /** Letters of a name that a sentence of two lines has room for, beside another one. */
 const LONGEST_NAME = 40
 
@@ -108,19 +124,3 @@ export function sentenceOf(
 const WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 const inWords = (count: number) => WORDS[count] ?? String(count)
 const capital = (word: string) => word.charAt(0).toUpperCase() + word.slice(1)
-
-/** The receivers of the messages that change places, each with a lane, in the order of the first arrivals. */
-export function receiversOf(travellers: readonly Traveller[]): readonly Address[] {
-  return [...new Set(travellers.map(({ to }) => to))]
-}
-
-/** Kinds of messages in the order of their first; each has a mark of its own. */
-export function kindsOf(travellers: readonly Traveller[]): readonly string[] {
-  return [...new Set(travellers.map(({ kind }) => kind))]
-}
-
-/** What a message finds in the run as it is: the first of all orders is that in which they are due. */
-export function usualFinds(futures: readonly Future[]): ReadonlyMap<MessageId, string> {
-  const [first] = futures
-  return new Map(first?.order.map((id, i) => [id, first.finds[i] ?? '']))
-}

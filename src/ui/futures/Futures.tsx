@@ -1,14 +1,7 @@
 import { X } from 'lucide-react'
 import { use, useEffect, useMemo, useRef } from 'react'
 import type { Future } from '../../engine/explore/futures.ts'
-import {
-  kindsOf,
-  type Outcome,
-  outcomesOf,
-  receiversOf,
-  sentenceOf,
-  usualFinds,
-} from '../../scene/futures.ts'
+import { type Outcome, outcomesOf, sentenceOf } from '../../scene/futures.ts'
 import { useAsked } from '../../store/futures/asked.ts'
 import { originOf } from '../../store/futures/originOf.ts'
 import type { Tried } from '../../store/futures/tryOrders.ts'
@@ -19,13 +12,8 @@ import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../Button.tsx'
 import { LaneSourceContext } from '../useNodeTone.ts'
-import { useSize } from '../useSize.ts'
-import { ChosenOrder } from './ChosenOrder.tsx'
 import styles from './Futures.module.css'
-import { Legend } from './Legend.tsx'
-import { moveAmongOrders } from './moveAmongOrders.ts'
-import { OutcomeGroup } from './OutcomeGroup.tsx'
-import { OutcomeTable } from './OutcomeTable.tsx'
+import { OutcomeCard } from './OutcomeCard.tsx'
 import { TryingProgress } from './TryingProgress.tsx'
 import { useFocusWhileOpen } from './useFocusWhileOpen.ts'
 
@@ -45,35 +33,15 @@ function FuturesOf({ opened }: { opened: Opened }) {
     [futures, protocol, lab, scenario],
   )
   useSaid(state === 'done' ? tried : undefined, outcomes)
-  const look = useMemo(
-    () => ({
-      travellers: new Map(tried?.travellers.map((traveller) => [traveller.id, traveller])),
-      receivers: receiversOf(tried?.travellers ?? []),
-      kinds: kindsOf(tried?.travellers ?? []),
-      usual: usualFinds(futures),
-    }),
-    [tried, futures],
-  )
-  const order = useAsked((asked) => asked.order)
-  const someFindOther = futures.some(({ order, finds }) =>
-    order.some((id, i) => finds[i] !== look.usual.get(id)),
-  )
-  const chosen = futures.find((future) => future.order === order)
   const presenting = useView((view) => view.presenting)
   const box = useRef<HTMLElement>(null)
-  const content = useRef<HTMLDivElement>(null)
-  const width = useSize(content)?.width ?? 0
   useFocusWhileOpen(box)
-  const wordsOf = (future: Future) =>
-    future.order
-      .map((id) => {
-        const message = look.travellers.get(id)
-        return `${message?.label} to ${message?.to}`
-      })
-      .join(', then ')
-  const enter = (future: Future) => {
-    usePlayer.getState().seek(cursor)
+  const watch = (future: Future) => {
+    const player = usePlayer.getState()
+    player.seek(cursor)
+    player.setPace('events')
     useSession.getState().grow(originOf(opened, future.order))
+    player.play()
   }
   return (
     <section
@@ -86,11 +54,6 @@ function FuturesOf({ opened }: { opened: Opened }) {
     >
       <header>
         <h2 className={presenting ? 'visually-hidden' : undefined}>What if the order changes?</h2>
-        {chosen && (
-          <Button weight="solid" onClick={() => enter(chosen)}>
-            Run this order
-          </Button>
-        )}
         <Button
           className={styles.close}
           weight="quiet"
@@ -102,34 +65,23 @@ function FuturesOf({ opened }: { opened: Opened }) {
         </Button>
       </header>
       <TryingProgress state={state} done={futures.length} total={tried?.total} why={why} onCancel={cancel} />
-      {tried && <Legend travellers={tried.travellers} kinds={look.kinds} someFindOther={someFindOther} />}
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: the arrows move among the buttons within */}
-      <div ref={content} className={styles.groups} onKeyDown={moveAmongOrders}>
+      <ul className={styles.outcomes}>
         {outcomes.map((outcome) => (
-          <OutcomeGroup
-            key={JSON.stringify([outcome.milestones, outcome.broken])}
+          <OutcomeCard
+            key={outcome.futures[0]?.order.join()}
             outcome={outcome}
             all={outcomes}
-            look={look}
-            width={width}
-            tabStop={order.length > 0 ? order : outcomes[0]?.futures[0]?.order}
-            wordsOf={wordsOf}
-            onEnter={enter}
+            travellers={tried?.travellers ?? []}
+            onWatch={watch}
           />
         ))}
-      </div>
-      {/* In a room the orders stand whole; who leads it has read this. */}
+      </ul>
       {tried && !presenting && (
         <p className={styles.note}>
-          {someFindOther &&
-            'A message is drawn hollow if its receiver handles it differently than in the current run. '}
-          Only these {tried.travellers.length} messages are reordered
-          {tried.others > 0 && `, out of ${tried.travellers.length + tried.others} in flight`}. Later messages
-          have their usual delays.
+          The simulator delivered {tried.travellers.length} messages in every possible order. All other
+          messages kept their usual delays.
         </p>
       )}
-      <OutcomeTable outcomes={outcomes} wordsOf={wordsOf} />
-      {!presenting && <ChosenOrder future={chosen} look={look} />}
     </section>
   )
 }

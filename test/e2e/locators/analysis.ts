@@ -14,6 +14,8 @@ export const modelChecker = {
 
 export const whatIf = {
   open: button('What if?'),
+  watch: button('Watch this outcome'),
+  anotherOrder: button('Show another order'),
 }
 
 export const why = {

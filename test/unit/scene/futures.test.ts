@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { markMilestone } from '../../../src/engine/kernel/milestone.ts'
 import { plain } from '../../../src/engine/kernel/role.ts'
-import { nameOf, outcomesOf, sentenceOf } from '../../../src/scene/futures.ts'
+import { formatOrderCount, headingOf, nameOf, outcomesOf, sentenceOf } from '../../../src/scene/futures.ts'
 
 const properties = [{ name: 'Fresh', label: 'Gets are fresh' }]
 const future = (milestones, broken = []) => ({
@@ -47,4 +47,28 @@ test('the sentence says what comes of how many orders, or that it is all the sam
   expect(told([future(['done'])], { moved: 2, others: 5, total: 2 })).toMatchInlineSnapshot(
     `"Two of the 7 messages in flight are reordered. Both delivery orders give the same result."`,
   )
+})
+
+test('the heading of an outcome names its own events, or else the event that it ends with', () => {
+  const headings = (futures) => {
+    const outcomes = outcomesOf(futures, properties)
+    return outcomes.map((outcome) => headingOf(outcome, outcomes))
+  }
+  expect(headings([future(['put', 'new']), future(['put', 'old'], ['Fresh'])])).toEqual(['new', 'old'])
+  expect(headings([future(['put', 'new']), future(['put', 'new'])])).toEqual(['new'])
+  expect([
+    ...headings([future([]), future([], ['Fresh'])]),
+    ...headings([future([]), future(['old'])]),
+    formatOrderCount(1, 6),
+    formatOrderCount(6, 6),
+  ]).toMatchInlineSnapshot(`
+    [
+      "No invariant is violated",
+      "An invariant is violated",
+      "“old” does not happen",
+      "old",
+      "1 of the 6 delivery orders leads to this outcome.",
+      "All 6 delivery orders lead to this outcome.",
+    ]
+  `)
 })

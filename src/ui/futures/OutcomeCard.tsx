@@ -1,0 +1,67 @@
+import { Play } from 'lucide-react'
+import { useState } from 'react'
+import type { Future, Traveller } from '../../engine/explore/futures.ts'
+import { formatOrderCount, headingOf, type Outcome } from '../../scene/futures.ts'
+import { formatNodeName } from '../../scene/nodeName.ts'
+import { useAsked } from '../../store/futures/asked.ts'
+import { Button } from '../Button.tsx'
+import styles from './OutcomeCard.module.css'
+
+interface Props {
+  readonly outcome: Outcome
+  readonly all: readonly Outcome[]
+  readonly travellers: readonly Traveller[]
+  onWatch(future: Future): void
+}
+
+/** One outcome in words, the number of delivery orders that lead to it, and one of these orders to watch. */
+export function OutcomeCard({ outcome, all, travellers, onWatch }: Props) {
+  const { futures, broken } = outcome
+  const [index, setIndex] = useState(0)
+  const future = futures[index] as Future
+  const total = all.reduce((sum, other) => sum + other.futures.length, 0)
+  const preview = () => useAsked.getState().point(future.order)
+  const showNextOrder = () => {
+    const next = (index + 1) % futures.length
+    setIndex(next)
+    useAsked.getState().point((futures[next] as Future).order)
+  }
+  return (
+    <li
+      className={styles.card}
+      data-outcome={futures.length}
+      data-broken={broken.length > 0 || undefined}
+      onPointerEnter={preview}
+      onFocus={preview}
+    >
+      <h3>{headingOf(outcome, all)}</h3>
+      <p>{formatOrderCount(futures.length, total)}</p>
+      {broken.map((label) => (
+        <p key={label} className={styles.violation}>
+          The invariant “{label}” is violated.
+        </p>
+      ))}
+      <Button onClick={() => onWatch(future)}>
+        <Play size={14} fill="currentColor" aria-hidden="true" />
+        Watch this outcome
+      </Button>
+      <details>
+        <summary>
+          {futures.length === 1 ? 'Delivery order' : `Delivery order ${index + 1} of ${futures.length}`}
+        </summary>
+        <ol data-order={future.order.join()}>
+          {future.order.map((id, i) => {
+            const { label, from, to } = travellers.find((message) => message.id === id) as Traveller
+            return (
+              <li key={id}>
+                The message <code dir="auto">{label}</code> from {formatNodeName(from)} arrives at{' '}
+                {formatNodeName(to)}.<small>{future.finds[i]}</small>
+              </li>
+            )
+          })}
+        </ol>
+        {futures.length > 1 && <Button onClick={showNextOrder}>Show another order</Button>}
+      </details>
+    </li>
+  )
+}
