@@ -13,6 +13,7 @@ import { FigureZoom } from '../ui/figureZoom.ts'
 import { FUTURES } from '../ui/futures/pane.ts'
 import { Pointing } from '../ui/pointing/Pointing.tsx'
 import { LazyPredict } from '../ui/predict/LazyPredict.tsx'
+import { formatPosition } from '../ui/timeline/counter.ts'
 import { PresenterBar } from '../ui/timeline/PresenterBar.tsx'
 import { Timeline } from '../ui/timeline/Timeline.tsx'
 import { LaneSourceContext } from '../ui/useNodeTone.ts'
@@ -97,7 +98,7 @@ export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
             {lab.title}: {scenario.title}
           </h1>
           <p className={styles.printed}>
-            {lab.title}: {scenario.title}, step {opened.cursor} of {opened.length}
+            {lab.title}: {scenario.title}, {formatPosition(opened).toLowerCase()}
           </p>
           {children}
           <FigureDefs />

@@ -152,15 +152,15 @@ export function listCommands(
   ].filter((command) => command.enabled())
 }
 
-/** `Go to step 12`, when the run has that step. */
+/** `Go to step 12`, when the counter reaches that number. */
 export function stepCommand(step: number): Command {
   return {
     id: `step-${step}`,
     title: `Go to step ${step}`,
     group: 'steps',
     keys: [],
-    run: () => seek(step),
-    enabled: () => isOpen() && step <= length(),
+    run: () => seek(opened()?.recording.stopAt(step)),
+    enabled: () => step <= (opened()?.recording.placeOf(length()) ?? -1),
   }
 }
 

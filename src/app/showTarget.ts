@@ -1,4 +1,5 @@
 import type { Recording } from '../engine/record/recording.ts'
+import { formatStepNumber } from '../scene/stepNumber.ts'
 import { stepWithMark } from '../store/eventMark.ts'
 import { goInside } from '../store/inside.ts'
 import { isInLecture } from '../store/lecture.ts'
@@ -126,7 +127,7 @@ function isSame(a: unknown, b: unknown): boolean {
 
 /** @param step the step that is shown in place of one that does not exist any more. */
 function sayThatRunHasChanged(step: number | undefined): void {
-  const { cursor = 0 } = useSession.getState().opened ?? {}
+  const { cursor = 0, recording } = useSession.getState().opened ?? {}
   useNotices.getState().show({
     kind: 'info',
     ofPlace: true,
@@ -134,7 +135,7 @@ function sayThatRunHasChanged(step: number | undefined): void {
     lines: [
       step === undefined
         ? 'Manual actions, such as a crash, may now happen at a different step.'
-        : `The link points to an event that no longer occurs. You are seeing step ${cursor} instead.`,
+        : `The link points to an event that no longer occurs. You are seeing step ${recording ? formatStepNumber(recording, cursor) : cursor} instead.`,
     ],
   })
 }

@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import type { LabViews } from '../labs/lab.ts'
 import { breachesOf } from '../scene/breaches.ts'
+import { formatStepNumber } from '../scene/stepNumber.ts'
 import type { Opened } from '../store/opened.ts'
 
 /** What has broken, in a sentence: at the step where it breaks, and again at the end of the run. */
@@ -29,6 +30,6 @@ export function useBreach(
   const why = breachWords(property.name, recording.frame(step))
   return {
     isBroken: true,
-    says: `“${property.label}” ${step === cursor ? 'is violated at this step' : `was violated at step ${step}`}${why ? `: ${why}` : ''}.${more}`,
+    says: `“${property.label}” ${step === cursor ? 'is violated at this step' : `was violated at step ${formatStepNumber(recording, step)}`}${why ? `: ${why}` : ''}.${more}`,
   }
 }

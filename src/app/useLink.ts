@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
 import type { Lab } from '../labs/lab.ts'
+import { formatStepNumber } from '../scene/stepNumber.ts'
 import { formatLink } from '../store/link.ts'
 import { useNotices } from '../store/notices.ts'
 import type { Opened } from '../store/opened.ts'
@@ -98,7 +99,7 @@ async function copyPlace(what: string, textOf: (link: string, opened: Opened) =>
   await copy(
     what,
     textOf(link, opened),
-    `${opened.scenario.title || 'this scenario'} at step ${opened.cursor}`,
+    `${opened.scenario.title || 'this scenario'} at step ${formatStepNumber(opened.recording, opened.cursor)}`,
   )
 }
 

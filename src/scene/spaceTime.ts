@@ -39,6 +39,8 @@ export interface LaneSource {
   lanes(recording: Recording<unknown>, length: number): readonly Address[]
   /** How a node stands in a frame. */
   laneState(frame: Frame<unknown>, address: Address): LaneState
+  /** The label of a lane, if the node's name needs a noun other than "node". */
+  formatLane?(address: Address): string
   /** Where a lane stands for many nodes. Such lanes are few, and never folded. */
   readonly shared?: {
     laneOf(node: Address, input: unknown): Address

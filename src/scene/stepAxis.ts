@@ -58,6 +58,8 @@ export interface StepPlaces {
 /** Maps steps to pixels. Steps at equal times must not fall together, so the axis counts steps, not time. */
 export interface StepAxis extends StepWindow {
   readonly width: number
+  /** Pixels between two key steps, if the axis spaces them evenly. */
+  readonly keyStepInterval?: number
   /** Pixels between two stops. */
   readonly spacing: number
   readonly x: (step: number) => number

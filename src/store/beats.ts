@@ -99,3 +99,10 @@ export function claimAt(opened: Opened): Sentence | undefined {
   // It may name a node that is still to come.
   return claimSentence(found.beat.claim, recording.addressesAt(recording.length))
 }
+
+/** At the end of a run, the headline of the last key step if it is still true. The last event is often a heartbeat. */
+export function finalClaim(opened: Opened): Sentence | undefined {
+  const last = beatsOf(opened).at(-1)
+  const isAtEnd = opened.recording.complete && opened.cursor === opened.length && !isEmbedded
+  return isAtEnd && last !== undefined ? claimAt({ ...opened, cursor: last.step }) : undefined
+}

@@ -13,4 +13,4 @@ export function SummarySlot({ className }: { className: string | undefined }) {
 
 /** Whether the run is complete and only background events follow the current step. */
 export const isAtEndOfRun = ({ recording, cursor }: Opened): boolean =>
-  recording.complete && cursor > 0 && recording.stopAfter(cursor) <= cursor
+  recording.complete && cursor > 0 && cursor === recording.length

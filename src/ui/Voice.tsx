@@ -1,5 +1,5 @@
 import { captionOf, openingOf } from '../scene/caption.ts'
-import { claimAt } from '../store/beats.ts'
+import { claimAt, finalClaim } from '../store/beats.ts'
 import type { Opened } from '../store/opened.ts'
 import { usePlayer } from '../store/player.ts'
 import { useAsking } from '../store/predict/asking.ts'
@@ -11,12 +11,17 @@ export function Voice({ opened }: { opened: Opened }) {
   const said = useView((view) => view.said)
   const asked = useAsking((asking) => asking.sentence)
   const byBeats = usePlayer((player) => player.pace === 'beats')
-  const claim = byBeats ? claimAt(opened) : undefined
+  const heading = usePlayer((player) => player.heading)
+  // On the way to a key step, the sentences of the steps in between would change too fast to read.
+  const shown = heading === undefined || heading > opened.recording.length ? opened : atStep(opened, heading)
+  const claim = byBeats ? (claimAt(shown) ?? finalClaim(shown)) : undefined
   return (
     <Narration
-      sentence={
-        said ?? asked ?? claim ?? captionOf(opened.frame, opened.protocol, openingOf(opened.scenario))
-      }
+      sentence={said ?? asked ?? claim ?? captionOf(shown.frame, opened.protocol, openingOf(opened.scenario))}
     />
   )
+}
+
+function atStep(opened: Opened, cursor: number): Opened {
+  return { ...opened, cursor, frame: opened.recording.frame(cursor, opened.frame.foretells) }
 }

@@ -1,9 +1,8 @@
-import { shortClaim } from '../../src/scene/beats.ts'
 import { common } from './locators/common.ts'
 import { actions } from './locators/manualActions.ts'
 import { keySteps } from './locators/presenting.ts'
 import { parameters } from './locators/scenarios.ts'
-import { expect, open, present, test } from './support/fixtures.ts'
+import { expect, open, openAsUser, present, ready, test } from './support/fixtures.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { expectStep, lastStep } from './support/ring.ts'
 
@@ -32,11 +31,11 @@ test('a lecturer goes through join(50) beat by beat, one event in between, and b
     await expectStep(page, 11)
   })
 
-  await test.step('a projection shows the beats, and what the next one says', async () => {
+  await test.step('a projection shows the beats, but not the next headline', async () => {
     await present(page)
     const timeline = common.timeline(page)
     await expect(keySteps.position(timeline, 4, 6)).toBeVisible()
-    await expect(keySteps.preview(timeline, shortClaim(claims[4]))).toBeVisible()
+    await expect(timeline).not.toContainText(claims[4].slice(0, 20))
     await expect(keySteps.goTo(page, 2)).toHaveAccessibleName(new RegExp(claims[1].replace(/\W/g, '.')))
     await keySteps.goTo(page, 2).click()
     await expectStep(page, 7)
@@ -66,4 +65,24 @@ test('an edited run has the beats of its original, and its link is short enough 
   expect(page.url().length).toBeLessThan(1000)
   await page.reload()
   await expect(keySteps.switchOn(page)).toBeVisible()
+})
+
+test('a long run opens at its first key step, and a reload keeps the mode and the step', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  const steps = (await modelOf('mesos-drf')).keySteps.map(({ step }) => step)
+  await openAsUser(page, '#/mesos/mesos-drf')
+  await expectStep(page, steps[0])
+  await page.keyboard.press('ArrowRight')
+  await expectStep(page, steps[1])
+  for (const mode of [keySteps.switchOff, keySteps.switchOn]) {
+    const before = page.url()
+    await mode(page).click()
+    await expect(page).not.toHaveURL(before)
+    await page.reload()
+    await ready(page)
+    await expect(mode(page)).toHaveAttribute('aria-pressed', 'true')
+    await expectStep(page, steps[1])
+  }
+  for (const _ of steps) await page.keyboard.press('ArrowRight')
+  await expectStep(page, await lastStep(page))
 })

@@ -41,5 +41,7 @@ export function LectureBar() {
 /** What → or ← leads to, in few words. */
 function wordsBeside(side: -1 | 1): string | undefined {
   const beat = besidePageBeat(side)
+  // The next headline would answer the question that the lecturer has just asked.
+  if (beat && side > 0) return `Key step ${(pageBeats()?.now ?? 0) + 2}`
   return beat ? shortClaim(beat.claim) : besideStop(side)?.question
 }

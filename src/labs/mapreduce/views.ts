@@ -56,6 +56,7 @@ export const mapReduceViews: LabViews = {
   laneState: (frame: Frame<unknown>, address: Address) =>
     frame.status(address) === undefined ? 'absent' : frame.status(address) === 'up' ? 'member' : 'down',
   bars,
+  formatLane: (address) => (/^w\d+$/.test(String(address)) ? `worker ${address}` : String(address)),
   touches,
   ofText: scenarioOfDroppedText,
 }

@@ -7,6 +7,7 @@ import { isRoutine, type Step } from '../../engine/record/step.ts'
 import type { Procedure } from '../../engine/run/protocol.ts'
 import { type FieldLabels, formatFieldPath } from '../fieldNames.ts'
 import { formatNodeName } from '../nodeName.ts'
+import { formatStepNumber } from '../stepNumber.ts'
 import { valueWords } from './values.ts'
 
 type AnyStep = Step<unknown>
@@ -66,7 +67,7 @@ export function* causesOf(run: Asking, asked: AnyStep, hanging: Partial<Link> = 
         ...linkOf(run, obstacle),
         of: step.index,
         kind: 'state',
-        how: `Caused the message loss in step ${step.index}`,
+        how: `Caused the message loss in step ${formatStepNumber(run.recording, step.index)}`,
       }
     yield* missedBy(run, step)
     const writers = causes.writers(step).filter((writer) => !told.has(writer.step))
@@ -78,7 +79,12 @@ export function* causesOf(run: Asking, asked: AnyStep, hanging: Partial<Link> = 
         of: step.index,
         kind: 'state',
         how: `Changed ${written(run, writer, step)}`,
-        otherwise: instead(run, step, writer.otherwise, `Without this change, in step ${step.index}: `),
+        otherwise: instead(
+          run,
+          step,
+          writer.otherwise,
+          `Without this change, in step ${formatStepNumber(run.recording, step.index)}: `,
+        ),
       } as const
       // Where no message leads further back, as in a thread, the one step that it builds on does.
       if (step === chain.at(-1) && own.length === 1 && writer === own[0])
@@ -111,8 +117,15 @@ export function* effectsOf(run: Asking, asked: AnyStep): Story {
       ...linkOf(run, step),
       of,
       kind: cause ? 'chain' : 'state',
-      how: writer ? `Reads ${written(run, writer, step)}, written in step ${of}` : `Caused by step ${of}`,
-      otherwise: instead(run, step, (writer ?? missed)?.otherwise, `Without step ${of}: `),
+      how: writer
+        ? `Reads ${written(run, writer, step)}, written in step ${formatStepNumber(run.recording, of)}`
+        : `Caused by step ${formatStepNumber(run.recording, of)}`,
+      otherwise: instead(
+        run,
+        step,
+        (writer ?? missed)?.otherwise,
+        `Without step ${formatStepNumber(run.recording, of)}: `,
+      ),
     }
   }
 }
@@ -152,10 +165,10 @@ function linkOf({ names, listing }: Asking, step: AnyStep): Link {
   }
 }
 
-function howLed({ names }: Asking, cause: AnyStep, effect: AnyStep): string {
-  if (effect.causedBy !== cause.index) return `Triggered step ${effect.index}`
+function howLed({ names, recording }: Asking, cause: AnyStep, effect: AnyStep): string {
+  if (effect.causedBy !== cause.index) return `Triggered step ${formatStepNumber(recording, effect.index)}`
   return effect.kind === 'timer'
-    ? `Set the timer that fired in step ${effect.index}`
+    ? `Set the timer that fired in step ${formatStepNumber(recording, effect.index)}`
     : `Sent ${names.label(effect.input)}`
 }
 

@@ -10,6 +10,7 @@ import { Button } from '../Button.tsx'
 import { QuietNarration } from '../Narration.tsx'
 import { Stepper } from '../Stepper.tsx'
 import { useNodeTone } from '../useNodeTone.ts'
+import { useStepNumber } from '../useStepNumber.ts'
 import styles from './CanBreak.module.css'
 import { answerTo, progressOf } from './words.ts'
 
@@ -51,6 +52,7 @@ const FAULTS: readonly Fault[] = [
 
 /** The answer to "Can this break?": a way there, or within which rules there is none. */
 export function CanBreak() {
+  const numberOf = useStepNumber()
   const { asked, report, allowed, allow, ask, stop, lookFurther } = useCanBreak()
   const opened = useSession((session) => session.opened)
   const property = opened?.protocol.suite.properties.find(({ name }) => name === asked?.property)
@@ -84,8 +86,8 @@ export function CanBreak() {
         <Steps way={found.way} />
       ) : (
         <p className={styles.small}>
-          The model checker explores the states that the system can reach from step {asked.step}. A state is a
-          snapshot of all nodes and messages.
+          The model checker explores the states that the system can reach from step {numberOf(asked.step)}. A
+          state is a snapshot of all nodes and messages.
         </p>
       )}
       <div className={styles.faults}>
@@ -102,10 +104,10 @@ export function CanBreak() {
           />
         ))}
         {isElsewhere && (
-          <Button onClick={() => ask(property.name)}>Check again from step {opened.cursor}</Button>
+          <Button onClick={() => ask(property.name)}>Check again from step {numberOf(opened.cursor)}</Button>
         )}
       </div>
-      {!isWorking && found && <Rules found={found} step={asked.step} property={property} />}
+      {!isWorking && found && <Rules found={found} step={numberOf(asked.step)} property={property} />}
     </div>
   )
 }
@@ -144,6 +146,7 @@ function StepButton({ way }: { way: WayShown }) {
 
 /** The way in words; while it is played, the step on screen is marked and kept in sight. */
 function Steps({ way }: { way: WayShown }) {
+  const numberOf = useStepNumber()
   const toneOf = useNodeTone()
   const cursor = useCursorOn(way)
   const list = useRef<HTMLOListElement>(null)
@@ -155,9 +158,9 @@ function Steps({ way }: { way: WayShown }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a long way scrolls
     <ol ref={list} className={styles.steps} tabIndex={0} aria-label="Steps of the counterexample">
-      {way.steps.map(({ step, says }) => (
+      {way.steps.map(({ step, says }, i) => (
         <li key={step} aria-current={step === cursor ? 'step' : undefined}>
-          <span>{step}</span>
+          <span>{cursor === undefined ? i + 1 : numberOf(step)}</span>
           <QuietNarration sentence={says} toneOf={toneOf} />
         </li>
       ))}
@@ -166,7 +169,7 @@ function Steps({ way }: { way: WayShown }) {
 }
 
 /** What the answer is true of. */
-function Rules({ found, step, property }: { found: Found; step: number; property: Property }) {
+function Rules({ found, step, property }: { found: Found; step: string; property: Property }) {
   return (
     <details className={styles.rules} open={found.outcome !== 'violated'}>
       <summary>Assumptions of this search (from step {step})</summary>

@@ -10,6 +10,7 @@ import { AskButton } from '../explore/AskButton.tsx'
 import { EndMarks } from '../explore/EndMarks.tsx'
 import type { End } from '../explore/useEnds.ts'
 import { PropertyIcon } from '../PropertyIcon.tsx'
+import { useStepNumber } from '../useStepNumber.ts'
 
 const UNCHANGING = {
   holds: 'This invariant holds at every step of the run.',
@@ -40,11 +41,12 @@ export function InvariantRow({
   /** The pane that explains a violation. */
   pane: PaneId | undefined
 }) {
+  const numberOf = useStepNumber()
   const target = nextTurn(turns, cursor)
   const unchanging = verdict.isUndecided
     ? 'This invariant has nothing to check in this run.'
     : UNCHANGING[status]
-  const hint = target === undefined ? unchanging : formatTurn(target, turns)
+  const hint = target === undefined ? unchanging : formatTurn(target, turns, numberOf(target.step))
   return (
     <div className={`${styles.check} ${styles[status]}`}>
       <button
@@ -76,10 +78,10 @@ export function InvariantRow({
   )
 }
 
-function formatTurn({ step, holds, isUndecided }: Turn, turns: readonly Turn[]): string {
-  if (isUndecided) return `Go to step ${step}, where this invariant cannot be checked.`
-  if (!holds) return `Go to step ${step}, where this invariant becomes false.`
+function formatTurn({ step, holds, isUndecided }: Turn, turns: readonly Turn[], number: string): string {
+  if (isUndecided) return `Go to step ${number}, where this invariant cannot be checked.`
+  if (!holds) return `Go to step ${number}, where this invariant becomes false.`
   return turns.some((turn) => turn.step < step)
-    ? `Go to step ${step}, where this invariant holds again.`
-    : `Go to step ${step}, where this invariant first holds.`
+    ? `Go to step ${number}, where this invariant holds again.`
+    : `Go to step ${number}, where this invariant first holds.`
 }

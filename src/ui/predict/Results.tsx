@@ -1,4 +1,5 @@
 import { csvOfAnswers } from '../../scene/predict/results.ts'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { keepAnswers, pose } from '../../store/predict/answers.ts'
 import { Button } from '../Button.tsx'
 import { download } from '../download.ts'
@@ -28,7 +29,7 @@ export function Results({ quiz: { answers, steps, trace }, title }: { quiz: Quiz
         <tbody>
           {answers.map(({ question, choice }) => (
             <tr key={question.step}>
-              <td>{question.step}</td>
+              <td>{formatStepNumber(trace.recording, question.step)}</td>
               <td className={choice.isRight ? undefined : styles.wrong}>
                 {choice.isRight ? '✓' : '✕'} {choice.label}
               </td>

@@ -1,4 +1,4 @@
-import { ChevronDown, GitBranch } from 'lucide-react'
+import { GitBranch } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
 import type { Opened } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
@@ -18,15 +18,11 @@ export function BranchPicker({ opened }: { opened: Opened }) {
     <DropdownMenu.Root modal={false}>
       <DropdownMenu.Trigger
         className={picker.branches}
-        title={words}
+        title={`Branch ${branch + 1}: ${words}`}
         aria-label={`Branch ${branch + 1} of ${branches.length}: ${words}`}
       >
         <GitBranch size={15} aria-hidden="true" />
-        <span>
-          <span className={picker.word}>Branch </span>
-          {branch + 1} of {branches.length}
-        </span>
-        <ChevronDown size={15} className={picker.chevron} aria-hidden="true" />
+        {branch + 1} of {branches.length}
       </DropdownMenu.Trigger>
       <DropdownMenu.Portal>
         {/* Keys in an open menu choose in it; the page's own keys must not step at the same time. */}

@@ -1,47 +1,31 @@
-import type { CSSProperties } from 'react'
 import type { Opened } from '../../store/opened.ts'
+import { usePlayer } from '../../store/player.ts'
+import { counterAt, formatPosition } from './counter.ts'
 import styles from './Timeline.module.css'
-import { flightWords, grouped, shortTime } from './words.ts'
+import { flightWords, shortTime } from './words.ts'
 
-function statusWords(passed: number, inFlight: number, onlyRoutine: boolean): string {
-  if (onlyRoutine) return 'End of run'
-  if (passed === 0) return flightWords(inFlight)
-  return passed === 1 ? '1 event skipped' : `${grouped(passed)} events skipped`
-}
+/** A longer counter gets a smaller font. */
+const MAX_CHARACTERS = 17
 
-/** "Step 8 of 16", and what is going on. Room is kept for the longest number, so nothing moves while stepping. */
+/** "Key step 6 of 8", "Step 8 of 16" or "End of run", and the simulated time. */
 export function Count({ opened }: { opened: Opened }) {
-  const { cursor, length, frame } = opened
-  // Cancelled, or longer than the page records.
-  const isCutOff = !opened.recordingOn && !opened.recording.complete && cursor === length
-  // Between the stop before and this one.
-  const passed = Math.max(0, cursor - opened.recording.stopBefore(cursor) - 1)
-  const onlyRoutine = cursor < length && opened.recording.stopAfter(cursor) <= cursor
-  const widest = grouped(length).length
-  const size = widest > 6 ? 'long' : widest > 3 ? 'medium' : 'short'
+  const { cursor, frame } = opened
+  const pace = usePlayer((player) => player.pace)
+  const heading = usePlayer((player) => player.heading)
+  const { position, total = '' } = counterAt(opened, pace, heading ?? cursor)
   return (
-    <div className={styles.count} data-size={size}>
-      <p className={styles.steps}>
-        <b>
-          <span className={styles.word}>Step </span>
-          <span className={styles.number} style={{ '--digits': widest } as CSSProperties}>
-            {grouped(cursor)}
-          </span>
-        </b>{' '}
-        of {grouped(length)}
+    <>
+      <p
+        className={styles.steps}
+        title={`${formatPosition(opened)} in All messages. ${flightWords(frame.inFlight.length)}.`}
+        data-counter
+        data-long={position.length + total.length > MAX_CHARACTERS || undefined}
+      >
+        <b>{position}</b> {total}
       </p>
-      <p className={styles.status}>
-        <span
-          title={
-            passed > 0
-              ? 'Events that change nothing were skipped. Press > or < to see them one by one.'
-              : undefined
-          }
-        >
-          {isCutOff ? 'Simulation stopped' : statusWords(passed, frame.inFlight.length, onlyRoutine)}
-        </span>
-        <span className={styles.time}>t = {shortTime(frame.now_us)}</span>
+      <p className={styles.time} title="Simulated time">
+        t = {shortTime(frame.now_us)}
       </p>
-    </div>
+    </>
   )
 }

@@ -1,8 +1,10 @@
-import { memo } from 'react'
+import { memo, use } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 import { fitText } from '../../scene/fitText.ts'
+import { formatNodeName } from '../../scene/nodeName.ts'
 import type { Lane } from '../../scene/spaceTime.ts'
 import type { StepAxis } from '../../scene/stepAxis.ts'
+import { LaneSourceContext } from '../useNodeTone.ts'
 import styles from './Diagram.module.css'
 
 /** The names of the lanes begin this far left of the axis. */
@@ -39,9 +41,12 @@ export function LaneNames({
   cursor: number
   active: ReadonlySet<Address | null>
 }) {
+  const formatLane = use(LaneSourceContext)?.formatLane ?? formatNodeName
   return (
     <g>
       {lanes.map(({ address, y, stretches }) => {
+        const name = formatLane(address)
+        const shorten = (text: string) => fitText(text, NAME_WIDTH, 13.5)
         const here = stretches.find(({ from, to }) => from <= cursor && cursor < to)
         return (
           <text
@@ -53,7 +58,7 @@ export function LaneNames({
             x={NAMES_X}
             y={y + 4.8}
           >
-            {fitText(String(address), NAME_WIDTH, 13.5)}
+            {shorten(name) === name ? name : shorten(String(address))}
           </text>
         )
       })}

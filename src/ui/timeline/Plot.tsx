@@ -9,7 +9,7 @@ import {
   type SpaceTime,
   type Target,
 } from '../../scene/spaceTime.ts'
-import { WINDOW_STEPS } from '../../scene/stepAxis.ts'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { violationsIn } from '../../scene/violations.ts'
 import type { Opened } from '../../store/opened.ts'
 import { useView } from '../../store/view.ts'
@@ -29,10 +29,9 @@ import { useFonts } from './useFonts.ts'
 import { useHover } from './useHover.ts'
 import { useLanes } from './useLanes.ts'
 import { LOW, PHONE, TOUCH, useMedia } from './useMedia.ts'
+import { usePlotAxis } from './usePlotAxis.ts'
 import { useOverviewDrag } from './useScrubbing.ts'
-import { stopsOf, useStepWindow } from './useStepWindow.ts'
-import { UNMEASURED, useAxis, useMilestones } from './useTrace.ts'
-import { grouped } from './words.ts'
+import { UNMEASURED, useMilestones } from './useTrace.ts'
 
 const DESK_LOOK = { height: 5, dot: 5.5, thumb: 9 }
 const PHONE_LOOK = { height: 5, dot: 5, thumb: 10 }
@@ -54,14 +53,14 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
   const tipId = useId()
 
   const [dragging, setDragging] = useState(false)
-  const window = useStepWindow(opened, dragging)
-  const axis = useAxis(opened, window, width)
+  const { axis, window, isPartial: long } = usePlotAxis(opened, width, dragging)
   const predicting = !opened.frame.foretells
   const told = predicting ? opened.cursor : length
   const recorded = Math.min(told, window.last)
-  const long = stopsOf(opened) > WINDOW_STEPS
+  const lastOnAxis = Math.min(told, axis.last)
+  const numberOf = (step: number) => formatStepNumber(recording, step)
 
-  const shown = useLanes(opened, window, lab, height, low)
+  const shown = useLanes(opened, window, lab, height, low, long)
   const hint = shown.folded > 0 && !low
   const rows = useMemo(
     () => plotRows({ height, overview: long, hint, scrubberOnly: phone, touch }),
@@ -73,14 +72,21 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
         ? EMPTY
         : withoutMessages(
             lab.bars !== undefined,
-            layOutSpaceTime(recording, { recorded, recordingOn }, shown.addresses, axis, rows.lanes, lab),
+            layOutSpaceTime(
+              recording,
+              { recorded, recordingOn },
+              shown.addresses,
+              { ...axis, first: window.first, last: window.last },
+              rows.lanes,
+              lab,
+            ),
           ),
-    [phone, recording, recorded, recordingOn, shown.addresses, axis, rows.lanes, lab],
+    [phone, recording, recorded, recordingOn, shown.addresses, axis, window, rows.lanes, lab],
   )
   const bars = useMemo(() => lab.bars?.(recording, told), [lab, recording, told])
   const gantt = useMemo(
-    () => bars && layOutBars(bars, shown.addresses, axis, rows.lanes, recorded),
-    [bars, shown.addresses, axis, rows.lanes, recorded],
+    () => bars && layOutBars(bars, shown.addresses, axis, rows.lanes, lastOnAxis),
+    [bars, shown.addresses, axis, rows.lanes, lastOnAxis],
   )
   const followed = useView((view) => view.followed)
   const touches = useMemo(
@@ -89,11 +95,11 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
   )
   const milestones = useMilestones(opened, axis, { labels: !phone, dotGap: DOT_GAP, fonts })
   const violations = useMemo(() => {
-    const steps = { first: window.first, last: recorded }
+    const steps = { first: axis.first, last: lastOnAxis }
     return violationsIn(recording, protocol.suite.properties, steps, config, lab.hiddenProperties?.(config))
-  }, [recording, protocol, window.first, recorded, lab, config])
+  }, [recording, protocol, axis.first, lastOnAxis, lab, config])
   const forks = useMemo(() => forksAlong(tree.branches, branch), [tree, branch])
-  const shownForks = forks.filter(({ step }) => step >= window.first && step <= window.last)
+  const shownForks = forks.filter(({ step }) => step >= axis.first && step <= axis.last)
 
   const hover = useHover(box, layout, recording)
   const overviewDrag = useOverviewDrag(box, overviewTotal(opened), width, length)
@@ -116,7 +122,7 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
             <div
               className={styles.overview}
               style={{ top: rows.overviewY - 9 }}
-              title={`Steps ${grouped(window.first)} to ${grouped(window.last)} of ${grouped(length)}`}
+              title={`Steps ${numberOf(window.first)} to ${numberOf(window.last)} of ${numberOf(length)}`}
               data-overview-grip
               {...overviewDrag}
             />

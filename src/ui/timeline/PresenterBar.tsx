@@ -1,6 +1,6 @@
 import { ArrowLeft, ArrowRight } from 'lucide-react'
 import { useRef, useState } from 'react'
-import { type PlacedBeat, shortClaim } from '../../scene/beats.ts'
+import type { PlacedBeat } from '../../scene/beats.ts'
 import { beatsOf } from '../../store/beats.ts'
 import { besideStop, goOn, isLastStop } from '../../store/lecture.ts'
 import type { Opened } from '../../store/opened.ts'
@@ -99,8 +99,9 @@ function formatNextEvent({ cursor, recording, protocol, frame }: Opened): string
 
 /** The label names the next key step without giving away its headline. */
 function formatNextKeyStep(beats: readonly PlacedBeat[], { cursor, frame }: Opened): string | undefined {
-  const next = beats.find(({ step }) => step > cursor)?.beat
-  return next && (frame.foretells ? (next.label ?? shortClaim(next.claim)) : '?')
+  const index = beats.findIndex(({ step }) => step > cursor)
+  const next = beats[index]?.beat
+  return next && (frame.foretells ? (next.label ?? `Key step ${index + 1}`) : '?')
 }
 
 /** The beats of a run, each to be gone to. */

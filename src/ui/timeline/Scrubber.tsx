@@ -3,6 +3,7 @@ import { type ReactNode, type RefObject, useRef } from 'react'
 import type { Fork } from '../../scene/forks.ts'
 import type { PlacedMilestone } from '../../scene/milestones.ts'
 import type { StepAxis } from '../../scene/stepAxis.ts'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { Violation } from '../../scene/violations.ts'
 import { currentMotion } from '../../store/motion.ts'
 import type { Opened } from '../../store/opened.ts'
@@ -13,7 +14,6 @@ import { StepInput } from './StepInput.tsx'
 import { Track, type TrackLook } from './Track.tsx'
 import { usePlayhead } from './usePlayhead.ts'
 import { useScrubbing } from './useScrubbing.ts'
-import { grouped } from './words.ts'
 
 /** Where the scrubber's parts lie, from the top of the drawing. */
 export interface ScrubberRows {
@@ -58,7 +58,9 @@ export function Scrubber({
   const { seek } = usePlayer.getState()
   const { trackY, lineTop } = rows
   const thumb = useRef<SVGGElement>(null)
-  const place = { axis, ...playheadPlace(opened) }
+  const numberOf = (step: number) => formatStepNumber(opened.recording, step)
+  // Between evenly spaced key steps, a thumb that rests halfway to the next step would miss its mark.
+  const place = { axis, ...playheadPlace(opened), ...(axis.keyStepInterval && { messagesInFlight: false }) }
   usePlayhead(place, (x) => thumb.current?.setAttribute('transform', `translate(${x.toFixed(1)} 0)`))
   const drag = useScrubbing(origin, axis, cursor, axis.x(playheadStep(place, currentMotion())), onDragging)
   return (
@@ -71,6 +73,7 @@ export function Scrubber({
           look={look}
           milestones={milestones}
           violations={violations}
+          end={opened.recording.complete ? opened.length : undefined}
           showTicks={lineTop !== undefined}
         />
         {children}
@@ -92,10 +95,11 @@ export function Scrubber({
             style={{ left: labelX, width: labelWidth, top: trackY + 11 }}
             data-milestone={step}
             data-tense={step <= cursor ? 'past' : 'future'}
-            title={`Go to step ${grouped(step)}`}
+            aria-current={step === cursor ? 'step' : undefined}
+            title={`Go to “${text}”`}
             onClick={() => seek(step)}
           >
-            {step <= cursor || opened.frame.foretells ? text : '?'}
+            {text}
           </button>
         ),
       )}
@@ -106,8 +110,8 @@ export function Scrubber({
           className={styles.fork}
           style={{ left: axis.x(step), top: trackY + 6 }}
           data-fork={step}
-          aria-label={`Go to step ${grouped(step)}: ${forkWords(branches)}`}
-          title={`Step ${grouped(step)}: ${forkWords(branches)}`}
+          aria-label={`Go to step ${numberOf(step)}: ${forkWords(branches)}`}
+          title={`Step ${numberOf(step)}: ${forkWords(branches)}`}
           onClick={() => seek(step)}
         >
           <GitBranch size={12} strokeWidth={2.2} aria-hidden="true" />

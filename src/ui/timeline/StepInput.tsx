@@ -2,19 +2,19 @@ import { type KeyboardEvent, useLayoutEffect, useRef } from 'react'
 import { narratePlainly } from '../../engine/record/narrate.ts'
 import type { Opened } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
+import { formatPosition } from './counter.ts'
 import styles from './Scrubber.module.css'
-import { grouped } from './words.ts'
 
 /** The scrubber for keyboard and screen reader: a range input; what is drawn stands in its place for the eye. */
 export function StepInput({ opened }: { opened: Opened }) {
   const { cursor, length, frame, protocol } = opened
-  const { back, forward, seek } = usePlayer.getState()
-  const place = `Step ${grouped(cursor)} of ${grouped(length)}`
+  const { back, forward, seek, toStart } = usePlayer.getState()
+  const place = formatPosition(opened)
   const onKeyDown = (event: KeyboardEvent) => {
     const act = actionOf(event, () => ({
       back,
       forward,
-      toStart: () => seek(0),
+      toStart,
       toEnd: () => seek(Number.POSITIVE_INFINITY),
     }))
     if (act === undefined) return

@@ -1,7 +1,8 @@
 import { memo } from 'react'
 import type { Names } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import { eventWords, grouped, virtualTime } from './words.ts'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
+import { eventWords, virtualTime } from './words.ts'
 
 /** The diagram as a table, for screen readers: one row a step of the window. */
 export const StepTable = memo(function StepTable({
@@ -21,7 +22,7 @@ export const StepTable = memo(function StepTable({
     <div className="visually-hidden">
       <table>
         <caption>
-          Events in steps {grouped(first)} to {grouped(last)}
+          Events in steps {formatStepNumber(recording, first)} to {formatStepNumber(recording, last)}
         </caption>
         <thead>
           <tr>
@@ -33,7 +34,7 @@ export const StepTable = memo(function StepTable({
         <tbody>
           {steps.map((step) => (
             <tr key={step.index}>
-              <td>{grouped(step.index)}</td>
+              <td>{formatStepNumber(recording, step.index)}</td>
               <td>{virtualTime(step.time_us)}</td>
               <td>{eventWords(step, names)}</td>
             </tr>

@@ -1,12 +1,11 @@
 import type { LaneSource } from '../../scene/spaceTime.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
-import { nextStop } from '../../store/stops.ts'
+import { firstStop, nextStop } from '../../store/stops.ts'
 import { BranchPicker } from './BranchPicker.tsx'
 import { Count } from './Count.tsx'
-import { PaceButton } from './PaceButton.tsx'
+import { ModeSwitch } from './ModeSwitch.tsx'
 import { Plot } from './Plot.tsx'
-import picker from './pickers.module.css'
 import { RecordingProgress } from './RecordingProgress.tsx'
 import styles from './Timeline.module.css'
 import { Transport } from './Transport.tsx'
@@ -32,19 +31,20 @@ export function Timeline({ lab }: { lab: LaneSource }) {
       data-branch={opened.branch}
     >
       <div className={styles.left}>
-        <Count opened={opened} />
-        <RecordingProgress opened={opened} />
-        <div className={`${picker.row} ${styles.pickers}`}>
+        <div className={styles.count}>
+          <Count opened={opened} />
           <BranchPicker opened={opened} />
           <UndoButton />
-          <PaceButton opened={opened} className={`${picker.undo} ${picker.pace}`} />
         </div>
-        <Transport
-          atStart={opened.cursor === 0}
-          atEnd={opened.cursor >= opened.length}
-          atLastStop={nextStop(opened) <= opened.cursor}
-        />
+        <div className={styles.controls}>
+          <ModeSwitch opened={opened} />
+          <Transport
+            atStart={opened.cursor === firstStop(opened, pace)}
+            atLastStop={nextStop(opened) <= opened.cursor && !opened.recordingOn}
+          />
+        </div>
       </div>
+      <RecordingProgress opened={opened} />
       <Plot opened={opened} lab={lab} />
     </section>
   )

@@ -1,8 +1,9 @@
 import { narratePlainly } from '../../engine/record/narrate.ts'
 import type { Target } from '../../scene/spaceTime.ts'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { Opened } from '../../store/opened.ts'
 import styles from './Tip.module.css'
-import { grouped, messageWords, virtualTime } from './words.ts'
+import { messageWords, virtualTime } from './words.ts'
 
 const WIDTH = 300
 const GAP = 14
@@ -48,7 +49,13 @@ export function Tip({
             {record.from} → {record.to}
           </span>
         </p>
-        <p>{messageWords(record, (step) => recording.step(step)?.time_us)}</p>
+        <p>
+          {messageWords(
+            record,
+            (step) => recording.step(step)?.time_us,
+            (step) => formatStepNumber(recording, step),
+          )}
+        </p>
       </div>
     )
   }
@@ -62,7 +69,7 @@ export function Tip({
       style={{ left: beside, top: topFor(at), width: WIDTH }}
     >
       <p className={styles.title}>
-        <b>Step {grouped(step.index)}</b>
+        <b>Step {formatStepNumber(recording, step.index)}</b>
         <span>{virtualTime(step.time_us)}</span>
       </p>
       <p>{narratePlainly(step, protocol)}</p>

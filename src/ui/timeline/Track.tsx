@@ -20,6 +20,7 @@ export function Track({
   look,
   milestones,
   violations,
+  end,
   showTicks,
 }: {
   place: PlayheadPlace
@@ -27,6 +28,8 @@ export function Track({
   look: TrackLook
   milestones: readonly PlacedMilestone[]
   violations: readonly Violation[]
+  /** The last step of a complete run. Its mark is square. */
+  end: number | undefined
   showTicks: boolean
 }) {
   const { axis, cursor } = place
@@ -42,14 +45,16 @@ export function Track({
       <Violations axis={axis} y={top + look.height + 1.5} violations={violations} />
       {showTicks && <Ticks axis={axis} y={y + 6} />}
       {milestones.map(({ step, x }) => (
-        <circle
+        <rect
           key={step}
           className={styles.dot}
           data-tense={step <= cursor ? 'past' : 'future'}
           data-step={step}
-          cx={x}
-          cy={y}
-          r={look.dot}
+          x={x - look.dot}
+          y={y - look.dot}
+          width={2 * look.dot}
+          height={2 * look.dot}
+          rx={step === end ? 2 : look.dot}
         />
       ))}
     </g>

@@ -1,33 +1,31 @@
-import { ChevronLeft, ChevronRight, Pause, Play, SkipBack, SkipForward } from 'lucide-react'
+import { ChevronLeft, ChevronRight, Pause, Play, SkipBack } from 'lucide-react'
 import { memo } from 'react'
 import { usePlayer } from '../../store/player.ts'
 import { SpeedMenu } from './SpeedMenu.tsx'
 import styles from './Transport.module.css'
 
-/** To start, back, play, forward, to end, and the speed. */
+/** To start, back, play, forward, and the speed. */
 export const Transport = memo(function Transport({
   atStart,
-  atEnd,
   atLastStop,
 }: {
   atStart: boolean
-  atEnd: boolean
-  /** Nothing but routine may follow: there is nothing to step or play to. */
+  /** There is nothing to step or play to. */
   atLastStop: boolean
 }) {
   const playing = usePlayer((player) => player.playing)
-  const { back, forward, seek, toggle } = usePlayer.getState()
+  const { back, forward, toStart, toggle } = usePlayer.getState()
   return (
     <div className={styles.transport} role="group" aria-label="Playback">
       <button
         type="button"
-        className={`${styles.button} ${styles.bare} ${styles.jump}`}
+        className={`${styles.button} ${styles.jump}`}
         aria-label="Go to start"
         title="Go to start (Home)"
         disabled={atStart}
-        onClick={() => seek(0)}
+        onClick={toStart}
       >
-        <SkipBack size={18} fill="currentColor" aria-hidden="true" />
+        <SkipBack size={15} fill="currentColor" aria-hidden="true" />
       </button>
       <button
         type="button"
@@ -62,16 +60,6 @@ export const Transport = memo(function Transport({
         onClick={forward}
       >
         <ChevronRight size={22} strokeWidth={2.4} aria-hidden="true" />
-      </button>
-      <button
-        type="button"
-        className={`${styles.button} ${styles.bare} ${styles.jump}`}
-        aria-label="Go to end"
-        title="Go to end (End)"
-        disabled={atEnd}
-        onClick={() => seek(Number.POSITIVE_INFINITY)}
-      >
-        <SkipForward size={18} fill="currentColor" aria-hidden="true" />
       </button>
       <SpeedMenu />
     </div>

@@ -17,7 +17,6 @@ export function UndoButton() {
       onClick={undo}
     >
       <Undo2 size={15} aria-hidden="true" />
-      <span className={picker.word}>Undo</span>
     </button>
   )
 }

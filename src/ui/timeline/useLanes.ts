@@ -1,9 +1,8 @@
 import { useMemo, useState } from 'react'
 import { foldLanes, type ShownLanes } from '../../scene/laneFolding.ts'
 import type { LaneSource } from '../../scene/spaceTime.ts'
-import { type StepWindow, WINDOW_STEPS } from '../../scene/stepAxis.ts'
+import type { StepWindow } from '../../scene/stepAxis.ts'
 import type { Opened } from '../../store/opened.ts'
-import { stopsOf } from './useStepWindow.ts'
 
 /** More lanes than this stand too close together. The overview of a long trace takes the room of one. */
 const MOST_LANES = 7
@@ -18,6 +17,7 @@ export function useLanes(
   lab: LaneSource,
   height: number,
   hideIdle: boolean,
+  hasOverview: boolean,
 ): ShownLanes {
   const { recording, recordingOn, cursor, frame } = opened
   // Who gets a lane later would tell where a message goes.
@@ -34,10 +34,9 @@ export function useLanes(
       ...lanes.filter((address) => recording.statusAt(address, known) === 'crashed'),
     ])
   }, [lab, recording, known, lanes])
-  const long = stopsOf(opened) > WINDOW_STEPS
   const [held, setHeld] = useState<ShownLanes>()
   const recorded = { first: window.first, last: Math.min(length, window.last) }
-  const most = (height < FULL_HEIGHT ? MOST_LANES_LOW : MOST_LANES) - (long ? 1 : 0)
+  const most = (height < FULL_HEIGHT ? MOST_LANES_LOW : MOST_LANES) - (hasOverview ? 1 : 0)
   const room = lab.shared ? { lanes: lanes.length, hideIdle: false } : { lanes: most, hideIdle, telling }
   const shown = foldLanes(held, lanes, recording, recorded, cursor, room)
   if (shown !== held) setHeld(shown)

@@ -3,7 +3,7 @@ import { followWindow, type StepWindow } from '../../scene/stepAxis.ts'
 import type { Opened } from '../../store/opened.ts'
 
 /** How many stops a trace has, its end included. */
-export function stopsOf({ recording, length }: Pick<Opened, 'recording' | 'length'>): number {
+export function stopsOf(recording: Opened['recording'], length = recording.length): number {
   return Math.ceil(recording.placeOf(length))
 }
 
@@ -14,7 +14,7 @@ export function stopsOf({ recording, length }: Pick<Opened, 'recording' | 'lengt
 export function useStepWindow(opened: Opened, frozen: boolean): StepWindow {
   const { recording, length, cursor } = opened
   const [held, setHeld] = useState<StepWindow>()
-  const stops = stopsOf(opened)
+  const stops = stopsOf(recording, length)
   const place = Math.floor(recording.placeOf(cursor))
   const keeps = frozen && held !== undefined && place >= held.first && place <= held.last
   const places = keeps && held.last <= stops ? held : followWindow(held, place, stops)

@@ -1,11 +1,13 @@
 import { useMemo } from 'react'
 import { milestonesIn, type PlacedMilestone, placeMilestones } from '../../scene/milestones.ts'
-import { type StepAxis, type StepWindow, stepAxis } from '../../scene/stepAxis.ts'
+import { between, type StepAxis, type StepWindow, stepAxis } from '../../scene/stepAxis.ts'
+import { beatsOf } from '../../store/beats.ts'
 import type { Opened } from '../../store/opened.ts'
 import { textWidth } from './measureText.ts'
+import { keyStepMarks } from './trackMarks.ts'
 
-/** The font of milestone labels, as in Scrubber.module.css. */
-const LABEL_FONT = '500 13.5px Inter, system-ui, sans-serif'
+/** The font of the current mark's label, which is the widest, as in Scrubber.module.css. */
+const LABEL_FONT = '650 13.5px Inter, system-ui, sans-serif'
 /** The size that is assumed until the page is laid out: that of the design. */
 export const UNMEASURED = { width: 1064, height: 176 }
 
@@ -23,21 +25,43 @@ export function useAxis(opened: Opened, { first, last }: StepWindow, width: numb
   )
 }
 
-/** The milestones of the axis' window, thinned; without labels where there is no room below the track. */
+/** Labels are shortened to fit between two key steps only if this many pixels remain. Otherwise some are left out. */
+const MIN_LABEL_WIDTH = 70
+const LABEL_GAP = 10
+
+/** The marks on the track: the key steps, and the milestones where key steps would be too few to navigate by. */
 export function useMilestones(
-  { recording, length }: Opened,
+  opened: Opened,
   axis: StepAxis,
   { labels, dotGap, fonts }: { labels: boolean; dotGap: number; fonts: boolean },
 ): readonly PlacedMilestone[] {
+  const { recording, length, scenario } = opened
   const recorded = Math.min(length, axis.last)
+  const keySteps = beatsOf(opened)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the marks depend on the key steps, not on the cursor
   return useMemo(() => {
-    const found = milestonesIn(recording.milestones, { first: axis.first, last: recorded })
-    return placeMilestones(found, axis, {
-      left: -8,
-      right: axis.width + 20,
-      gap: 8,
-      dotGap,
-      width: (text) => (labels ? textWidth(text, LABEL_FONT, fonts) + 2 : Number.POSITIVE_INFINITY),
-    })
-  }, [recording, recorded, axis, labels, dotGap, fonts])
+    const isWhole = axis.first === 0 && axis.last >= length
+    const keyStepsOnly = axis.keyStepInterval !== undefined || (labels && isWhole && keySteps.length > 0)
+    const milestones = keyStepsOnly
+      ? []
+      : milestonesIn(recording.milestones, { first: axis.first, last: recorded })
+    // An embed and the presenter bar draw only the milestones of a run in All messages mode.
+    const own =
+      keyStepsOnly || labels ? between(keyStepMarks(opened), axis.first, recorded, ({ step }) => step) : []
+    const marks = [...new Map([...milestones, ...own].map((mark) => [mark.step, mark])).values()]
+    marks.sort((a, b) => a.step - b.step)
+    const place = (maxWidth: number) =>
+      placeMilestones(marks, axis, {
+        left: -44,
+        right: axis.width + 34,
+        gap: LABEL_GAP,
+        dotGap,
+        width: (text) =>
+          labels ? Math.min(maxWidth, textWidth(text, LABEL_FONT, fonts) + 2) : Number.POSITIVE_INFINITY,
+      })
+    const placed = place(Number.POSITIVE_INFINITY)
+    const maxWidth = (axis.keyStepInterval ?? 0) - LABEL_GAP
+    const allFit = placed.every(({ labelX }) => labelX !== undefined)
+    return allFit || maxWidth < MIN_LABEL_WIDTH ? placed : place(maxWidth)
+  }, [recording, recording.complete, scenario, keySteps, length, recorded, axis, labels, dotGap, fonts])
 }

@@ -5,6 +5,7 @@ import type { Recording } from '../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../engine/record/step.ts'
 import type { Action } from '../../engine/scenario/scenario.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { Branch } from '../../store/branches.ts'
 
 const NUMBER = new Intl.NumberFormat('en', { maximumFractionDigits: 3 })
@@ -104,17 +105,18 @@ function commandWords(command: Action): string {
 export function messageWords(
   record: MessageRecord,
   time: (step: number) => Microseconds | undefined,
+  numberOf: (step: number) => string = grouped,
 ): string {
   const { sentStep, endStep, sentAt_us, dueAt_us, lost } = record
-  const sent = `sent in step ${grouped(sentStep)} (${virtualTime(sentAt_us)})`
+  const sent = `sent in step ${numberOf(sentStep)} (${virtualTime(sentAt_us)})`
   if (lost !== undefined) {
-    const why = endStep > sentStep ? `, lost in step ${grouped(endStep)}` : ''
+    const why = endStep > sentStep ? `, lost in step ${numberOf(endStep)}` : ''
     return `${sent}${why}: ${lossWords(record)}`
   }
   const at = dueAt_us ?? time(endStep)
   const when = at === undefined ? '' : ` (${virtualTime(at)})`
   return Number.isFinite(endStep)
-    ? `${sent}, arrives in step ${grouped(endStep)}${when}`
+    ? `${sent}, arrives in step ${numberOf(endStep)}${when}`
     : `${sent}, still in flight${at === undefined ? '' : `, due at ${virtualTime(at)}`}`
 }
 
@@ -151,7 +153,8 @@ function partsOf(action: Action): readonly string[] {
 export function originWords(branch: Branch, names: Names, recording: Recording<unknown> | undefined): string {
   const { origin } = branch
   if (origin === undefined) return 'the original scenario'
-  return `after step ${grouped(origin.action.at_step ?? 0)}: ${actionWords(origin.action, names, recording)}`
+  const step = origin.action.at_step ?? 0
+  return `after step ${recording ? formatStepNumber(recording, step) : grouped(step)}: ${actionWords(origin.action, names, recording)}`
 }
 
 /** `fixFingers` → `fix fingers`. */

@@ -2,6 +2,7 @@ import { useCallback, useMemo, useState } from 'react'
 import { Causes } from '../../engine/causes/causes.ts'
 import { formatFieldPath } from '../../scene/fieldNames.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { causesOf, effectsOf } from '../../scene/why/story.ts'
 import type { Opened } from '../../store/opened.ts'
 import type { Question } from '../../store/why.ts'
@@ -57,7 +58,7 @@ export function Answer({ opened, question }: { opened: Opened; question: Questio
       {value && (
         <h3>
           Causes of the value of “{formatFieldPath(value.path, protocol.fieldLabels)}” at{' '}
-          {formatNodeName(value.node)} (step {at})
+          {formatNodeName(value.node)} (step {formatStepNumber(recording, at)})
         </h3>
       )}
       {way && <h3>Steps that processed “{word}”, latest first</h3>}

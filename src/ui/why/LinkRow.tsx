@@ -3,27 +3,29 @@ import type { Link } from '../../scene/why/story.ts'
 import { askWhy, visit } from '../../store/why.ts'
 import { Button } from '../Button.tsx'
 import { QuietNarration } from '../Narration.tsx'
+import { useStepNumber } from '../useStepNumber.ts'
 import styles from './Why.module.css'
 
 /** A step of an answer: its number leads there, and it can be asked in turn. */
 export function LinkRow({ link, isShown, isAsked }: { link: Link; isShown: boolean; isAsked: boolean }) {
   const { step, kind, how, sentence, found, otherwise } = link
+  const number = useStepNumber()(step)
   return (
     <li data-link={kind}>
       <button
         type="button"
         className={styles.number}
-        aria-label={`Show step ${step}`}
-        title={`Show step ${step}`}
+        aria-label={`Show step ${number}`}
+        title={`Show step ${number}`}
         aria-current={isShown ? 'step' : undefined}
         onClick={() => visit(step)}
       >
-        {step}
+        {number}
       </button>
       <div className={styles.how}>
         <span>{how || 'The step that you asked about'}</span>
         {!isAsked && (
-          <Button weight="quiet" aria-label={`Why? Step ${step}`} onClick={() => askWhy({ step })}>
+          <Button weight="quiet" aria-label={`Why? Step ${number}`} onClick={() => askWhy({ step })}>
             Why?
           </Button>
         )}

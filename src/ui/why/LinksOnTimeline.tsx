@@ -5,10 +5,10 @@ import type { StepAxis } from '../../scene/stepAxis.ts'
 import { useSession } from '../../store/session.ts'
 import { useWhy } from '../../store/why.ts'
 import { LaneSourceContext } from '../useNodeTone.ts'
+import { useStepNumber } from '../useStepNumber.ts'
 import styles from './LinksOnTimeline.module.css'
 
 const HEIGHT = 18
-const widthOf = (step: number) => 9 + 8 * String(step).length
 
 /** The steps of the answer to "Why?" on their lanes, joined; on the track where their nodes have none. */
 export function LinksOnTimeline({
@@ -23,7 +23,9 @@ export function LinksOnTimeline({
   const recording = useSession((session) => session.opened?.recording)
   const source = use(LaneSourceContext)
   const links = useWhy((why) => why.links)
+  const numberOf = useStepNumber()
   if (links.length === 0) return null
+  const widthOf = (step: number) => 9 + 8 * numberOf(step).length
   const isInSight = (step: number) => axis.first <= step && step <= axis.last
   const placeOf = (step: number) => ({
     x: axis.x(Math.max(axis.first, Math.min(axis.last, step))),
@@ -65,7 +67,7 @@ export function LinksOnTimeline({
             height={HEIGHT}
             rx={4}
           />
-          <text dy="0.36em">{step}</text>
+          <text dy="0.36em">{numberOf(step)}</text>
         </g>
       ))}
     </g>

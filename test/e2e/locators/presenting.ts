@@ -4,7 +4,8 @@ import type { Page } from '@playwright/test'
 import { button, byRole, byText, type Scope } from './common.ts'
 
 export const keySteps = {
-  switchOn: button(/Switch to Key steps/),
+  switchOn: button('Key steps'),
+  switchOff: button('All messages'),
   goTo: (scope: Scope, number: number) => button(new RegExp(`^Go to key step ${number}\\b`))(scope),
   /** The position counter, as in "4 of 6". */
   position: (scope: Scope, number: number | '', count: number) => scope.getByText(`${number} of ${count}`),

@@ -32,7 +32,6 @@ export const timeline = {
   play: button('Play'),
   pause: button('Pause'),
   stepForward: button('Step forward'),
-  toEnd: button('Go to end'),
   speedMenu: (speed: number) => button(`Speed ${speed}×`)(),
   stepDetails: button('Details of this step'),
   branchMenu: (branch: number, count: number) => button(new RegExp(`^Branch ${branch} of ${count}`))(),

@@ -21,6 +21,7 @@ const cursor = () => useSession.getState().opened?.cursor
 const { scrubber, region } = timeline
 const opened = () => useSession.getState().opened
 const milestoneAt = (step: number) => opened().recording.step(step).milestone
+const markAt = (step: number) => region().querySelector(`[data-milestone="${step}"]`)
 const numbersIn = (text: string) => text.match(/\d+/g).map(Number)
 
 beforeEach(async () => {
@@ -40,19 +41,19 @@ beforeEach(async () => {
 describe('the count', () => {
   test('says the step, of how many, and what is in flight', () => {
     render(<Timeline lab={lab} />)
-    const count = region().querySelector('[data-size] p').textContent
+    const count = region().querySelector('[data-counter]').textContent
     expect(numbersIn(count)).toEqual([8, 16])
     expect(count).toMatchInlineSnapshot(`"Step 8 of 16"`)
-    expect(region()).toHaveTextContent(flightWords(1))
+    expect(region().querySelector('[data-counter]').title).toContain(flightWords(1))
     expect(region()).toHaveTextContent('t = 60 ms')
     expect(region()).toHaveAttribute('data-step', '8')
     expect(region()).toHaveAttribute('data-steps', '16')
   })
 
-  test('says when nothing is', () => {
+  test('shows no number at the end of the run', () => {
     act(() => useSession.getState().goTo(16))
     render(<Timeline lab={lab} />)
-    expect(region()).toHaveTextContent(flightWords(0))
+    expect(region().querySelector('[data-counter]').textContent).not.toMatch(/\d/)
   })
 })
 
@@ -65,10 +66,9 @@ describe('the transport', () => {
     await user.click(timeline.stepBack())
     await user.click(timeline.stepBack())
     expect(cursor()).toBe(7)
-    await user.click(timeline.toEnd())
+    await user.click(markAt(16))
     expect(cursor()).toBe(16)
     expect(timeline.stepForward()).toBeDisabled()
-    expect(timeline.toEnd()).toBeDisabled()
     expect(timeline.play()).toBeEnabled()
     await user.click(timeline.toStart())
     expect(cursor()).toBe(0)
@@ -154,16 +154,20 @@ describe('the scrubber', () => {
   })
 })
 
-describe('milestones', () => {
-  test('lead to their steps', async () => {
+describe('the marks on the track', () => {
+  test('lead to their key steps', async () => {
     const user = userEvent.setup()
     render(<Timeline lab={lab} />)
-    await user.click(screen.getByRole('button', { name: milestoneAt(11).label }))
+    await user.click(markAt(11))
     expect(cursor()).toBe(11)
-    expect(screen.getByRole('button', { name: milestoneAt(11).label })).toHaveAttribute(
-      'data-milestone',
-      '11',
-    )
+    expect(markAt(11)).toHaveAttribute('aria-current', 'step')
+  })
+
+  test('are hidden beyond the cursor while the user predicts', () => {
+    render(<Timeline lab={lab} />)
+    act(() => useView.getState().predict(true))
+    expect([markAt(7) !== null, markAt(11), markAt(16)]).toEqual([true, null, null])
+    act(() => useView.getState().predict(false))
   })
 })
 

@@ -2,6 +2,7 @@ import type { MessageRecord } from '../../../engine/record/step.ts'
 import { label, type QuorumMessage } from '../../../protocols/quorum/messages.ts'
 import { usePlayer } from '../../../store/player.ts'
 import { useView } from '../../../store/view.ts'
+import { useStepNumber } from '../../../ui/useStepNumber.ts'
 import { cut } from '../words.ts'
 import styles from './OperationMessages.module.css'
 
@@ -70,14 +71,15 @@ function End({ record: { endStep, lost } }: { record: MessageRecord }) {
 
 /** A step that the player goes to. */
 export function ToStep({ step, what }: { step: number; what: string }) {
+  const number = useStepNumber()(step)
   return (
     <button
       type="button"
       className={styles.step}
-      aria-label={`Step ${step}, ${what}`}
+      aria-label={`Step ${number}, ${what}`}
       onClick={() => usePlayer.getState().seek(step)}
     >
-      {step}
+      {number}
     </button>
   )
 }

@@ -1,5 +1,6 @@
 import { LAYERS } from '../../../protocols/stack/layers.ts'
 import { usePlayer } from '../../../store/player.ts'
+import { useStepNumber } from '../../../ui/useStepNumber.ts'
 import { type Cost, costsOf, secondsSince } from '../picture/costs.ts'
 import { taken } from '../picture/outages.ts'
 import type { Picture } from '../picture/picture.ts'
@@ -57,6 +58,7 @@ function CostRow({
   cost: Cost
   span_s: number
 }) {
+  const numberOf = useStepNumber()
   return (
     <tr data-cost={layer}>
       <th scope="row">
@@ -65,7 +67,7 @@ function CostRow({
           <button
             type="button"
             className={styles.when}
-            title={`Go to step ${noticed.index}, where this layer detects the crash`}
+            title={`Go to step ${numberOf(noticed.index)}, where this layer detects the crash`}
             onClick={() => usePlayer.getState().seek(noticed.index)}
           >
             {when}

@@ -1,0 +1,34 @@
+import { formatStepNumber } from '../../scene/stepNumber.ts'
+import { beatsOf, hasKeySteps } from '../../store/beats.ts'
+import type { Opened } from '../../store/opened.ts'
+import type { Pace } from '../../store/stops.ts'
+
+/** The text of the counter, such as "Key step 6" and "of 8". */
+export interface Counter {
+  readonly position: string
+  readonly total?: string
+}
+
+/** The position in All messages mode, such as "Step 8 of 16". */
+export function formatPosition({ recording, cursor, length }: Opened): string {
+  return `Step ${formatStepNumber(recording, cursor)} of ${formatStepNumber(recording, length)}`
+}
+
+/** Counts the steps that → visits in a mode. */
+export function counterAt(opened: Opened, pace: Pace, step: number): Counter {
+  const { recording, length } = opened
+  if (step > 0 && step === length && recording.complete) return { position: 'End of run' }
+  const keySteps = pace === 'beats' ? [...new Set(beatsOf(opened).map((beat) => beat.step))] : []
+  const isWaiting = pace === 'beats' && opened.recordingOn && hasKeySteps(opened)
+  if (isWaiting && keySteps.length === 0) return { position: 'Before key step 1' }
+  if (keySteps.length === 0) {
+    return {
+      position: `Step ${formatStepNumber(recording, step)}`,
+      total: `of ${formatStepNumber(recording, length)}`,
+    }
+  }
+  const reached = keySteps.filter((keyStep) => keyStep <= step).length
+  const total = Math.max(keySteps.length, isWaiting ? (opened.scenario.beats?.length ?? 0) : 0)
+  if (keySteps.includes(step)) return { position: `Key step ${reached}`, total: `of ${total}` }
+  return { position: reached === 0 ? 'Before key step 1' : `After key step ${reached}` }
+}

@@ -1,0 +1,44 @@
+import { useMemo } from 'react'
+import { keyStepAxis } from '../../scene/keyStepAxis.ts'
+import { type StepAxis, type StepWindow, WINDOW_STEPS } from '../../scene/stepAxis.ts'
+import type { Opened } from '../../store/opened.ts'
+import { usePlayer } from '../../store/player.ts'
+import { keyStops } from '../../store/stops.ts'
+import { stopsOf, useStepWindow } from './useStepWindow.ts'
+import { useAxis } from './useTrace.ts'
+
+/** In Key steps mode, the diagram of a longer run is drawn only around the cursor. */
+const MAX_DRAWN_STEPS = 400
+
+interface PlotAxis {
+  readonly axis: StepAxis
+  /** The steps whose events and messages are drawn. */
+  readonly window: StepWindow
+  /** Whether the axis shows only a part of the run, and so needs an overview. */
+  readonly isPartial: boolean
+}
+
+/** The axis of the timeline: the whole run in Key steps mode, a window of evenly spaced steps in All messages mode. */
+export function usePlotAxis(opened: Opened, width: number, dragging: boolean): PlotAxis {
+  const { recording, recordingOn, cursor } = opened
+  const byKeySteps = usePlayer((player) => player.pace === 'beats') && !recordingOn
+  const nearCursor = useStepWindow(opened, dragging)
+  const evenAxis = useAxis(opened, nearCursor, width)
+  const stops = byKeySteps ? keyStops(opened) : []
+  if (cursor < (stops[0] ?? 0)) stops.unshift(0)
+  // A string, so that the axis is rebuilt only when its stops change.
+  const stopList = stops.length > 1 ? stops.join() : undefined
+  const axis = useMemo(
+    () =>
+      stopList === undefined ? undefined : keyStepAxis(stopList.split(',').map(Number), width, recording),
+    [stopList, width, recording],
+  )
+  return useMemo(() => {
+    if (axis === undefined) {
+      return { axis: evenAxis, window: nearCursor, isPartial: stopsOf(recording) > WINDOW_STEPS }
+    }
+    const fits = width / axis.spacing <= MAX_DRAWN_STEPS
+    const window = fits ? axis : { first: Math.max(axis.first, nearCursor.first), last: nearCursor.last }
+    return { axis, window, isPartial: false }
+  }, [axis, evenAxis, nearCursor, recording, width])
+}

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import { Run } from '../../../src/engine/run/run.ts'
+import { labs } from '../../../src/labs/registry.ts'
+import { protocolOf } from '../../../src/protocols/registry.ts'
+import { MAX_SHORT_RUN } from '../../../src/store/beats.ts'
+import { publicScenario } from '../../support/scenarios.ts'
+
+function isLong(name: string): boolean {
+  const scenario = publicScenario(name)
+  const run = new Run(protocolOf(scenario.lab), scenario)
+  run.toEnd(MAX_SHORT_RUN + 1)
+  return run.kernel.steps > MAX_SHORT_RUN
+}
+
+const contents = await Promise.all(labs.map((lab) => lab.loadContents()))
+const longRuns = contents
+  .flatMap(({ scenarios, blank }) => scenarios.map(({ name }) => name).filter((name) => name !== blank))
+  .filter((name) => publicScenario(name).goal === undefined && isLong(name))
+
+test.each(longRuns)('the long run %s has 6 to 10 key steps, each with a short label', (name) => {
+  const { beats = [] } = publicScenario(name)
+  expect(beats.length).toBeGreaterThanOrEqual(6)
+  expect(beats.length).toBeLessThanOrEqual(10)
+  expect(beats.filter(({ label }) => !label || label.length > 18).map(({ at }) => at)).toEqual([])
+})

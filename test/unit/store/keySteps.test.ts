@@ -1,0 +1,150 @@
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { keyStepAxis } from '../../../src/scene/keyStepAxis.ts'
+import { formatStepNumber } from '../../../src/scene/stepNumber.ts'
+import { beatsOf, claimAt } from '../../../src/store/beats.ts'
+import { loadBuiltIn } from '../../../src/store/builtIn.ts'
+import { editScenario } from '../../../src/store/editScenario.ts'
+import { formatLink, parseLink } from '../../../src/store/link.ts'
+import { perform } from '../../../src/store/perform.ts'
+import { usePlayer } from '../../../src/store/player.ts'
+import { useSession } from '../../../src/store/session.ts'
+import { impliedPace, openLesson, paceForLink } from '../../../src/store/steppingMode.ts'
+import { counterAt } from '../../../src/ui/timeline/counter.ts'
+import { publicScenario, publicText } from '../../support/scenarios.ts'
+
+beforeAll(() => {
+  vi.stubGlobal('document', { baseURI: 'http://localhost/' })
+  vi.stubGlobal('cancelAnimationFrame', () => {})
+  vi.stubGlobal('matchMedia', () => ({ matches: true }))
+  vi.stubGlobal(
+    'fetch',
+    async (address) => new Response(publicText(String(address).replace(/^.*\/(.*)\.json$/, '$1'))),
+  )
+})
+afterAll(() => vi.unstubAllGlobals())
+
+const opened = () => useSession.getState().opened
+const player = () => usePlayer.getState()
+const keySteps = () => beatsOf(opened()).map(({ step }) => step)
+const recorded = () => vi.waitFor(() => expect(opened().recordingOn).toBe(false), { timeout: 60_000 })
+
+async function open(scenario, builtIn?: string) {
+  await useSession.getState().open(scenario, { builtIn })
+  await openLesson()
+  await recorded()
+}
+
+const openBuiltIn = async (name: string) => open((await loadBuiltIn(name)).scenario, name)
+
+/** Presses → until the cursor stops, and returns a value for each step that it visited. */
+function visit(read = () => opened().cursor) {
+  const values = []
+  for (let before = -1; opened().cursor !== before; player().forward()) {
+    before = opened().cursor
+    values.push(read())
+  }
+  return values
+}
+
+describe('opening a run', () => {
+  test('a long run starts at its first key step, and → visits the key steps and then the end', async () => {
+    await openBuiltIn('mesos-drf')
+    const steps = keySteps()
+    expect(steps[0]).toBeGreaterThan(0)
+    expect(visit()).toEqual([...new Set([...steps, opened().length])])
+    player().toStart()
+    player().back()
+    expect(opened().cursor).toBe(steps[0])
+  })
+
+  test.each(['chord-join-50', 'mesos-challenge-starve'])(
+    '%s starts at step 0 in All messages',
+    async (name) => {
+      await openBuiltIn(name)
+      expect([player().pace, opened().cursor]).toEqual(['events', 0])
+    },
+  )
+})
+
+test('a link names its mode only if the step does not imply it', async () => {
+  await openBuiltIn('mesos-drf')
+  expect([impliedPace(opened()), paceForLink(opened())]).toEqual(['beats', undefined])
+  player().seek(1)
+  expect([impliedPace(opened()), paceForLink(opened())]).toEqual(['events', 'beats'])
+  for (const pace of ['beats', 'events'] as const) {
+    expect(parseLink(formatLink(opened(), 'hdfs', pace)).link).toMatchObject({
+      cursor: 1,
+      layer: 'hdfs',
+      pace,
+    })
+  }
+})
+
+describe('the user’s own input', () => {
+  test('a file without key steps gets 6 to 10, starting with the input stored', async () => {
+    await open({ ...publicScenario('mapreduce-word-count'), beats: undefined })
+    expect(opened().frame.last.milestone.kind).toBe('inputWritten')
+    expect(keySteps().length).toBeGreaterThanOrEqual(6)
+    expect(keySteps().length).toBeLessThanOrEqual(10)
+    const kinds = keySteps().map((step) => opened().recording.step(step).milestone?.kind)
+    expect(kinds).toEqual(expect.arrayContaining(['mapsDone', 'shuffleDone', 'jobDone']))
+    expect(claimAt(opened())).toBeUndefined()
+  })
+
+  test('a file’s own key steps are used as they are', async () => {
+    await open({ ...publicScenario('mesos-drf'), beats: [{ at: 'accept(B)', claim: 'c', check: [] }] })
+    expect(keySteps()).toEqual([opened().cursor])
+  })
+
+  test('an edit stays in key steps and restarts at the first key step', async () => {
+    await openBuiltIn('mesos-drf')
+    const [first] = keySteps()
+    player().seek(opened().length)
+    editScenario('seed', (old) => ({ ...old, seed: 7 }))
+    await recorded()
+    expect([player().pace, opened().cursor, opened().scenario.seed]).toEqual(['beats', first, 7])
+  })
+
+  test('→ stops at the result of a lookup that the user starts', async () => {
+    await openBuiltIn('chord-join-50')
+    player().setPace('beats')
+    player().seek(7)
+    expect(perform({ do: 'lookup', key: 37, from: 4 })).toBe(true)
+    await recorded()
+    const lookup = opened().recording.operationRecords.find(({ invokedStep }) => invokedStep === 8)
+    expect(keySteps()).toContain(8)
+    expect(visit()).toContain(lookup.returnedStep)
+  })
+})
+
+test('in All messages the counter rises by one up to the end, although background events are skipped', async () => {
+  await openBuiltIn('mesos-blue-file')
+  player().setPace('events')
+  player().seek(0)
+  const { recording, length } = opened()
+  const numbers = visit(() => Number(formatStepNumber(recording, opened().cursor)))
+  expect(numbers).toEqual(numbers.map((_, i) => i))
+  expect(numbers.length).toBeLessThan(length)
+  expect(opened().cursor).toBe(length)
+  const gap = numbers.find((number) => recording.stopAt(number + 1) - recording.stopAt(number) > 1)
+  expect(formatStepNumber(recording, recording.stopAt(gap) + 1)).toBe(`${gap}.1`)
+})
+
+test('the counter names key steps, the steps between them and the end', async () => {
+  await openBuiltIn('chord-join-50')
+  expect(
+    [7, 8, 16].map((step) => Object.values(counterAt(opened(), 'beats', step)).join(' ')),
+  ).toMatchInlineSnapshot(`
+    [
+      "Key step 2 of 6",
+      "After key step 2",
+      "End of run",
+    ]
+  `)
+})
+
+test('the axis of Key steps mode spaces them evenly and snaps to them', () => {
+  const axis = keyStepAxis([10, 12, 52], 200, { placeOf: (step) => step, stopAt: (number) => number })
+  expect([10, 11, 12, 32, 52, 53].map(axis.x)).toEqual([0, 50, 100, 150, 200, 200])
+  expect([-30, 60, 170].map(axis.stepAt)).toEqual([10, 12, 52])
+})
