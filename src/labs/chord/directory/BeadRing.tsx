@@ -9,6 +9,7 @@ import {
   type Bead as BeadOnRing,
   beadRadius,
   beadsOf,
+  freeRadius,
   numberDepths,
   ringIn,
   ringMarksOf,
@@ -89,12 +90,12 @@ export function BeadRing({
                 inMotion={inMotion}
               />
             ))}
-            <text className={styles.centre} y={-10}>
-              Key {selected} → node {owner}
-            </text>
-            <text className={styles.centre} y={14}>
-              Node {owner} owns {rangeText(owner, after)}
-            </text>
+            <CenterText
+              space={freeRadius(layout)}
+              selected={selected}
+              owner={owner}
+              range={rangeText(owner, after)}
+            />
           </g>
         </svg>
       )}
@@ -115,6 +116,40 @@ export function BeadRing({
       )}
     </div>
   )
+}
+
+/** The radius that the center text needs, in multiples of its font size. */
+const TEXT_RADIUS = { full: 6.2, short: 2.9 } as const
+const MIN_FONT_SIZE = 13
+
+/** The selected key and its owner, within `space` pixels of the ring's center. A small ring gets a shorter text. */
+function CenterText({
+  space,
+  selected,
+  owner,
+  range,
+}: {
+  space: number
+  selected: Id
+  owner: Id
+  range: string
+}) {
+  const isFull = space >= TEXT_RADIUS.full * MIN_FONT_SIZE
+  const fontSize = space / TEXT_RADIUS[isFull ? 'full' : 'short']
+  if (fontSize < MIN_FONT_SIZE) return null
+  const lines = isFull
+    ? [`Key ${selected} → node ${owner}`, `Node ${owner} owns ${range}`]
+    : [`Key ${selected} →`, `node ${owner}`]
+  return lines.map((line, i) => (
+    <text
+      key={line}
+      className={styles.centre}
+      dy={i === 0 ? '-0.35em' : '1.05em'}
+      style={{ fontSize: `min(var(--fs-body), ${fontSize}px)` }}
+    >
+      {line}
+    </text>
+  ))
 }
 
 /** The selected key first: its number has the first choice of a place. */

@@ -66,6 +66,11 @@ function numberDepth(zoom: number, row: number): number {
   return LABEL_DEPTH * Math.max(0.95, zoom) + row * NUMBER.row * Math.max(1, zoom)
 }
 
+/** The radius around the ring's center that no key label reaches. */
+export function freeRadius(layout: RingLayout): number {
+  return beadRadius(layout) - numberDepth(layout.zoom, 1) - (NUMBER.width / 2) * Math.max(1, layout.zoom)
+}
+
 /**
  * Where numbers stand, in pixels further inside than their beads: beside the bead, or a row further in where another
  * number is. A bead without room has none.
