@@ -35,10 +35,12 @@ export function Stuck({
   )
   const [first, ...others] = fault === undefined ? atEnd : [fault]
   const breach = useBreach(opened, isAtEnd, views.breachWords)
-  const { remedy } = first ?? {}
+  const labRemedy = first && views.remedy?.(opened)
+  const remedy = labRemedy ?? first?.remedy
   const doIt = () => {
+    if (labRemedy) return labRemedy.run()
     // What the remedy causes is what the user waits for.
-    if (remedy && perform(remedy.actions)) usePlayer.getState().play()
+    if (first?.remedy && perform(first.remedy.actions)) usePlayer.getState().play()
   }
   return (
     // Always there: screen readers hear only what is added to a region that they know.

@@ -5,6 +5,7 @@ import type { Beat, Scenario } from '../engine/scenario/scenario.ts'
 import type { Asker } from '../scene/predict/question.ts'
 import type { LaneSource } from '../scene/spaceTime.ts'
 import type { Lens } from '../store/lens.ts'
+import type { Opened } from '../store/opened.ts'
 import type { PaneId } from '../store/paneId.ts'
 import type { Explaining } from '../ui/why/explaining.ts'
 import type { Lessons } from './lesson.ts'
@@ -111,6 +112,12 @@ export interface LabCommand {
   enabled(): boolean
 }
 
+/** A button that repairs a stuck run. */
+export interface LabRemedy {
+  readonly label: string
+  run(): void
+}
+
 /** What is on the page of a lab. */
 export interface LabViews extends Explaining, LaneSource {
   /** The figure with its actions and layer switches, under the narration. */
@@ -134,6 +141,8 @@ export interface LabViews extends Explaining, LaneSource {
     /** The lab's messages are an implementation detail, which users cannot drop or reorder. */
     readonly hasNoNetwork?: true
   }
+  /** A way out of a stuck run that changes its settings. It replaces the remedy that the protocol offers. */
+  readonly remedy?: (opened: Opened) => LabRemedy | undefined
   /** What the lab asks of who predicts, before the questions that every trace answers. */
   readonly loadQuestions?: () => Promise<{ askers: readonly Asker[] }>
   /** What violates a property, as a clause: for a lab whose figure does not show it. It stands under the sentence. */

@@ -14,6 +14,7 @@ export function FigureDefs() {
         <Head id="head-predecessor" color="var(--ink-2)" isOpen />
         <Head id="head-old" color="var(--ink-3)" isOpen />
         <Head id="head-wrong" color="var(--fail)" />
+        <Head id="head-changed" color="var(--chg-line)" size={14} />
         <Head id="head-new" color="var(--chg-line)" isOpen />
         {[1, 2, 3, 4, 5].map((colour) => (
           <Patterns key={colour} colour={`cat-${colour}`} />

@@ -4,6 +4,7 @@ import { expect, open, ready, test } from './support/fixtures.ts'
 import { chooseByKeyboard } from './support/keyboard.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { asTable, expectStep, frameOf, pointersOf } from './support/ring.ts'
+import { clickMoreAction } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -122,7 +123,7 @@ test('by hand on nodes: crash and recover, leave and join again, join, look up a
 
   await test.step('Join, Look up and Put by hand open branches', async () => {
     await open(page, '#/chord/chord-key-mapping')
-    await actions.put(page).click()
+    await clickMoreAction(page, actions.put(page))
     const put = forms.put(page)
     await forms.key(put).fill('40')
     await forms.value(put).fill('forty')

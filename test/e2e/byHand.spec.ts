@@ -1,4 +1,5 @@
 import { pack } from '../../src/store/pack.ts'
+import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { actions } from './locators/manualActions.ts'
 import { expect, open, test } from './support/fixtures.ts'
@@ -55,4 +56,14 @@ test('what is done at the end of a branch extends it; Undo takes it back, Back a
   await expect(page.locator('svg [data-node="32"]')).toHaveAttribute('data-standing', 'down')
   await page.goForward()
   await expect(page.locator('svg [data-node="32"]')).toHaveAttribute('data-standing', 'member')
+})
+
+test('after the crash that the tour suggests, one click repairs the ring', async ({ page }) => {
+  await open(page, '#/chord/chord-join-50/16')
+  await actions.crash(page).click()
+  await chord.repairWithLists(page).click()
+  await page.keyboard.press('End')
+  await expect(dht.property(page, 'Ideal')).toHaveAttribute('data-holds', 'true')
+  await expect(dht.node(page, 50)).toHaveAttribute('data-standing', 'down')
+  await expect(page.locator('[data-pointer="successor 44 58"]')).toHaveAttribute('data-tone', 'new')
 })

@@ -8,6 +8,7 @@ import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 import { expectStep } from './support/ring.ts'
+import { clickMoreAction } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -34,7 +35,7 @@ test('the first challenge: a try that fails, a hint, the solution, by keyboard',
   await expectNoViolations(page, 'a challenge that is not solved')
 
   // Nothing else may be done: the page says what may.
-  await actions.maintain(page).click()
+  await clickMoreAction(page, actions.maintain(page))
   await expect(page.getByRole('article')).toContainText(allowed)
 
   await challenge.hint(pane).press('Enter')

@@ -3,6 +3,7 @@ import { common } from './locators/common.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { frameOf, pressTo } from './support/ring.ts'
+import { setViewOption } from './support/stageMenus.ts'
 
 // Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -20,13 +21,34 @@ test('C4 (CS162 slide 29): node 80 builds its finger table entry by entry', { ta
   await pressTo(page, 'ArrowRight', 15)
   await expectNarration(page, model, 15)
   await page.keyboard.press('End')
-  await expect(chord.fingerRow(page, 6)).toContainText('80 + 64 − 128 = 16')
+  await expect(chord.fingerRow(page, 6)).toContainText('144 mod 128 = 16')
   await expect(chord.fingerRow(page, 6)).toContainText('[16, 80)')
   await expect(chord.fingerRow(page, 6).locator('[data-field="node"] b')).toHaveText('20')
   const nodes = page.locator('[data-finger-row] [data-field="node"] b').filter({ visible: true })
-  expect(await nodes.allInnerTexts()).toEqual(['20', '112', '96', '96', '96', '96', '96'])
+  expect(await nodes.allInnerTexts()).toEqual(['96', '96', '96', '96', '96', '112', '20'])
   await expect(page.locator('[data-finger="80 20"]')).toHaveAttribute('data-tone', 'new')
   await expect(page.locator('[data-finger]')).toHaveCount(3)
+  await chord.fingerRow(page, 5).hover()
+  await expect(chord.fingerRow(page, 5)).toHaveAttribute('aria-current', 'true')
+  await expect(page.locator('[data-lit-interval]')).toHaveAttribute('data-lit-interval', '112 16')
+  await expect(page.locator('[data-lit-finger]')).toHaveAttribute('data-lit-finger', '80 112')
+})
+
+test('the full table of node 80 is two clicks from the home page, and a typed ring has its own tables', async ({
+  page,
+}) => {
+  const entries = page.locator('[data-finger-row] [data-field="node"] b')
+  await open(page, '')
+  await page.locator('a[href$="chord-fingers-80"]').click()
+  await chord.skipToFullTable(page).click()
+  await expect(entries).toHaveText(['96', '96', '96', '96', '96', '112', '20'])
+  await chord.nodeList(page).fill('8, 40, 200')
+  await page.keyboard.press('Enter')
+  await expect(chord.nodeList(page)).toHaveAccessibleDescription(/200/)
+  await expect(page.locator('svg [data-node]')).toHaveCount(6)
+  await chord.moreBits(page).click()
+  await dht.node(page, 40).click()
+  await expect(entries).toHaveText(Array(8).fill('200'))
 })
 
 test('successor lists, the menu of a node, the protocol settings and the finger layer', async ({ page }) => {
@@ -67,11 +89,14 @@ test('successor lists, the menu of a node, the protocol settings and the finger 
     await open(page, '#/chord/chord-lookup-54')
     await dht.node(page, 8).click()
     await expect(page.locator('[data-finger]')).toHaveCount(4)
-    await chord.fingerLayer(page).uncheck()
+    await setViewOption(page, chord.fingerLayer(page), false)
     await expect(page.locator('[data-finger]')).toHaveCount(0)
     await open(page, '#/chord/chord-lookup-37')
     await dht.node(page, 8).click()
+    await page.locator('[data-view-menu]:visible').click()
+    await expect(common.tableViewToggle(page)).toBeVisible()
     await expect(chord.fingerLayer(page)).toHaveCount(0)
+    await page.keyboard.press('Escape')
     await expect(page.locator('[data-fingers]')).toHaveCount(0)
   })
 
@@ -115,13 +140,11 @@ test('frames with fingers and with compared lookups are the same forward and bac
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
-  test('the settings hold the protocol, the state the finger table', async ({ page }) => {
+  test('the settings hold the protocol, and the finger table is below the ring', async ({ page }) => {
     await open(page, '#/chord/chord-lookup-54/2')
-    await common.stateTab(page).click()
-    await expect(chord.fingerRow(page, 0)).toHaveCount(1)
+    await expect(page.locator('[data-fingers]')).toBeInViewport({ ratio: 1 })
     await common.settings(page).click()
     await chord.routingField(page).selectOption({ value: 'successor' })
-    await common.stateTab(page).click()
     await expect(page.locator('[data-fingers]')).toHaveCount(0)
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)
     expect(overflow).toBe(false)

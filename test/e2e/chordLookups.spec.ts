@@ -11,13 +11,15 @@ import { expect, open, present, showInvariants, test } from './support/fixtures.
 import { expectNarration, modelOf } from './support/model.ts'
 import { expectStep } from './support/ring.ts'
 import { asTable } from './support/ringTable.ts'
+import { clickMoreAction } from './support/stageMenus.ts'
 
 // Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const lookup = (page: Page, routing: string) => page.locator(`[data-lookup="${routing}"]`)
 const paths = (page: Page, side: string) => page.locator(`[data-path][data-side="${side}"]`)
-const tried = (page: Page) => page.locator('[data-finger-row] [data-field="tried"]').filter({ visible: true })
+const tried = (page: Page) =>
+  page.locator('[data-finger-row] [data-field="result"]').filter({ visible: true })
 
 async function expectLookup(page: Page, routing: string, state: string, hops: number) {
   await expect(lookup(page, routing)).toHaveAttribute('data-state', state)
@@ -30,13 +32,14 @@ test('C4 (CS162 slide 29): a lookup by fingers beside one by successors, hop by 
   const { recording, scenario, lastStep } = await modelOf('chord-lookup-42')
   await open(page, '#/chord/chord-lookup-42')
   await page.keyboard.press('ArrowRight')
-  await expectLookup(page, 'finger', 'pending', 0)
   await expect(page.locator('[data-inspected="80"]')).toBeVisible()
   expect(await tried(page).allInnerTexts()).toEqual([
-    TRIED_TEXT.yes,
     ...Array.from({ length: 6 }, () => TRIED_TEXT.untried),
+    TRIED_TEXT.yes,
   ])
-  await expect(page.locator('[data-finger-start="16"]')).toContainText('80 + 26 = 16')
+  await expect(page.locator('[data-lit-interval="16 80"]')).toBeVisible()
+  await open(page, '#/chord/chord-lookup-42/4')
+  await expectLookup(page, 'finger', 'pending', 3)
   await page.keyboard.press('End')
   await expectLookup(page, 'finger', 'found', 3)
   await expect(lookup(page, 'finger').getByRole('list')).toHaveAccessibleName('80, 20, 32, 45')
@@ -65,9 +68,9 @@ test('a lookup is started from a menu, from a form, and in iterative mode', asyn
     await dht.node(page, 8).click({ button: 'right' })
     await chord.lookupBySuccessorsItem(page, 54).click()
     await expectStep(page, 6)
-    await expectLookup(page, 'finger', 'found', 3)
     await expect(page.locator('[data-line="lookup.successor"]')).toContainText('14')
     await page.keyboard.press('End')
+    await expectLookup(page, 'finger', 'found', 3)
     await expectLookup(page, 'successor', 'found', 8)
   })
 
@@ -120,7 +123,7 @@ test('C5 to C7 (CS162 slides 30 to 32): successor lists and copies, and what hal
 
   await test.step('half of a ring fails at once, as actions of the scenario, and the page says what lookups come to', async () => {
     await open(page, '#/chord/chord-lookup-54')
-    await dht.failHalf.opener(page).click()
+    await clickMoreAction(page, dht.failHalf.opener(page))
     await dht.failHalf.submit(page).click()
     await expectStep(page, 5)
     await expect(page.locator('[data-standing="down"]')).toHaveCount(5)
@@ -174,7 +177,7 @@ test('the code beside a finger table, machines of virtual nodes, the checks of a
   await test.step('the code keeps its lines beside a finger table', async () => {
     await open(page, '#/chord/chord-lookup-42/1')
     const box = await common.pseudocode(page).boundingBox()
-    expect(box?.height).toBeGreaterThanOrEqual(240)
+    expect(box?.height).toBeGreaterThanOrEqual(160)
     await expect(page.locator('[data-line="lookup.forward"]')).toBeInViewport()
     await expect(page.locator('[data-line="lookup.own"]')).toBeInViewport()
   })
@@ -207,9 +210,7 @@ test('the code beside a finger table, machines of virtual nodes, the checks of a
   })
 })
 
-test('parameters are behind Settings at 1024 px, and the bar does not overflow at 1200 px', async ({
-  page,
-}) => {
+test('parameters are in Settings, and the header does not overflow at 1200 px', async ({ page }) => {
   const chosen = { chord: 'chord-lookup-42', mesos: 'mesos-drf', quorum: 'quorum-overlap' }
   for (const run of labs.map(({ id, first }) => `${id}/${chosen[id] ?? first}`)) {
     await test.step(run, async () => {
@@ -220,7 +221,7 @@ test('parameters are behind Settings at 1024 px, and the bar does not overflow a
       expect(await fields.count()).toBeGreaterThan(1)
       await page.keyboard.press('Escape')
       await page.setViewportSize({ width: 1200, height: 800 })
-      await expect(common.settings(page)).toBeHidden()
+      await expect(common.settings(page)).toBeVisible()
       const picker = await dht.scenarioPicker(page).boundingBox()
       expect(picker?.width).toBeGreaterThan(120)
       expect(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)).toBe(false)

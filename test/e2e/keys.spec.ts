@@ -10,6 +10,7 @@ import { expect, open, present, showInvariants, test } from './support/fixtures.
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { questionBefore } from './support/questions.ts'
 import { expectStep, pressTo } from './support/ring.ts'
+import { clickMoreAction } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -57,7 +58,7 @@ test('keys play and ask, but not while the user types in a field', async ({ page
 
   await test.step('no key of the page fires while typing in a field', async () => {
     await open(page, '#/chord/chord-join-50/5')
-    await actions.put(page).click()
+    await clickMoreAction(page, actions.put(page))
     await forms.value(page).fill('')
     await forms.value(page).pressSequentially('p./[] f')
     await page.keyboard.press('ArrowLeft')

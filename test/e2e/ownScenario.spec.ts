@@ -5,6 +5,7 @@ import { actions, forms } from './locators/manualActions.ts'
 import { scenarios } from './locators/scenarios.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { expectStep, lastStep } from './support/ring.ts'
+import { clickMoreAction } from './support/stageMenus.ts'
 
 const NEW_TITLE = 'Two nodes'
 
@@ -32,7 +33,7 @@ test("a ring of one's own is made by the page alone: new, add, join, rename, rel
   const ideal = page.locator('[data-property="Ideal"]')
   await expect(ideal).toHaveAttribute('data-holds', 'false')
   for (let round = 0; round < 2; round++) {
-    await actions.maintain(page).click()
+    await clickMoreAction(page, actions.maintain(page))
     await page.keyboard.press('End')
   }
   await expect(ideal).toHaveAttribute('data-holds', 'true')
@@ -55,10 +56,10 @@ test('a form gives way to another one at the first press, and gives the focus ba
   await open(page, '#/chord/chord-join-50/8')
   await actions.lookUp(page).click()
   await expect(forms.lookUp(page)).toBeVisible()
-  await actions.get(page).click()
-  await expect(forms.get(page)).toBeVisible()
+  await actions.join(page).click()
+  await expect(forms.join(page)).toBeVisible()
   await expect(forms.lookUp(page)).toHaveCount(0)
   await page.keyboard.press('Escape')
   await expect(page.getByRole('form')).toHaveCount(0)
-  await expect(actions.get(page)).toBeFocused()
+  await expect(actions.join(page)).toBeFocused()
 })

@@ -1,89 +1,102 @@
-import { useMemo, useRef } from 'react'
+import { type CSSProperties, useMemo, useRef } from 'react'
 import type { World } from '../../engine/kernel/world.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { Id } from '../../protocols/dht/identifiers.ts'
 import { focusOf } from '../../scene/focus.ts'
 import { shownScenario } from '../../store/explore/bending.ts'
+import type { Opened } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { Figure } from '../../ui/Figure.tsx'
-import { useFigureZoom } from '../../ui/figureZoom.ts'
+import { isAtEndOfRun, SummarySlot } from '../../ui/SummarySlot.tsx'
 import { useLayers } from '../../ui/useLayers.ts'
 import { useSize } from '../../ui/useSize.ts'
 import { ZoomButtons } from '../../ui/ZoomButtons.tsx'
 import { ActionBar } from './ActionBar.tsx'
 import styles from './ChordStage.module.css'
-import { withRings } from './drawing/bestSuccessors.ts'
-import { nodeAt, ringMarks, withPaths } from './drawing/marks.ts'
-import { hasFullPanel, hasTwoColumns, MEDIUM, stageLayout, WIDE, withLetters } from './drawing/stageLayout.ts'
-import { withWrong } from './drawing/wrongPointers.ts'
+import { nodeAt } from './drawing/marks.ts'
+import { hasFullPanel, hasTwoColumns, MEDIUM, WIDE } from './drawing/stageLayout.ts'
+import { hasFreeOutside, stageMarks } from './drawing/stageMarks.ts'
+import { ChangedPointersNote } from './figure/ChangedPointersNote.tsx'
+import { FingerIntervals } from './figure/FingerIntervals.tsx'
+import { FingerTablePanel } from './figure/FingerTablePanel.tsx'
 import { LookupPanel } from './figure/LookupPanel.tsx'
 import { MachineArcs } from './figure/MachineArcs.tsx'
-import { NodeCards } from './figure/NodeCards.tsx'
 import { RingCanvas } from './figure/RingCanvas.tsx'
 import { RingFigure } from './figure/RingFigure.tsx'
 import { RingOverlay } from './figure/RingOverlay.tsx'
+import { StageCards } from './figure/StageCards.tsx'
 import { Survivors } from './figure/Survivors.tsx'
+import { useFingerTable } from './figure/useFingerTable.ts'
 import { useInSight, useRingScene } from './figure/useRingScene.ts'
 import { moveItems, nodeHold } from './hands/nodeHold.tsx'
 import { layersOf } from './layers.ts'
 import { nodeActions } from './nodeActions.ts'
 import { useShownPaths } from './pathLayers.ts'
-import { aroundRing, cardPlaces, IN_COLUMN } from './picture/cards.ts'
-import { standingsOf } from './picture/ground.ts'
 import { shownComparison, wrongAnswerAt } from './picture/lookups.ts'
 import { isBroken } from './picture/rings.ts'
+import { runChangesAt } from './picture/runChanges.ts'
 import { wrongText } from './picture/wrongAnswer.ts'
 import { RingTable } from './RingTable.tsx'
 import { useInspectedNode } from './useInspectedNode.ts'
+import { useStagePlan } from './useStagePlan.ts'
 
-/** Whether there is one ring is looked at after every step, as long as the nodes are so few. */
-const MOST_SURVEYED = 64
+/** A larger ring is not checked for splits after every step. */
+const MAX_SURVEYED = 64
+/** In pixels before zoom. */
+const PLOT_WIDTH = 246
 
-/** The ring with its cards, actions and layer switches. */
+/** The ring with its finger table or node cards, its actions and its View menu. */
 export function ChordStage() {
   const opened = useSession((session) => session.opened)
+  return opened === undefined ? null : <Stage opened={opened} />
+}
+
+function Stage({ opened }: { opened: Opened }) {
+  const { frame } = opened
+  const world = frame as World<ChordState>
+  const scenario = shownScenario(opened)
+  const config = opened.scenario.config as ChordConfig
+  const identifiers = 2 ** config.bits
   const presenting = useView((view) => view.presenting)
-  const select = useView((view) => view.select)
-  const chosen = useView((view) => view.selected) as Id | undefined
-  const selected = useInspectedNode()
+  const clicked = useView((view) => view.selected) as Id | undefined
+  const inspected = useInspectedNode()
   const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)
-  const frame = opened?.frame
-  const config = opened?.scenario.config as ChordConfig | undefined
-  const bits = config?.bits ?? 6
-  const lettered = (config?.virtualNodes ?? 1) > 1
-  const pageZoom = useFigureZoom()
-  // A phone's ring is drawn a little smaller.
-  const zoom = size !== undefined && size.width < MEDIUM ? Math.min(0.88, pageZoom) : pageZoom
-  const offered = layersOf(config?.routing)
+  const offered = layersOf(config.routing)
   const layers = useLayers(offered)
-  const layout = useMemo(() => {
-    const plain = size && stageLayout(size, 2 ** bits, zoom, presenting)
-    return plain && lettered ? withLetters(plain) : plain
-  }, [size, bits, zoom, presenting, lettered])
-  const focus = useMemo(() => frame && focusOf(frame), [frame])
-  const hasTwo = size !== undefined && hasTwoColumns(size, zoom, presenting)
-  const cards = useMemo(
-    () => (frame ? cardPlaces(frame, chosen, hasTwo ? aroundRing(2 ** bits) : IN_COLUMN) : []),
-    [frame, chosen, hasTwo, bits],
+  const [shownPaths] = useShownPaths()
+  const comparison = useMemo(() => shownComparison(frame, config), [frame, config])
+  const wrong = useMemo(() => wrongAnswerAt(frame), [frame])
+  const broken = useMemo(() => frame.addresses.length <= MAX_SURVEYED && isBroken(frame), [frame])
+
+  const candidate = useFingerTable(frame, clicked, config.bits)
+  const isSearching = candidate?.table.search !== undefined
+  const fingersMatter = config.routing === 'finger' ? layers.fingers : isSearching
+  // Compared lookups share the panel with the table, and give way when a node is clicked or searches its fingers.
+  const hasTable =
+    fingersMatter && !layers.table && (comparison === undefined || isSearching || clicked !== undefined)
+  const fingers = hasTable ? candidate : undefined
+  const hasSidePanel = fingers !== undefined || (comparison !== undefined && !layers.table)
+  const plan = useStagePlan(size, config, hasSidePanel)
+  const layout = plan?.ring
+  const side = plan?.side
+
+  const isAtEnd = isAtEndOfRun(opened)
+  const runChanges = useMemo(
+    () => (isAtEnd && !hasSidePanel ? runChangesAt(frame) : undefined),
+    [isAtEnd, hasSidePanel, frame],
   )
-  const comparison = useMemo(() => frame && config && shownComparison(frame, config), [frame, config])
-  const wrong = useMemo(() => frame && wrongAnswerAt(frame), [frame])
-  const broken = useMemo(
-    () => frame !== undefined && frame.addresses.length <= MOST_SURVEYED && isBroken(frame),
-    [frame],
-  )
-  const shown = useMemo(
-    // The ways of compared lookups are drawn with their numbers. Where there is not one ring, what there is shows.
-    () => ({
-      ...layers,
-      route: layers.route && comparison === undefined,
-      pointers: layers.pointers || broken,
-    }),
-    [comparison, layers, broken],
-  )
+  const showsWholeRun = runChanges !== undefined
+  const stepFocus = useMemo(() => focusOf(frame), [frame])
+  const focus = useMemo(() => {
+    if (runChanges === undefined) return stepFocus
+    const { changes } = runChanges
+    return { ...stepFocus, changes, nodes: [...new Set(changes.map(({ node }) => node))] }
+  }, [stepFocus, runChanges])
+
+  const selected = fingers?.table.owner ?? inspected
   const ring = useRingScene(box, {
     frame,
     focus,
@@ -93,68 +106,87 @@ export function ChordStage() {
     keys: layers.keys,
     table: layers.table,
   })
-  const scene = ring.scene
-  const scenario = opened && shownScenario(opened)
-  const isBent = scenario?.without !== undefined || scenario?.instead !== undefined
-  const mode = config?.mode
-  const [shownPaths] = useShownPaths()
-  const marks = useMemo(() => {
-    const found =
-      frame &&
-      focus &&
-      layout &&
+  const { scene, hovered } = ring
+  const hasFingerTable = fingers !== undefined
+  const marks = useMemo(
+    () =>
       scene &&
-      ringMarks(frame, focus, layout, selected, shown, scene, ring.hovered)
-    if (found && comparison && mode) return withPaths(found, comparison, mode, shownPaths)
-    const whole = found && frame && broken ? withRings(found, frame) : found
-    return whole && frame && isBent && frame.next === undefined ? withWrong(whole, frame) : whole
-  }, [
-    frame,
-    focus,
-    layout,
-    selected,
-    shown,
-    scene,
-    ring.hovered,
-    comparison,
-    mode,
-    shownPaths,
-    broken,
-    isBent,
-  ])
-  const world = frame as World<ChordState> | undefined
+      stageMarks(scene, {
+        frame,
+        scenario,
+        focus,
+        layers,
+        selected,
+        hovered,
+        comparison,
+        shownPaths,
+        broken,
+        showsWholeRun,
+        hasFingerTable,
+      }),
+    [
+      scene,
+      frame,
+      scenario,
+      focus,
+      layers,
+      selected,
+      hovered,
+      comparison,
+      shownPaths,
+      broken,
+      showsWholeRun,
+      hasFingerTable,
+    ],
+  )
   const actions = useMemo(
-    () => config && frame && <ActionBar config={config} frame={frame} selected={selected} />,
-    [config, frame, selected],
+    () => <ActionBar config={config} frame={frame} selected={inspected} />,
+    [config, frame, inspected],
   )
-  useInSight(focus?.nodes[0] as Id | undefined, layout)
-  if (
-    opened === undefined ||
-    frame === undefined ||
-    world === undefined ||
-    focus === undefined ||
-    config === undefined
-  )
-    return null
+  useInSight(stepFocus.nodes[0] as Id | undefined, layout)
 
   const ids = scene?.ground.ids ?? []
   const drawn = layers.table ? undefined : marks
   const newcomer = marks?.newcomer?.id
-  // A phone has the figures about the whole ring in its state pane.
-  const onPhone = size !== undefined && size.width < MEDIUM
-  const hasSurvivors = !layers.table && !onPhone && !(presenting && size && size.width < WIDE)
+  const zoom = layout?.zoom ?? 1
+  const width = size?.width ?? 0
+  const columns = size && !side && hasTwoColumns(size, zoom, presenting) ? 'two' : undefined
+  const hasOuterIntervals = hasFingerTable && marks !== undefined && hasFreeOutside(marks)
+  // A phone shows the statistics of the whole ring in its state pane.
+  const hasSurvivors =
+    !layers.table &&
+    width >= MEDIUM &&
+    (side !== undefined || !presenting || width >= WIDE) &&
+    frame.addresses.some((id) => frame.status(id) === 'crashed')
+  const notice = wrong ? (
+    <p className={styles.wrong} role="status" data-wrong-answer={wrong.key}>
+      {wrongText(wrong)}
+    </p>
+  ) : (
+    hasSurvivors && <Survivors frame={frame} scenario={opened.scenario} broken={broken} />
+  )
+  const panelNotice = side !== undefined && !side.panel.isBelowRing && notice
+  const lookups = comparison && (
+    <LookupPanel
+      comparison={comparison}
+      frame={frame}
+      scenario={opened.scenario}
+      plot={width < MEDIUM ? undefined : PLOT_WIDTH}
+    />
+  )
+  const rightOfRing = side ? width - side.bounds.right : (plan?.summary ?? 0)
   return (
     <Figure
       box={box}
       size={size}
-      figureClass={`${styles.figure} ${ring.movable ? styles.movable : ''} ${scene?.box ? styles.zoomed : ''}`}
+      figureClass={`${hasSidePanel ? '' : styles.figure} ${ring.movable ? styles.movable : ''} ${scene?.box ? styles.zoomed : ''}`}
       label={`Ring of ${ids.length.toLocaleString('en')} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
       ids={ids}
-      selected={selected}
+      selected={frame.status(selected as Id) === undefined ? undefined : selected}
       menuOf={(id) => [...nodeActions(id as Id, world, opened.scenario), ...moveItems(drawn, id as Id)]}
       holdOf={(thing) =>
-        // Where a drag moves the camera, only the chosen node goes with it instead.
-        drawn && 'node' in thing && (!ring.movable || thing.node === chosen)
+        // Where a drag moves the camera, only the clicked node can be dragged.
+        drawn && 'node' in thing && (!ring.movable || thing.node === clicked)
           ? nodeHold(drawn, thing.node as Id)
           : undefined
       }
@@ -163,82 +195,114 @@ export function ChordStage() {
       onHover={ring.hover}
       still={
         marks && (
-          <RingFigure
-            marks={marks}
-            chosen={chosen}
-            beneath={
-              // Above a canvas the machines of identifiers are too many to tell apart.
-              marks.scene.painted || (
-                <MachineArcs world={world} marks={marks} ids={ids} scenario={opened.scenario} />
-              )
-            }
-            above={
-              <RingOverlay frame={frame} focus={focus} marks={marks} config={config} keys={layers.keys} />
-            }
-          />
+          <g data-key-object={hasFingerTable ? undefined : true}>
+            <RingFigure
+              marks={marks}
+              chosen={fingers?.table.owner ?? clicked}
+              hasInnerDial={hasOuterIntervals}
+              beneath={
+                // A painted ring has too many machines to tell apart.
+                marks.scene.painted || (
+                  <MachineArcs world={world} marks={marks} ids={ids} scenario={opened.scenario} />
+                )
+              }
+              above={
+                <>
+                  {fingers && side && (
+                    <FingerIntervals
+                      view={fingers}
+                      marks={marks}
+                      bounds={side.bounds}
+                      isOutside={hasOuterIntervals}
+                    />
+                  )}
+                  <RingOverlay
+                    frame={frame}
+                    focus={stepFocus}
+                    marks={marks}
+                    config={config}
+                    keys={layers.keys}
+                    hasFingerStart={!hasOuterIntervals}
+                  />
+                  {runChanges && <ChangedPointersNote marks={marks} {...runChanges} />}
+                </>
+              }
+            />
+          </g>
         )
       }
       messages={marks?.messages ?? []}
       zoom={zoom}
-      twin={layers.table && <RingTable frame={frame} focus={focus} ids={ids} size={2 ** bits} />}
+      twin={layers.table && <RingTable frame={frame} focus={stepFocus} ids={ids} size={identifiers} />}
       layers={offered}
       actions={actions}
     >
-      {!presenting && (
-        <p className={styles.scale}>Identifiers 0 to {(2 ** bits - 1).toLocaleString('en')}, clockwise</p>
+      {!presenting && !side && !(isAtEnd && plan?.summary) && (
+        <p className={styles.scale}>Identifiers 0 to {(identifiers - 1).toLocaleString('en')}, clockwise</p>
       )}
       {layout && ids.length === 0 && (
         <p
           className={styles.empty}
           style={{ left: layout.centre.x, top: layout.centre.y, width: 1.5 * layout.radius }}
         >
-          The ring is empty. Add the first node to begin.
+          The ring is empty. Add a node, or type a list of nodes in the Nodes field.
         </p>
       )}
-      <div
-        className={`${styles.cards} ${scene?.box ? styles.onRing : ''}`}
-        data-columns={hasTwo ? 'two' : undefined}
-      >
-        {comparison ? (
-          <LookupPanel
-            comparison={comparison}
-            frame={frame}
-            scenario={opened.scenario}
-            plot={onPhone ? undefined : hasTwo ? 224 : 246}
-          />
-        ) : (
-          <NodeCards
-            places={cards}
-            world={world}
-            focus={focus}
-            standings={standingsOf(
-              frame,
-              cards.filter((id) => id !== undefined),
-            )}
-            selected={chosen}
-            size={2 ** bits}
-            full={size !== undefined && hasFullPanel(size.width, presenting)}
-            onSelect={select}
-          />
-        )}
-      </div>
-      {wrong ? (
-        <p
-          className={styles.wrong}
-          role="status"
-          data-wrong-answer={wrong.key}
-          data-columns={hasTwo ? 'two' : undefined}
+      {side ? (
+        <div
+          className={`${styles.side} ${scene?.box ? styles.onRing : ''}`}
+          style={
+            {
+              width: side.panel.width,
+              height: side.panel.height,
+              right: side.panel.right,
+              '--scale': side.panel.scale,
+            } as CSSProperties
+          }
+          data-below-ring={side.panel.isBelowRing || undefined}
         >
-          {wrongText(wrong)}
-        </p>
+          {fingers ? (
+            <FingerTablePanel view={fingers} frame={frame} panel={side.panel} notice={panelNotice} />
+          ) : (
+            <div>
+              {lookups}
+              {panelNotice}
+            </div>
+          )}
+        </div>
       ) : (
-        hasSurvivors && (
-          <div className={styles.note} data-columns={hasTwo ? 'two' : undefined}>
-            <Survivors frame={frame} scenario={opened.scenario} broken={broken} />
-          </div>
-        )
+        <div
+          className={`${styles.cards} ${scene?.box ? styles.onRing : ''}`}
+          data-columns={columns}
+          data-cards
+        >
+          {lookups ?? (
+            <StageCards
+              frame={frame}
+              focus={focus}
+              size={identifiers}
+              hasTwoColumns={columns !== undefined}
+              isFull={hasFullPanel(width, presenting)}
+              showsKeys={showsWholeRun}
+            />
+          )}
+        </div>
       )}
-      {!presenting && <ZoomButtons />}
+      {notice && !panelNotice && (
+        <div className={`${styles.notice} ${presenting ? '' : styles.besideActions}`} data-columns={columns}>
+          {notice}
+        </div>
+      )}
+      {plan?.summary !== undefined && !layers.table && (
+        <div className={styles.summary} style={{ width: plan.summary }}>
+          <SummarySlot className={styles.slot} />
+        </div>
+      )}
+      {!presenting && (
+        <div className={styles.zoomArea} style={{ right: rightOfRing }}>
+          <ZoomButtons />
+        </div>
+      )}
     </Figure>
   )
 }

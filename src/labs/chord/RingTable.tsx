@@ -96,7 +96,7 @@ function Fingers({
         <tr key={row.i} data-twin-finger={row.i}>
           <th scope="row">{row.i}</th>
           <td>
-            {startText(id, row, bits)} = {row.start}
+            {startText(id, row.i, bits)} = {row.start}
           </td>
           <td>
             [{row.start}, {row.end})

@@ -28,7 +28,13 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'A lost notify only delays the join',
       keywords: 'drop message stabilize',
     },
-    { name: 'chord-fingers-80', title: 'The finger table of node 80', group: FINGERS, keywords: 'fingers' },
+    {
+      name: 'chord-fingers-80',
+      title: 'The finger table of node 80',
+      group: FINGERS,
+      keywords: 'fingers',
+      opensInKeySteps: true,
+    },
     {
       name: 'chord-lookup-42',
       title: 'Fingers vs. successors',

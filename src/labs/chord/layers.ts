@@ -21,7 +21,7 @@ const REST = [
 ] as const
 
 const BY_SUCCESSORS = [KEYS, ...REST] as const
-const BY_FINGERS = [KEYS, { name: 'fingers', label: 'Fingers', on: true }, ...REST] as const
+const BY_FINGERS = [KEYS, { name: 'fingers', label: 'Finger table', on: true }, ...REST] as const
 
 /** What the ring can show, in the order of the switches. There are fingers where lookups travel by them. */
 export function layersOf(routing: ChordConfig['routing'] | undefined) {

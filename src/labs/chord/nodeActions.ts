@@ -4,6 +4,7 @@ import type { Asked, ChordState, Maintenance, Routing } from '../../protocols/ch
 import { roundOf, settingsOf } from '../../protocols/chord/settings.ts'
 import type { Id } from '../../protocols/dht/identifiers.ts'
 import { perform } from '../../store/perform.ts'
+import { useView } from '../../store/view.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 
 /** What else a node does of its maintenance, where its variant does it. */
@@ -45,7 +46,11 @@ function otherWays(node: Id, world: World<ChordState>, scenario: Scenario): Menu
     {
       label: `Look up key ${key} with ${other}s`,
       hint: 'Compare how many hops the lookup takes with finger tables and with successors only',
-      run: () => perform({ do: 'lookup', key, from: node, routing: other }),
+      run() {
+        // The finger table of a selected node would hide the comparison.
+        useView.getState().select(undefined)
+        perform({ do: 'lookup', key, from: node, routing: other })
+      },
     },
   ]
 }

@@ -34,7 +34,8 @@ export const chordSigns: readonly Sign[] = [
       </>
     ),
     name: 'Lines across the ring',
-    means: 'The fingers of the selected node, labeled with their index i.',
+    means:
+      'The fingers of the node whose finger table is shown, labeled with their index i. The arcs around the ring are their intervals.',
   },
   {
     drawing: (

@@ -1,27 +1,32 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Id } from '../../protocols/dht/identifiers.ts'
+import { CodePane } from '../../ui/CodePane.tsx'
 import { dhtCommands } from '../dht/commands.ts'
 import { lanes } from '../dht/lanes.ts'
 import type { LabViews } from '../lab.ts'
 import { ChordParameters } from './ChordParameters.tsx'
 import { ChordStage } from './ChordStage.tsx'
 import { glossary } from './glossary.ts'
-
 import { hiddenProperties } from './hiddenProperties.ts'
+import { chordLessons } from './lessons.ts'
 import { ChordChecks } from './panes/ChordChecks.tsx'
-import { ChordCode } from './panes/ChordCode.tsx'
 import { ChordInspector } from './panes/ChordInspector.tsx'
 import { standingsOf } from './picture/ground.ts'
+import { RingSettings } from './RingSettings.tsx'
 import { chordSigns } from './signs.tsx'
+import { successorListRemedy } from './successorListRemedy.ts'
 
 /** The page of the Chord lab. */
 export const chordViews: LabViews = {
   Stage: ChordStage,
   Parameters: ChordParameters,
+  QuickSettings: RingSettings,
+  lessons: chordLessons,
+  remedy: successorListRemedy,
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    { id: 'Code', label: 'Code', Content: ChordCode, kind: 'code' },
+    { id: 'Code', label: 'Code', Content: CodePane, kind: 'code' },
     { id: 'State', label: 'State', Content: ChordInspector, kind: 'state' },
     { id: 'Checks', label: 'Invariants', Content: ChordChecks, kind: 'state', projected: true },
   ],

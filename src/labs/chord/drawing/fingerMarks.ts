@@ -3,7 +3,7 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import type { Curve, Point } from '../../../scene/geometry.ts'
-import type { RingLayout } from '../../../scene/ring.ts'
+import { BAND, type RingLayout } from '../../../scene/ring.ts'
 import { fingerCurve } from '../../../scene/ringPointers.ts'
 import { fingerGroups, fingerRows, groupText, replacedFingers } from '../picture/fingers.ts'
 import { fingerLabelPlaces } from './fingerLabelPlaces.ts'
@@ -56,7 +56,7 @@ export function fingerMarks(
       // Between letters and identifiers they would be too much to read; the inspector has them.
       const label = layout.lettered ? '' : groupText(group)
       const width = labelWidth(label, layout.zoom)
-      const labelAt = placeLabel(curve, width, FINGER_LABEL.height * layout.zoom, nodes, labels)
+      const labelAt = placeLabel(curve, width, layout, nodes, labels)
       if (labelAt === undefined) return { ...mark, label: '', labelAt: curve.from }
       labels.push({ at: labelAt, width })
       return { ...mark, label, labelAt }
@@ -68,10 +68,11 @@ export function fingerMarks(
 function placeLabel(
   curve: Curve,
   width: number,
-  height: number,
+  { centre, radius, zoom }: RingLayout,
   nodes: readonly { readonly at: Point; readonly radius: number }[],
   labels: readonly { readonly at: Point; readonly width: number }[],
 ): Point | undefined {
+  const height = FINGER_LABEL.height * zoom
   const isFree = (at: Point) =>
     labels.every(
       (o) => Math.abs(o.at.x - at.x) > (o.width + width) / 2 || Math.abs(o.at.y - at.y) > height,
@@ -80,5 +81,9 @@ function placeLabel(
       (o) =>
         Math.abs(o.at.x - at.x) > o.radius + width / 2 || Math.abs(o.at.y - at.y) > o.radius + height / 2,
     )
-  return fingerLabelPlaces(curve, width, height).find(isFree)
+  const isClearOfBand = ({ x, y }: Point) =>
+    Math.hypot(Math.abs(x - centre.x) + width / 2, Math.abs(y - centre.y) + height / 2) <
+    radius - (BAND / 2) * zoom
+  const free = fingerLabelPlaces(curve, width, height).filter(isFree)
+  return free.find(isClearOfBand) ?? free[0]
 }

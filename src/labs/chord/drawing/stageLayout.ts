@@ -6,7 +6,7 @@ import type { Size } from '../../../ui/useSize.ts'
 export const WIDE = 860
 export const MEDIUM = 560
 const FULL_PANEL = 780
-/** Whether cards, the ways of lookups and their plot have their full width beside the ring: a projection has no actions there. */
+/** Whether cards have their full width beside the ring: a projection has no actions there. */
 export const hasFullPanel = (width: number, presenting: boolean) => width >= (presenting ? FULL_PANEL : WIDE)
 /** A column of cards and its distance from the ring, in pixels before zoom, and the margins that the page gives a wide stage. */
 const COLUMN = 212
@@ -20,36 +20,66 @@ export function hasTwoColumns({ width, height }: Size, zoom: number, presenting:
   const between = width - MARGIN.left - MARGIN.right - 2 * COLUMN * zoom
   return presenting && between >= height && height >= TWO_CARDS * zoom
 }
-/** What the actions under a medium ring take, in pixels. */
-const ACTIONS = 60
-/** Below this height the actions of a wide stage stand in a row that reaches beyond the cards. */
-const LOW = 450
-/** The ring as large as it fits: between the cards, beside them, or over the whole width of a narrow stage. */
-export function stageLayout(stage: Size, size: number, zoom: number, presenting: boolean): RingLayout {
+/** The height of the action bar with its margins, in pixels. */
+export const ACTIONS_HEIGHT = 62
+/** Where the cards end, and the space for pointers on either side of the ring, in pixels before zoom. */
+const CARDS_RIGHT = { full: 236, long: 256, small: 180 } as const
+const BESIDE_RING = { left: 72, right: 54 } as const
+/** Identifiers of a larger ring need wider cards. */
+export const MAX_SIZE_OF_PLAIN_CARDS = 10_000
+const SUMMARY = {
+  minWidth: 264,
+  maxWidth: 340,
+  share: 0.3,
+  margin: 24,
+  minHeight: 410,
+  minRadius: 130,
+} as const
+
+const cardsRight = (size: number) => (size > MAX_SIZE_OF_PLAIN_CARDS ? CARDS_RIGHT.long : CARDS_RIGHT.full)
+
+/** The width of the summary card on the right of the ring, or undefined if the ring would become too small. */
+export function summaryWidth(stage: Size, size: number): number | undefined {
+  if (stage.width < WIDE || stage.height < SUMMARY.minHeight) return undefined
+  const width = Math.min(
+    SUMMARY.maxWidth,
+    Math.max(SUMMARY.minWidth, Math.round(SUMMARY.share * stage.width)),
+  )
+  return stageLayout(stage, size, 1, false, width).radius >= SUMMARY.minRadius ? width : undefined
+}
+
+/**
+ * The largest ring that fits between the cards, beside them, or across a narrow stage.
+ *
+ * @param summary the width to keep free during the whole run, so that the ring does not move when the summary appears.
+ */
+export function stageLayout(
+  stage: Size,
+  size: number,
+  zoom: number,
+  presenting: boolean,
+  summary?: number,
+): RingLayout {
   const { width, height } = stage
   if (hasTwoColumns(stage, zoom, presenting)) {
     const x = (MARGIN.left + width - MARGIN.right) / 2
     return { centre: { x, y: height / 2 }, radius: height / 2 - AROUND * zoom, size, zoom, height }
   }
   const narrow = width < MEDIUM
-  const wide = width >= WIDE
-  const left = narrow
-    ? 0
-    : (hasFullPanel(width, presenting) ? 250 : 180) * zoom + (wide && !presenting && height < LOW ? 100 : 0)
-  // On the right of a wide stage are the layer switches, but not on a projection.
-  const right = wide && !presenting ? 74 : narrow ? 0 : 16
-  // Room for the pointers outside the ring and the labels under it; under a medium ring are the actions.
-  const above = narrow ? 44 : 58 * zoom
-  const actions = wide || narrow || presenting ? 0 : ACTIONS
-  // The names of nodes on a large ring stand outside it.
+  const ticks = tickReach(size) * zoom
+  const cards = narrow ? 0 : (hasFullPanel(width, presenting) ? cardsRight(size) : CARDS_RIGHT.small) * zoom
+  const margin = narrow ? 0 : summary === undefined ? 24 : summary + SUMMARY.margin
+  const left = cards + Math.max(ticks, narrow ? 56 : (width >= WIDE ? BESIDE_RING.left : 60) * zoom)
+  const right = width - margin - Math.max(ticks, narrow ? 56 : BESIDE_RING.right * zoom)
+  // Space for the pointers outside the ring, and for the labels of a large ring's nodes.
+  const above = narrow ? 44 : (presenting ? 58 : 48) * zoom
+  const actions = narrow || presenting ? 0 : ACTIONS_HEIGHT
   const named = size > 4096 ? 14 : 0
-  const below = actions + (narrow ? 38 + named : presenting ? 52 * zoom : 44)
-  const plain = narrow ? 56 : (wide && !presenting ? 88 : 60) * zoom
-  const beside = Math.max(plain, tickReach(size) * zoom)
-  const radius = Math.max(44, Math.min((height - above - below) / 2, (width - left - right) / 2 - beside))
-  const slack = wide || narrow || presenting ? Math.max(0, height - above - below - 2 * radius) : 0
+  const below = actions + (narrow ? 38 + named : presenting ? 52 * zoom : 40)
+  const radius = Math.max(44, Math.min(height - above - below, right - left) / 2)
+  const slack = Math.max(0, height - above - below - 2 * radius)
   return {
-    centre: { x: left + (width - left - right) / 2, y: above + radius + slack / 2 },
+    centre: { x: (left + right) / 2, y: above + radius + slack / 2 },
     radius,
     size,
     zoom,

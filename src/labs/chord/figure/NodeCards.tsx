@@ -1,9 +1,11 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import type { ChordState } from '../../../protocols/chord/messages.ts'
+import { type ChordState, listOfKeys } from '../../../protocols/chord/messages.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import { changeOf, type Focus } from '../../../scene/focus.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import { NodeId } from '../../../ui/NodeId.tsx'
+import { StoredKeys } from '../../dht/StoredKeys.tsx'
+import { MAX_SIZE_OF_PLAIN_CARDS } from '../drawing/stageLayout.ts'
 import { listText } from '../listText.ts'
 import type { CardPlaces } from '../picture/cards.ts'
 import type { Standing } from '../picture/ground.ts'
@@ -11,8 +13,8 @@ import { successorLists } from '../picture/successorLists.ts'
 import { ownedWords, pointerText, toneOfStanding } from '../words.ts'
 import styles from './NodeCards.module.css'
 
-/** Identifiers of a larger ring have more digits than the cards are made for. */
-const LARGEST_PLAIN = 10_000
+/** A card lists at most this many keys. With more, it shows the node's key range. */
+const MAX_LISTED_KEYS = 2
 
 /** What a card holds of a successor list, its head included, in characters. */
 const ROOM = 10
@@ -26,6 +28,7 @@ export function NodeCards({
   selected,
   size,
   full,
+  showsKeys,
   onSelect,
 }: {
   places: CardPlaces
@@ -36,15 +39,20 @@ export function NodeCards({
   size: number
   /** Whether a wide stage's cards have room, with arrows and what a node owns. */
   full: boolean
+  /** Whether cards list their node's keys instead of its key range. */
+  showsKeys: boolean
   onSelect(id: Id): void
 }) {
   return (
-    <div className={`${styles.cards} ${full ? styles.full : ''} ${size > LARGEST_PLAIN ? styles.long : ''}`}>
+    <div
+      className={`${styles.cards} ${full ? styles.full : ''} ${size > MAX_SIZE_OF_PLAIN_CARDS ? styles.long : ''}`}
+    >
       {places.map((id, place) => {
         const state = id === undefined ? undefined : world.state(id)
         if (id === undefined || state === undefined) return <Free key={`place ${place}`} />
         const standing = standings.get(id) ?? 'down'
         const chosen = id === selected
+        const keyCount = showsKeys && full && standing === 'member' ? Object.keys(state.keys).length : 0
         return (
           <button
             type="button"
@@ -57,12 +65,19 @@ export function NodeCards({
           >
             <span className={styles.head}>
               <NodeId address={id} tone={toneOfStanding(standing)} selected={chosen} />
-              <small className={standing === 'member' ? styles.owned : undefined}>
-                {standing === 'member' && (
-                  <span className={styles.owns}>{state.predecessor === null ? 'key range ' : 'owns '}</span>
-                )}
-                {standing === 'member' ? ownedWords(id, state, size) : standing}
-              </small>
+              {keyCount > 0 && keyCount <= MAX_LISTED_KEYS ? (
+                <small className={styles.keys}>
+                  {keyCount === 1 ? 'key' : 'keys'}
+                  <StoredKeys id={id} keys={state.keys} inWords={listOfKeys} focus={focus} />
+                </small>
+              ) : (
+                <small className={standing === 'member' ? styles.owned : undefined}>
+                  {standing === 'member' && (
+                    <span className={styles.owns}>{state.predecessor === null ? 'key range ' : 'owns '}</span>
+                  )}
+                  {standing === 'member' ? ownedWords(id, state, size) : standing}
+                </small>
+              )}
             </span>
             <Pointer kind="successor" name="succ" id={id} state={state} focus={focus} />
             <Pointer kind="predecessor" name="pred" id={id} state={state} focus={focus} />

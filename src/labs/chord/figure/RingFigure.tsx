@@ -1,7 +1,7 @@
 import { memo, type ReactNode } from 'react'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import { curvePath, type Point } from '../../../scene/geometry.ts'
-import { BAND, idAt, type RingLayout } from '../../../scene/ring.ts'
+import { BAND, idAt, pointOf, type RingLayout } from '../../../scene/ring.ts'
 import { dial } from '../../../scene/ringDial.ts'
 import { FINGER_LABEL, type FingerMark, labelWidth } from '../drawing/fingerMarks.ts'
 import type { ArcMark, KeyMark } from '../drawing/groundMarks.ts'
@@ -17,12 +17,15 @@ import styles from './RingFigure.module.css'
 export const RingFigure = memo(function RingFigure({
   marks,
   chosen,
+  hasInnerDial = false,
   beneath,
   above,
 }: {
   marks: RingMarks
   /** The node that the user has selected: it alone has a double ring. */
   chosen?: Id | undefined
+  /** Moves the dial's labels inside the ring, to leave the outside to finger intervals. */
+  hasInnerDial?: boolean
   /** What lies on the band and beneath keys, pointers and nodes. */
   beneath?: ReactNode
   /** What crosses pointers and lies beneath nodes. */
@@ -33,6 +36,7 @@ export const RingFigure = memo(function RingFigure({
     <>
       <Dial
         scene={marks.scene}
+        isInner={hasInnerDial}
         named={[
           ...[...marks.nodes.filter(layout.lettered ? isAny : isNamed), ...marks.names].map(({ id }) => id),
           ...(marks.newcomer ? [marks.newcomer.id] : []),
@@ -70,10 +74,12 @@ const spanText = ({ from, to }: PointerMark) => `${from}-${to}`
  */
 const Dial = memo(function Dial({
   scene: { layout, pieces, painted },
+  isInner,
   named,
   pointers,
 }: {
   scene: RingScene
+  isInner: boolean
   named: string
   pointers: string
 }) {
@@ -84,13 +90,16 @@ const Dial = memo(function Dial({
     .map((span) => span.split('-').map(Number) as [number, number])
   const { path, labels } = dial(layout, taken, crossed, pieces)
   const { centre, radius, zoom } = layout
+  const shown = isInner
+    ? labels.filter(({ id }) => id === 0).map(({ id }) => ({ id, at: pointOf(layout, id, -22 * zoom) }))
+    : labels
   return (
     <g>
       {!painted && (
         <circle className={styles.track} cx={centre.x} cy={centre.y} r={radius} strokeWidth={BAND * zoom} />
       )}
       <path className={styles.ticks} d={path} />
-      {labels.map(({ id, at }) => (
+      {shown.map(({ id, at }) => (
         <text key={id} className={styles.tickLabel} x={at.x} y={at.y}>
           {id}
         </text>
@@ -185,7 +194,7 @@ const Pointers = memo(function Pointers({
 })
 
 function headOf({ kind, tone }: PointerMark): string {
-  if (tone === 'new') return 'head-new'
+  if (tone === 'new') return kind === 'successor' ? 'head-changed' : 'head-new'
   if (tone === 'background') return 'head-pale'
   if (tone === 'old') return 'head-old'
   if (tone === 'wrong') return 'head-wrong'
@@ -193,7 +202,7 @@ function headOf({ kind, tone }: PointerMark): string {
 }
 
 const FINGER_TONE = { plain: '', new: styles.pointerNew, old: styles.pointerOld } as const
-const FINGER_HEAD = { plain: 'head-finger', new: 'head-new', old: 'head-old' } as const
+const FINGER_HEAD = { plain: 'head-finger', new: 'head-changed', old: 'head-old' } as const
 
 const Fingers = memo(function Fingers({ fingers, zoom }: { fingers: readonly FingerMark[]; zoom: number }) {
   return (

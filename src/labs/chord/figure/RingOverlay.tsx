@@ -17,6 +17,7 @@ export function RingOverlay({
   marks,
   config,
   keys,
+  hasFingerStart,
 }: {
   frame: Frame<unknown>
   focus: Focus
@@ -24,6 +25,8 @@ export function RingOverlay({
   config: ChordConfig
   /** Whether keys are shown. */
   keys: boolean
+  /** Whether to mark the start of the finger in use. The finger intervals show it otherwise. */
+  hasFingerStart: boolean
 }) {
   const world = frame as World<ChordState>
   const { nodes, paths = [], scene } = marks
@@ -34,7 +37,7 @@ export function RingOverlay({
   return (
     <g pointerEvents="none">
       <Paths paths={paths} zoom={layout.zoom} />
-      <FingerStart frame={frame} layout={layout} marks={marks} />
+      {hasFingerStart && <FingerStart frame={frame} layout={layout} marks={marks} />}
       <Copies copies={copies} zoom={layout.zoom} />
     </g>
   )

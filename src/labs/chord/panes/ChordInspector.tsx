@@ -14,12 +14,10 @@ import { ActionBar } from '../ActionBar.tsx'
 import { HopsPlot } from '../figure/HopsPlot.tsx'
 import { Survivors } from '../figure/Survivors.tsx'
 import { nodeButtons } from '../nodeActions.ts'
-import { decisionAt } from '../picture/decision.ts'
 import { standingsOf } from '../picture/ground.ts'
 import { shownComparison } from '../picture/lookups.ts'
 import { useInspectedNode } from '../useInspectedNode.ts'
-import { toneOfStanding } from '../words.ts'
-import { FingerTable } from './FingerTable.tsx'
+import { ownedWords, toneOfStanding } from '../words.ts'
 import { MachineBars } from './MachineBars.tsx'
 import { SuccessorList } from './SuccessorList.tsx'
 
@@ -46,12 +44,19 @@ function NodePane() {
   const config = opened.scenario.config as ChordConfig
   const world = opened.frame as World<ChordState>
   const state = id === undefined ? undefined : world.state(id)
+  // The node cards show the key range, but the finger table takes their place. A successor list needs the row.
+  const hasKeyRange = config.routing === 'finger' && config.successors === 1
   if (id === undefined || state === undefined) {
-    return <EmptyInspector hint="Click a node to see its state." fields={config.successors > 1 ? 6 : 4} />
+    return (
+      <EmptyInspector
+        hint="Click a node to see its state."
+        narrow={<ActionBar config={config} frame={opened.frame} selected={undefined} />}
+        fields={(config.successors > 1 ? 6 : 4) + Number(hasKeyRange)}
+      />
+    )
   }
   const focus = focusOf(opened.frame)
   const standing = standingsOf(opened.frame, [id]).get(id) ?? 'down'
-  const decision = decisionAt(opened.frame, id)
   return (
     <Inspector
       address={id}
@@ -60,25 +65,25 @@ function NodePane() {
       actions={nodeButtons(id, world)}
       narrow={<ActionBar config={config} frame={opened.frame} selected={id} />}
       below={
-        <>
-          {onPhone && (
-            <>
-              <Survivors frame={opened.frame} scenario={opened.scenario} />
-              {shownComparison(opened.frame, config) && (
-                <HopsPlot frame={opened.frame} scenario={opened.scenario} />
-              )}
-            </>
-          )}
-          {(config.routing === 'finger' || decision !== undefined) && (
-            <FingerTable id={id} state={state} focus={focus} bits={config.bits} decision={decision} />
-          )}
-        </>
+        onPhone && (
+          <>
+            <Survivors frame={opened.frame} scenario={opened.scenario} />
+            {shownComparison(opened.frame, config) && (
+              <HopsPlot frame={opened.frame} scenario={opened.scenario} />
+            )}
+          </>
+        )
       }
     >
       <NameList />
       <Pointer name="predecessor" id={id} state={state} focus={focus} />
       <Pointer name="successor" id={id} state={state} focus={focus} />
       {config.successors > 1 && <SuccessorList id={id} state={state} focus={focus} />}
+      {hasKeyRange && (
+        <Field title="Key range" name="owns">
+          {ownedWords(id, state, 2 ** config.bits)}
+        </Field>
+      )}
       <Field title="Stored keys" name="keys">
         <StoredKeys id={id} keys={state.keys} inWords={listOfKeys} focus={focus} />
       </Field>

@@ -1,7 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
-import { focusOf } from '../../../scene/focus.ts'
+import { type Focus, focusOf } from '../../../scene/focus.ts'
 
 /** So many nodes have cards. */
 const MOST = 3
@@ -40,6 +40,7 @@ export function cardPlaces(
   frame: Frame<unknown>,
   chosen: Id | undefined,
   placesFor: PlacesFor = IN_COLUMN,
+  focus: Focus = focusOf(frame),
 ): CardPlaces {
   const recording = frame.recording as Recording<unknown>
   const number = Math.floor(recording.placeOf(frame.cursor))
@@ -49,12 +50,12 @@ export function cardPlaces(
     const earlier = recording.frame(recording.stopAt(stop), frame.foretells)
     owners = placed(owners, nodesOf(earlier, chosen), placesFor)
   }
-  const ids = nodesOf(frame, chosen)
+  const ids = nodesOf(frame, chosen, focus)
   return placed(owners, ids, placesFor).map((id) => (id !== undefined && ids.includes(id) ? id : undefined))
 }
 
-function nodesOf(frame: Frame<unknown>, chosen: Id | undefined): Id[] {
-  const inEvent = focusOf(frame).nodes as readonly Id[]
+function nodesOf(frame: Frame<unknown>, chosen: Id | undefined, focus = focusOf(frame)): Id[] {
+  const inEvent = focus.nodes as readonly Id[]
   const hasChosen = chosen !== undefined && frame.status(chosen) !== undefined
   return [...new Set(hasChosen ? [chosen, ...inEvent] : inEvent)].slice(0, MOST)
 }

@@ -1,4 +1,3 @@
-import type { Frame } from '../../../engine/record/frame.ts'
 import { fingerStart } from '../../../protocols/chord/fingers.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
@@ -17,7 +16,12 @@ export interface FingerRow {
 }
 
 /** The finger table of a node at a frame, finger 0 first (slide 29; Stoica et al. 2003, table I). */
-export function fingerRows(id: Id, state: ChordState, focus: Focus, bits: number): FingerRow[] {
+export function fingerRows(
+  id: Id,
+  state: Pick<ChordState, 'fingers'>,
+  focus: Focus,
+  bits: number,
+): FingerRow[] {
   const change = changeOf(focus, id, 'fingers')
   const before = (change === undefined ? state.fingers : (change.before ?? [])) as readonly Id[]
   const after = (change === undefined ? state.fingers : (change.after ?? [])) as readonly Id[]
@@ -53,18 +57,6 @@ export function fingerGroups(rows: readonly FingerRow[]): FingerGroup[] {
   return groups
 }
 
-/** At most `most` rows of a table, with the first one in the event among them, and how many are left out on either side. */
-export function rowsAround(
-  rows: readonly FingerRow[],
-  inEvent: (row: FingerRow) => boolean,
-  most: number,
-): { readonly shown: readonly FingerRow[]; readonly above: number; readonly below: number } {
-  const place = Math.max(0, rows.findIndex(inEvent))
-  const above = Math.max(0, Math.min(place - Math.floor(most / 2), rows.length - most))
-  const shown = rows.slice(above, above + most)
-  return { shown, above, below: rows.length - above - shown.length }
-}
-
 /** The nodes that entries pointed to until the event, each once. */
 export function replacedFingers(rows: readonly FingerRow[]): Id[] {
   const still = new Set(rows.map(({ after }) => after))
@@ -77,15 +69,10 @@ export function groupText({ first, last }: FingerGroup): string {
   return first === last ? `i = ${first}` : `i = ${first} to ${last}`
 }
 
-/** How n + 2^i comes about: "80 + 16", and beyond the end of the circle "80 + 64 − 128". */
-export function startText(id: Id, { i, start }: FingerRow, bits: number): string {
-  const sum = `${id} + ${2 ** i}`
-  return id + 2 ** i === start ? sum : `${sum} − ${2 ** bits}`
+/** The calculation of a finger's start: "80 + 16", or "144 mod 128" if the sum wraps around. */
+export function startText(id: Id, i: number, bits: number): string {
+  const sum = id + 2 ** i
+  return sum < 2 ** bits ? `${id} + ${2 ** i}` : `${sum} mod ${2 ** bits}`
 }
 
-/** The node whose finger table the event is about: the one that has just searched it or set an entry, or will. */
-export function tableInEvent({ last }: Frame<unknown>, { changes }: Focus): Id | undefined {
-  const used = last?.notes.some(({ line }) => line !== undefined && /^(closest|fix)\./.test(line))
-  if (used && last?.node != null) return last.node as Id
-  return changes.find(({ field }) => field === 'fingers')?.node as Id | undefined
-}
+export const isChanged = ({ before, after }: Pick<FingerRow, 'before' | 'after'>): boolean => before !== after

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { ringMarks } from '../../../../src/labs/chord/drawing/marks.ts'
-import { hasTwoColumns, stageLayout } from '../../../../src/labs/chord/drawing/stageLayout.ts'
+import { hasTwoColumns, stageLayout, summaryWidth } from '../../../../src/labs/chord/drawing/stageLayout.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import { label, shortLabel } from '../../../../src/protocols/chord/messages.ts'
 import { CAPSULE } from '../../../../src/scene/capsules.ts'
@@ -9,11 +9,11 @@ import { distance, pointAt } from '../../../../src/scene/geometry.ts'
 import { BAND, type RingLayout } from '../../../../src/scene/ring.ts'
 import { publicNames, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
-/** The stages of pages of 1440 by 900 and of 1280 by 720. */
-const STAGE = { width: 1008, height: 557 }
-const SMALL_STAGE = { width: 848, height: 408 }
-/** Where the cards and the buttons under them end. */
-const COLUMN = 32 + 250
+/** The stages of pages of 1366 by 768 and of 1280 by 720. */
+const STAGE = { width: 966, height: 456 }
+const SMALL_STAGE = { width: 880, height: 408 }
+/** Where the cards end. */
+const COLUMN = 32 + 204
 /** The stages of projections of 1920 by 1080 and of 1280 by 720 on which the figure stands alone, and their margins. */
 const PROJECTED = [
   { width: 1871, height: 781, zoom: 2.078 },
@@ -29,8 +29,8 @@ const names = publicNames.filter((name) => /^chord-(?!4096|half|64)/.test(name))
 describe.each(names)('%s', (name) => {
   const scenario = publicScenario(name)
   const recording = recordedChord(scenario)
-  const layoutOf = (stage: typeof STAGE) =>
-    stageLayout(stage, 2 ** (scenario.config as ChordConfig).bits, 1, false)
+  const size = 2 ** (scenario.config as ChordConfig).bits
+  const layoutOf = (stage: typeof STAGE) => stageLayout(stage, size, 1, false, summaryWidth(stage, size))
 
   test.each([STAGE, SMALL_STAGE])(
     'no capsule covers a node, another capsule or the ring, on $width px',
@@ -80,7 +80,7 @@ describe.each(names)('%s', (name) => {
       return { left: Math.min(...xs, ...ends), right: Math.max(...xs, ...ends) }
     })
 
-  test('no pointer or node is under the cards and the buttons', () => {
+  test('no pointer or node is under the cards', () => {
     for (const [cursor, { left }] of reaches(layoutOf(STAGE)).entries())
       expect(left, `step ${cursor}`).toBeGreaterThan(COLUMN)
   })

@@ -2,13 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Frame } from '../../../../src/engine/record/frame.ts'
 import { FINGER_LABEL, labelWidth } from '../../../../src/labs/chord/drawing/fingerMarks.ts'
 import { ringMarks } from '../../../../src/labs/chord/drawing/marks.ts'
-import {
-  fingerGroups,
-  fingerRows,
-  rowsAround,
-  startText,
-  tableInEvent,
-} from '../../../../src/labs/chord/picture/fingers.ts'
+import { fingerGroups, fingerRows, startText } from '../../../../src/labs/chord/picture/fingers.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { focusOf } from '../../../../src/scene/focus.ts'
@@ -34,7 +28,7 @@ describe('finger tables on the page', () => {
     const { recording, bits, rowsOf } = opened('chord-fingers-80')
     const rows = rowsOf(recording.frame(recording.length), 80)
     expect(
-      rows.map((row) => [row.i, `${startText(80, row, bits)} = ${row.start}`, row.end, row.after]),
+      rows.map((row) => [row.i, `${startText(80, row.i, bits)} = ${row.start}`, row.end, row.after]),
     ).toEqual([
       [0, '80 + 1 = 81', 82, 96],
       [1, '80 + 2 = 82', 84, 96],
@@ -42,32 +36,10 @@ describe('finger tables on the page', () => {
       [3, '80 + 8 = 88', 96, 96],
       [4, '80 + 16 = 96', 112, 96],
       [5, '80 + 32 = 112', 16, 112],
-      [6, '80 + 64 − 128 = 16', 80, 20],
+      [6, '144 mod 128 = 16', 80, 20],
     ])
     // The last step sets the last entry, and it alone.
     expect(rows.filter(({ before, after }) => before !== after).map(({ i }) => i)).toEqual([6])
-  })
-
-  test('a projection shows the table of the node that searches it or sets an entry, and no other', () => {
-    const lookup = opened('chord-lookup-42').recording.frame(1)
-    expect(tableInEvent(lookup, focusOf(lookup))).toBe(80)
-    const { recording } = opened('chord-fingers-80')
-    const last = recording.frame(recording.length)
-    expect(tableInEvent(last, focusOf(last))).toBe(80)
-    expect(tableInEvent(recording.frame(0), focusOf(recording.frame(0)))).toBeUndefined()
-  })
-
-  test('where a table has no room, the rows around the entry of the event stay', () => {
-    const { recording, rowsOf } = opened('chord-fingers-80')
-    const rows = rowsOf(recording.frame(recording.length), 80).reverse()
-    const around = (entry: number) => {
-      const { shown, above, below } = rowsAround(rows, ({ i }) => i === entry, 3)
-      return [above, shown.map(({ i }) => i), below]
-    }
-    expect(around(6)).toEqual([0, [6, 5, 4], 4])
-    expect(around(3)).toEqual([2, [4, 3, 2], 2])
-    expect(around(0)).toEqual([4, [2, 1, 0], 0])
-    expect(rowsAround(rows, () => false, 7)).toEqual({ shown: rows, above: 0, below: 0 })
   })
 
   test('no label of a finger is under the way of a message, not even of one that goes along the finger', () => {

@@ -1,0 +1,90 @@
+import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { Size } from '../../../ui/useSize.ts'
+import type { Tried } from '../picture/decision.ts'
+import { isChanged } from '../picture/fingers.ts'
+import { type FingerRange, type FingerTableModel, overlaps } from '../picture/fingerTable.ts'
+
+/** One displayed row: one finger, or consecutive fingers that point to the same node. */
+export interface FingerLine extends FingerRange {
+  readonly start: Id
+  readonly end: Id
+  readonly before: Id | undefined
+  readonly after: Id | undefined
+  readonly result: Tried | undefined
+}
+
+export type FingerColumn = 'index' | 'start' | 'interval' | 'node' | 'result'
+
+/** How a whole finger table fits into its space without scrolling. Lengths are in pixels at a font size of 15. */
+export interface FingerTableLayout {
+  /** A strip has its fingers side by side and wraps like text. */
+  readonly shape: 'rows' | 'strip'
+  readonly lines: readonly FingerLine[]
+  readonly columns: readonly { readonly name: FingerColumn; readonly width: number }[]
+  /** Whether each start is shown with its calculation. */
+  readonly hasSums: boolean
+  readonly rowHeight: number
+}
+
+/** The height of the title and the column headings. */
+export const HEADING_HEIGHT = 68
+const ROW_HEIGHT = { min: 17, unmerged: 20, merged: 23, max: 35 } as const
+const DIGIT_WIDTH = 9
+const STRIP_HEADING_WIDTH = 42
+
+/** Drops the calculations, then the intervals, if width is short. Merges equal fingers if height is short. */
+export function fingerTableLayout(table: FingerTableModel, { width, height }: Size): FingerTableLayout {
+  const bits = table.rows.length
+  const digits = String(2 ** bits - 1).length
+  const space = height - HEADING_HEIGHT
+  const lines = linesOf(table, bits * ROW_HEIGHT.unmerged <= space ? bits : space / ROW_HEIGHT.merged)
+  const rowHeight = Math.min(ROW_HEIGHT.max, Math.floor(space / lines.length))
+  const number = digits * DIGIT_WIDTH
+  // Short identifiers always leave space for a change, so that the columns do not move between steps.
+  const hasChange = table.rows.some(isChanged) || (digits <= 4 && table.search === undefined)
+  const columnsWith = (hasSums: boolean, hasIntervals: boolean): FingerTableLayout['columns'] => [
+    { name: 'index', width: lines.length < bits ? 70 : 30 },
+    { name: 'start', width: hasSums ? 2 * number + 96 : Math.max(56, number + 12) },
+    ...(hasIntervals ? [{ name: 'interval', width: 2 * number + (hasSums ? 62 : 36) } as const] : []),
+    { name: 'node', width: hasChange ? 2 * number + 52 : number + 30 },
+    ...(table.search ? [{ name: 'result', width: 104 } as const] : []),
+  ]
+  const fitting = [
+    { hasSums: true, columns: columnsWith(true, true) },
+    { hasSums: false, columns: columnsWith(false, true) },
+    { hasSums: false, columns: columnsWith(false, false) },
+  ].find(({ columns }) => columns.reduce((sum, column) => sum + column.width, 0) <= width)
+  if (fitting !== undefined && rowHeight >= ROW_HEIGHT.min)
+    return { shape: 'rows', lines, rowHeight, ...fitting }
+  return stripLayout(table, width, number + 10)
+}
+
+function stripLayout(table: FingerTableModel, width: number, cellWidth: number): FingerTableLayout {
+  const perLine = Math.floor((width - STRIP_HEADING_WIDTH) / cellWidth)
+  const isOneLine = table.rows.length <= perLine
+  // A merged cell is wider than the others.
+  const lines = linesOf(table, isOneLine ? perLine : perLine - 1)
+  const names: FingerColumn[] = lines.length <= perLine ? ['index', 'start', 'node'] : ['index', 'node']
+  const columns = names.map((name) => ({ name, width: cellWidth }))
+  return { shape: 'strip', lines, columns, hasSums: false, rowHeight: ROW_HEIGHT.min }
+}
+
+/** Merges equal neighbors, from finger 0 onward, until at most `max` lines remain or no neighbors are equal. */
+function linesOf({ rows, search, highlight }: FingerTableModel, max: number): FingerLine[] {
+  const isLit = (range: FingerRange) => highlight !== undefined && overlaps(range, highlight)
+  const lines: FingerLine[] = []
+  for (const { i, ...row } of rows) {
+    const line = { ...row, first: i, last: i, result: search?.results.get(i) }
+    const previous = lines.at(-1)
+    const isEqual =
+      previous !== undefined &&
+      previous.before === line.before &&
+      previous.after === line.after &&
+      previous.result === line.result &&
+      isLit(previous) === isLit(line)
+    if (isEqual && lines.length + rows.length - i > max)
+      lines[lines.length - 1] = { ...previous, last: i, end: line.end }
+    else lines.push(line)
+  }
+  return lines
+}

@@ -1,0 +1,84 @@
+import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { Box } from '../../../scene/camera.ts'
+import { type Point, pair } from '../../../scene/geometry.ts'
+import { angleOf, polar, type RingLayout, spanOf } from '../../../scene/ring.ts'
+import type { FingerRow } from '../picture/fingers.ts'
+import type { FingerRange } from '../picture/fingerTable.ts'
+
+/** How far the intervals lie outside the ring, or inside a ring that has labels around it, in pixels before zoom. */
+export const INTERVAL_OFFSET = { outside: 32, inside: -15 } as const
+/** The gap at the end of an interval, which does not include that identifier. */
+const END_GAP = 5
+const LABEL = { character: 8, height: 17, gap: 8 } as const
+/** The directions in which a circle leaves space for a long label, in turns from the top. */
+const CORNERS = [0.1, 0.4, 0.6, 0.9] as const
+
+/** A text outside the intervals, centered on `at`. */
+export interface IntervalLabel {
+  readonly text: string
+  readonly at: Point
+  readonly width: number
+  readonly isLit: boolean
+}
+
+/** The clockwise arc of the interval [start, end), `offset` pixels outside the ring. It may pass identifier 0. */
+export function intervalPath(layout: RingLayout, start: Id, end: Id, offset: number): string {
+  const radius = layout.radius + offset
+  const span = spanOf(layout, start, end)
+  const sweep = span - Math.min(span / 2, END_GAP / radius)
+  const from = angleOf(layout, start)
+  const [a, b] = [polar(layout, from, offset), polar(layout, from + sweep, offset)]
+  return `M${pair(a)}A${radius} ${radius} 0 ${sweep > Math.PI ? 1 : 0} 1 ${pair(b)}`
+}
+
+/** Labels for the highlighted interval and for as many starts as fit. No label covers another or leaves `bounds`. */
+export function intervalLabels(
+  layout: RingLayout,
+  rows: readonly FingerRow[],
+  lit: FingerRange | undefined,
+  bounds: Box,
+): IntervalLabel[] {
+  const zoom = Math.max(1, layout.zoom)
+  const height = LABEL.height * zoom
+  const labels: IntervalLabel[] = []
+  const labelAt = (text: string, angle: number, isLit: boolean): IntervalLabel => {
+    const width = text.length * LABEL.character * zoom
+    const edge = polar(layout, angle, (INTERVAL_OFFSET.outside + LABEL.gap) * layout.zoom)
+    const side = (value: number) => Math.max(-1, Math.min(1, 2.5 * value))
+    const at = {
+      x: edge.x + (side(Math.sin(angle)) * width) / 2,
+      y: edge.y - (side(Math.cos(angle)) * height) / 2.5,
+    }
+    return { text, at, width, isLit }
+  }
+  const isFree = ({ at, width }: IntervalLabel) =>
+    at.x - width / 2 >= bounds.left &&
+    at.x + width / 2 <= bounds.right &&
+    labels.every(
+      (other) =>
+        Math.abs(other.at.x - at.x) > (other.width + width) / 2 + 4 || Math.abs(other.at.y - at.y) > height,
+    )
+  const placeFirstFree = (candidates: readonly IntervalLabel[]) => {
+    const free = candidates.find(isFree)
+    if (free !== undefined) labels.push(free)
+  }
+  const [first, last] = lit === undefined ? [] : [rows[lit.first], rows[lit.last]]
+  if (first !== undefined && last !== undefined) {
+    const from = angleOf(layout, first.start)
+    placeFirstFree([`start ${first.start}`, `${first.start}`].map((text) => labelAt(text, from, true)))
+    const span = spanOf(layout, first.start, last.end)
+    const middle = from + span / 2
+    const corners = CORNERS.map((turn) => 2 * Math.PI * turn).filter(
+      (angle) => Math.cos(angle - middle) > Math.cos(span / 2),
+    )
+    const interval = `[${first.start}, ${last.end})`
+    placeFirstFree(
+      [`interval ${interval}`, interval].flatMap((text) =>
+        [middle, ...corners].map((angle) => labelAt(text, angle, true)),
+      ),
+    )
+  }
+  for (const { start } of rows.toReversed())
+    if (start !== first?.start) placeFirstFree([labelAt(`${start}`, angleOf(layout, start), false)])
+  return labels
+}

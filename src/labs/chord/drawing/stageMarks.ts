@@ -1,0 +1,59 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { Focus } from '../../../scene/focus.ts'
+import { isDense } from '../../../scene/ringNodes.ts'
+import type { Layers } from '../layers.ts'
+import type { ShownPaths } from '../pathLayers.ts'
+import type { Comparison } from '../picture/lookups.ts'
+import { withRings } from './bestSuccessors.ts'
+import { type RingMarks, ringMarks, withPaths } from './marks.ts'
+import type { RingScene } from './ringScene.ts'
+import { withWrong } from './wrongPointers.ts'
+
+/** Everything that decides which marks the lab's stage draws. */
+export interface StageContent {
+  readonly frame: Frame<unknown>
+  readonly scenario: Scenario
+  readonly focus: Focus
+  readonly layers: Layers
+  readonly selected: Id | undefined
+  readonly hovered: Id | undefined
+  readonly comparison: Comparison | undefined
+  readonly shownPaths: ShownPaths
+  /** Whether the nodes form no ring, or more than one. */
+  readonly broken: boolean
+  /** Whether `focus` holds the changes of the whole run instead of one step. */
+  readonly showsWholeRun: boolean
+  readonly hasFingerTable: boolean
+}
+
+export function stageMarks(scene: RingScene, content: StageContent): RingMarks {
+  const { frame, scenario, focus, layers, selected, hovered, comparison, broken } = content
+  const shown = {
+    ...layers,
+    // Compared lookups have numbered paths of their own.
+    route: layers.route && comparison === undefined,
+    pointers: layers.pointers || broken,
+    fingers: content.hasFingerTable,
+  }
+  const all = ringMarks(frame, focus, scene.layout, selected, shown, scene, hovered)
+  if (comparison) return withPaths(all, comparison, (scenario.config as ChordConfig).mode, content.shownPaths)
+  // Unchanged pointers would cross the finger arrows and intervals.
+  const hidesUnchanged = content.hasFingerTable && !shown.pointers && hasFreeOutside(all)
+  const pointers = all.pointers.filter(
+    ({ tone }) => !(tone === 'old' && content.showsWholeRun) && !(tone === 'plain' && hidesUnchanged),
+  )
+  // The hatched key range marks keys that are moving now.
+  const arcs = all.arcs.filter(({ tone }) => !(tone === 'moving' && content.showsWholeRun))
+  const calm = { ...all, pointers, arcs }
+  const marks = broken ? withRings(calm, frame) : calm
+  const isMutated = scenario.without !== undefined || scenario.instead !== undefined
+  return isMutated && frame.next === undefined ? withWrong(marks, frame) : marks
+}
+
+/** Whether no node labels or lookup paths occupy the space around the ring. */
+export function hasFreeOutside({ scene: { ground, layout }, paths = [] }: RingMarks): boolean {
+  return !isDense(ground.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
+}

@@ -1,0 +1,104 @@
+import type { PointerEvent } from 'react'
+import type { Box } from '../../../scene/camera.ts'
+import { curvePath } from '../../../scene/geometry.ts'
+import { pointOf } from '../../../scene/ring.ts'
+import { INTERVAL_OFFSET, intervalLabels, intervalPath } from '../drawing/intervalMarks.ts'
+import type { RingMarks } from '../drawing/marks.ts'
+import { fingerGroups } from '../picture/fingers.ts'
+import type { FingerRange } from '../picture/fingerTable.ts'
+import styles from './FingerIntervals.module.css'
+import tones from './fingerHighlight.module.css'
+import type { FingerTableView } from './useFingerTable.ts'
+
+const ARROWHEADS = { changed: 'head-changed', used: 'head-message', selected: 'head-successor' } as const
+
+/** The finger table on the ring: each finger's interval, and the interval and arrow of the highlighted row. */
+export function FingerIntervals({
+  view: { table, highlight, select },
+  marks,
+  bounds,
+  isOutside,
+}: {
+  view: FingerTableView
+  marks: RingMarks
+  bounds: Box
+  /** Whether all intervals are drawn around the ring. Otherwise only the highlighted one is drawn, inside it. */
+  isOutside: boolean
+}) {
+  const { layout } = marks.scene
+  const { zoom } = layout
+  const { rows } = table
+  const offset = INTERVAL_OFFSET[isOutside ? 'outside' : 'inside'] * zoom
+  const litRows = highlight ? rows.slice(highlight.first, highlight.last + 1) : []
+  const [first, last] = [litRows[0], litRows.at(-1)]
+  const arrows = marks.fingers.filter(({ tone }) => tone !== 'old')
+  const litArrows = arrows.filter(({ to }) => litRows.some(({ after }) => after === to))
+  const groups = fingerGroups(rows)
+  const target = (range: FingerRange | undefined) => ({
+    className: styles.target,
+    strokeWidth: 14 * zoom,
+    onPointerEnter: () => select(range),
+    onPointerLeave: ({ pointerType }: PointerEvent) => pointerType !== 'touch' && select(undefined),
+  })
+  return (
+    <g className={highlight && tones[highlight.tone]} pointerEvents="none" strokeWidth={3 * zoom}>
+      {isOutside &&
+        rows.map(({ i, start, end }) => {
+          const d = intervalPath(layout, start, end, offset)
+          const { x, y } = pointOf(layout, start, offset)
+          return (
+            <g key={i} data-finger-interval={i}>
+              <path className={styles.interval} d={d} />
+              <circle className={styles.start} cx={x} cy={y} r={3.4 * zoom} />
+              <path d={d} {...target({ first: i, last: i })} />
+            </g>
+          )
+        })}
+      {first && last && (
+        <g data-lit-interval={`${first.start} ${last.end}`}>
+          <LitLine d={intervalPath(layout, first.start, last.end, offset)} zoom={zoom} />
+          {litRows.map(({ i, start }) => {
+            const { x, y } = pointOf(layout, start, offset)
+            const r = (litRows.length === 1 ? 6 : 4) * zoom
+            return <circle key={i} className={styles.litStart} cx={x} cy={y} r={r} />
+          })}
+        </g>
+      )}
+      {highlight &&
+        litArrows.map(({ from, to, label, curve }) => (
+          <g key={`${to} ${label}`} data-lit-finger={`${from} ${to}`}>
+            <LitLine d={curvePath(curve)} zoom={zoom} arrowhead={ARROWHEADS[highlight.tone]} />
+          </g>
+        ))}
+      {arrows.map(({ to, label, curve }) => (
+        <path
+          key={`${to} ${label}`}
+          d={curvePath(curve)}
+          {...target(groups.find((group) => group.to === to))}
+        />
+      ))}
+      {isOutside &&
+        intervalLabels(layout, rows, highlight, bounds).map(({ text, at, isLit }) => (
+          <text
+            key={text}
+            className={`${styles.label} ${isLit ? styles.litLabel : ''}`}
+            x={at.x}
+            y={at.y}
+            dy="0.36em"
+            fontSize={Math.max(13, (isLit ? 15 : 13) * zoom)}
+          >
+            {text}
+          </text>
+        ))}
+    </g>
+  )
+}
+
+function LitLine({ d, zoom, arrowhead }: { d: string; zoom: number; arrowhead?: string }) {
+  return (
+    <>
+      <path className={styles.halo} d={d} strokeWidth={13 * zoom} />
+      <path className={styles.line} d={d} markerEnd={arrowhead && `url(#${arrowhead})`} />
+    </>
+  )
+}

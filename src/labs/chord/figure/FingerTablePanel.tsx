@@ -1,0 +1,65 @@
+import { type ReactNode, use } from 'react'
+import type { Frame } from '../../../engine/record/frame.ts'
+import { usePlayer } from '../../../store/player.ts'
+import { OnSide } from '../../../store/versus/side.ts'
+import { useView } from '../../../store/view.ts'
+import { Button } from '../../../ui/Button.tsx'
+import { InLayer } from '../../../ui/inLayer.ts'
+import { fingerTableLayout, HEADING_HEIGHT } from '../drawing/fingerTableLayout.ts'
+import type { SidePanel } from '../drawing/sidePanelLayout.ts'
+import { tableCompletionStep } from '../picture/fingerTable.ts'
+import { FingerTable } from './FingerTable.tsx'
+import styles from './FingerTablePanel.module.css'
+import type { FingerTableView } from './useFingerTable.ts'
+
+/** In pixels before scaling. */
+const FOOTER_HEIGHT = 48
+/** The explanation is left out if rows would be lower than this, or if it would need a third line. */
+const EXPLAINED = { rowHeight: 24, width: 400 } as const
+
+/** The finger table with its title. Below it is a notice, a shortcut to the complete table, or an explanation. */
+export function FingerTablePanel({
+  view,
+  frame,
+  panel: { width, height, scale },
+  notice,
+}: {
+  view: FingerTableView
+  frame: Frame<unknown>
+  panel: SidePanel
+  notice: ReactNode
+}) {
+  const { owner, rows, search } = view.table
+  const presenting = useView((state) => state.presenting)
+  const isOwnPage = use(OnSide) === undefined && use(InLayer) === undefined
+  const completion =
+    isOwnPage && !presenting && frame.foretells ? tableCompletionStep(frame, view.table) : undefined
+  const space = { width: width / scale, height: height / scale }
+  const isExplained =
+    !presenting &&
+    space.width >= EXPLAINED.width &&
+    HEADING_HEIGHT + rows.length * EXPLAINED.rowHeight + FOOTER_HEIGHT <= space.height
+  const hasFooter = Boolean(notice) || completion !== undefined || isExplained
+  const layout = fingerTableLayout(view.table, {
+    ...space,
+    height: space.height - (hasFooter ? FOOTER_HEIGHT : 0),
+  })
+  const explanation = search
+    ? `Node ${owner} checks its fingers from the last row upward. It uses the first finger that lies in ${search.interval}.`
+    : 'Each interval is twice as long as the previous one, so a lookup can skip far ahead. Click a node to see its table.'
+  return (
+    <section className={styles.panel}>
+      <h2>Finger table of node {owner}</h2>
+      <FingerTable view={view} layout={layout} frame={frame} />
+      {notice ? (
+        <div className={styles.footer}>{notice}</div>
+      ) : completion !== undefined ? (
+        <Button className={styles.skip} onClick={() => usePlayer.getState().seek(completion)}>
+          Skip to the full table
+        </Button>
+      ) : (
+        isExplained && <p className={styles.footer}>{explanation}</p>
+      )}
+    </section>
+  )
+}

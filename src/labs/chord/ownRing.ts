@@ -1,0 +1,80 @@
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { ChordConfig } from '../../protocols/chord/config.ts'
+import type { Id } from '../../protocols/dht/identifiers.ts'
+import { namesIn, withBits } from '../../protocols/dht/names.ts'
+import { isPrefixedNumber } from '../../protocols/dht/naming.ts'
+import { fewestBits } from '../dht/fewestBits.ts'
+
+export const MAX_BITS = 32
+/** A longer list does not fit into the scenario picker. */
+const MAX_TITLE_LIST = 30
+
+/** Reads identifiers that are separated by commas, semicolons or spaces. The nodes are returned in ascending order. */
+export function parseNodeList(
+  text: string,
+  bits: number,
+): { readonly nodes: Id[] } | { readonly error: string } {
+  const words = text.split(/[\s,;]+/).filter(Boolean)
+  if (words.length === 0) return { error: 'Enter at least one node, for example 1, 4, 7.' }
+  const range = `With m = ${bits}, identifiers range from 0 to ${2 ** bits - 1}.`
+  const nodes = new Set<Id>()
+  for (const word of words) {
+    const quoted = word.length > 20 ? `${word.slice(0, 20)}…` : word
+    if (!/^\d+$/.test(word) && !isPrefixedNumber(word))
+      return { error: `“${quoted}” is not an identifier. ${range}` }
+    const id = Number(word)
+    if (id >= 2 ** bits) {
+      const advice = id < 2 ** MAX_BITS ? ` Increase m to ${id.toString(2).length}.` : ''
+      return { error: `Node ${quoted} is too large. ${range}${advice}` }
+    }
+    if (nodes.has(id)) return { error: `Node ${id} is listed twice. Each node needs its own identifier.` }
+    nodes.add(id)
+  }
+  return { nodes: [...nodes].sort((a, b) => a - b) }
+}
+
+/** A ring of these nodes with correct pointers and no actions. It keeps the scenario's keys and protocol settings. */
+export function stableRing(scenario: Scenario, nodes: readonly Id[]): Scenario {
+  const { schema, lab, seed, network, without, instead } = scenario
+  const { state: _state, names, ...config } = scenario.config as ChordConfig
+  const nodeNames = namesIn(scenario)
+    .filter(({ kind, identifier }) => kind === 'node' && nodes.includes(identifier))
+    .map(({ name }) => name)
+  const list = nodes.join(', ')
+  const count = nodes.length === 1 ? '1 node' : `${nodes.length} nodes`
+  const hint = config.routing === 'finger' ? 'its finger table' : 'its pointers'
+  return {
+    schema,
+    lab,
+    title: nodes.length > 1 && list.length <= MAX_TITLE_LIST ? `Ring of nodes ${list}` : `Ring of ${count}`,
+    summary: `This ring of ${count} is stable, so all pointers are correct. Click a node to see ${hint}, or look up a key.`,
+    seed,
+    network,
+    config: {
+      ...config,
+      nodes,
+      virtualNodes: 1,
+      ...((names || nodeNames.length > 0) && { names: { ...names, nodes: nodeNames } }),
+    },
+    actions: [],
+    expect: [],
+    ...(without && { without }),
+    ...(instead && { instead }),
+  }
+}
+
+/** The smallest m that holds the nodes and the actions. Stored keys do not count, because `resizeRing` drops them. */
+export const minRingBits = (scenario: Scenario): number =>
+  fewestBits({ ...scenario, config: { ...(scenario.config as ChordConfig), keys: {} } })
+
+/** Changes m, and drops the stored keys that no longer fit. */
+export function resizeRing(scenario: Scenario, bits: number): Scenario {
+  const resized = withBits(scenario, bits)
+  const config = resized.config as ChordConfig
+  const size = 2 ** bits
+  const keys =
+    typeof config.keys.count === 'number'
+      ? { count: Math.min(config.keys.count, size) }
+      : Object.fromEntries(Object.entries(config.keys).filter(([key]) => !(Number(key) >= size)))
+  return { ...resized, config: { ...config, keys } }
+}

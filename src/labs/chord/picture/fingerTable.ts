@@ -1,0 +1,69 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { FingerNote } from '../../../protocols/chord/fingerNote.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
+import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { Focus } from '../../../scene/focus.ts'
+import { decisionAt, type Tried, triedOf } from './decision.ts'
+import { type FingerRow, fingerRows, isChanged } from './fingers.ts'
+
+/** Consecutive fingers, by index. Both ends are included. */
+export interface FingerRange {
+  readonly first: number
+  readonly last: number
+}
+
+/** The fingers whose rows, intervals and arrows light up together. */
+export interface FingerHighlight extends FingerRange {
+  /** `changed`: this step sets them. `used`: this step follows or looks up the finger. `selected`: by the user. */
+  readonly tone: 'changed' | 'used' | 'selected'
+}
+
+/** The finger table of one node at one step. */
+export interface FingerTableModel {
+  readonly owner: Id
+  readonly rows: readonly FingerRow[]
+  /** Present if the node searches the table at this step: the interval, and the result for each finger. */
+  readonly search: { readonly interval: string; readonly results: ReadonlyMap<number, Tried> } | undefined
+  /** The fingers that this step is about. */
+  readonly highlight: FingerHighlight | undefined
+}
+
+export function fingerTableAt(
+  frame: Frame<unknown>,
+  focus: Focus,
+  owner: Id,
+  bits: number,
+): FingerTableModel {
+  const fingers = (frame.state(owner) as ChordState | undefined)?.fingers ?? []
+  const rows = fingerRows(owner, { fingers }, focus, bits)
+  // A step that fills the table also searches it, to look up the next finger. The new entries matter more.
+  const decision = rows.some(isChanged) ? undefined : decisionAt(frame, owner)
+  const search = decision && { interval: decision.interval, results: triedOf(rows, decision) }
+  const notes: readonly FingerNote[] = frame.last?.node === owner ? frame.last.notes : []
+  const used =
+    notes.findLast(({ line }) => line === 'fix.ask')?.fingerIndex ??
+    rows.find(({ i }) => search?.results.get(i) === 'yes')?.i
+  const [first, last] = [rows.findIndex(isChanged), rows.findLastIndex(isChanged)]
+  if (first >= 0) return { owner, rows, search, highlight: { first, last, tone: 'changed' } }
+  const highlight = used === undefined ? undefined : ({ first: used, last: used, tone: 'used' } as const)
+  return { owner, rows, search, highlight }
+}
+
+export const overlaps = (a: FingerRange, b: FingerRange): boolean => a.first <= b.last && b.first <= a.last
+
+const MAX_STEPS_AHEAD = 5000
+
+/** The later step at which a node's incomplete finger table becomes complete, if there is one. */
+export function tableCompletionStep(
+  { recording, cursor }: Frame<unknown>,
+  { owner, rows }: FingerTableModel,
+): number | undefined {
+  if (rows.every(({ after }) => after !== undefined)) return undefined
+  for (let index = cursor + 1; index <= cursor + MAX_STEPS_AHEAD; index++) {
+    const step = recording.step(index)
+    if (step === undefined) break
+    if (step.node === owner && (step.after as ChordState | undefined)?.fingers.length === rows.length)
+      return index
+  }
+  return undefined
+}

@@ -1,0 +1,77 @@
+import type { Frame } from '../../engine/record/frame.ts'
+import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ChordConfig } from '../../protocols/chord/config.ts'
+import type { ChordState } from '../../protocols/chord/messages.ts'
+import type { Id } from '../../protocols/dht/identifiers.ts'
+import { editScenario } from '../../store/editScenario.ts'
+import type { Opened } from '../../store/opened.ts'
+import { perform } from '../../store/perform.ts'
+import { usePlayer } from '../../store/player.ts'
+import { useSession } from '../../store/session.ts'
+import type { LabRemedy } from '../lab.ts'
+import { joinedNodes } from './picture/contacts.ts'
+
+/** A larger ring takes too long to run again and repair. */
+const MAX_NODES = 64
+
+/**
+ * A node that knows only one successor cannot get past that successor's crash. This remedy runs the scenario again
+ * with successor lists, and then lets the ring repair itself while the crashed nodes stay down.
+ */
+export function successorListRemedy({ frame, scenario }: Opened): LabRemedy | undefined {
+  const { successors } = scenario.config as ChordConfig
+  if (successors > 1 || scenario.goal !== undefined || frame.addresses.length > MAX_NODES) return undefined
+  const isCutOff = (id: Id) => pointsToCrashed(frame, id, 'successor')
+  if (frame.networkPartition !== undefined || !joinedNodes(frame).some(isCutOff)) return undefined
+  const length = frame.addresses.filter((id) => frame.status(id) === 'crashed').length + 1
+  return { label: 'Repair with successor lists', run: () => repair(length) }
+}
+
+function repair(successors: number): void {
+  const before = useSession.getState().opened?.tree
+  editScenario('the successor list', (old) => ({
+    ...old,
+    config: { ...(old.config as ChordConfig), successors },
+  }))
+  const edited = useSession.getState().opened?.tree
+  if (edited === before) return
+  const continueWhenRecorded = () => {
+    const { opened } = useSession.getState()
+    if (opened?.tree === edited && opened?.recordingOn) return
+    unsubscribe()
+    if (opened !== undefined && opened.tree === edited) stabilizeAtEnd(opened)
+  }
+  const unsubscribe = useSession.subscribe(continueWhenRecorded)
+  continueWhenRecorded()
+}
+
+function stabilizeAtEnd({ recording, length, scenario }: Opened): void {
+  usePlayer.getState().seek(length)
+  const actions = repairActions(recording.frame(length), scenario.config as ChordConfig)
+  if (perform(actions)) usePlayer.getState().play()
+}
+
+/**
+ * One round of stabilization, beginning at a crashed node's predecessor. It goes counterclockwise, because each node
+ * builds its successor list from the list of the next node.
+ */
+function repairActions(frame: Frame<unknown>, { variant }: ChordConfig): Action[] {
+  const nodes = joinedNodes(frame).toReversed()
+  const first = nodes.findIndex((node) => pointsToCrashed(frame, node, 'successor'))
+  const inOrder = [...nodes.slice(first), ...nodes.slice(0, first)]
+  const atAffected = (pointer: Pointer, verb: string): Action[] =>
+    inOrder.filter((node) => pointsToCrashed(frame, node, pointer)).map((node) => ({ do: verb, node }))
+  return [
+    ...atAffected('predecessor', 'checkPredecessor'),
+    // In the paper's version, stabilize() does not skip a dead successor.
+    ...(variant === 'paper' ? atAffected('successor', 'update') : []),
+    ...inOrder.map((node) => ({ do: 'stabilize', node })),
+  ]
+}
+
+type Pointer = 'successor' | 'predecessor'
+
+function pointsToCrashed(frame: Frame<unknown>, node: Id, pointer: Pointer): boolean {
+  const target = (frame.state(node) as ChordState)[pointer]
+  return target !== null && frame.status(target) === 'crashed'
+}

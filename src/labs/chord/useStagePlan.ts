@@ -1,0 +1,43 @@
+import { use, useMemo } from 'react'
+import type { ChordConfig } from '../../protocols/chord/config.ts'
+import type { Box } from '../../scene/camera.ts'
+import type { RingLayout } from '../../scene/ring.ts'
+import { OnSide } from '../../store/versus/side.ts'
+import { useView } from '../../store/view.ts'
+import { useFigureZoom } from '../../ui/figureZoom.ts'
+import { InLayer } from '../../ui/inLayer.ts'
+import type { Size } from '../../ui/useSize.ts'
+import { type SidePanel, sidePanelLayout } from './drawing/sidePanelLayout.ts'
+import { MEDIUM, stageLayout, summaryWidth, withLetters } from './drawing/stageLayout.ts'
+
+/** How the stage is divided. The ring has either a side panel, or node cards and space for the summary. */
+export interface StagePlan {
+  readonly ring: RingLayout
+  readonly side?: { readonly panel: SidePanel; readonly bounds: Box }
+  /** The width of the summary card, if it fits beside the ring. */
+  readonly summary?: number | undefined
+}
+
+/** A phone's ring is drawn a little smaller. */
+const PHONE_ZOOM = 0.88
+
+export function useStagePlan(
+  size: Size | undefined,
+  { bits, virtualNodes }: ChordConfig,
+  hasSidePanel: boolean,
+): StagePlan | undefined {
+  const presenting = useView((view) => view.presenting)
+  const pageZoom = useFigureZoom()
+  const hasSummary = use(OnSide) === undefined && use(InLayer) === undefined && !presenting
+  return useMemo(() => {
+    if (size === undefined) return undefined
+    const zoom = size.width < MEDIUM ? Math.min(PHONE_ZOOM, pageZoom) : pageZoom
+    const lettered = (ring: RingLayout) => (virtualNodes > 1 ? withLetters(ring) : ring)
+    if (hasSidePanel) {
+      const { ring, ...side } = sidePanelLayout(size, 2 ** bits, zoom, presenting)
+      return { ring: lettered(ring), side }
+    }
+    const summary = hasSummary ? summaryWidth(size, 2 ** bits) : undefined
+    return { ring: lettered(stageLayout(size, 2 ** bits, zoom, presenting, summary)), summary }
+  }, [size, bits, virtualNodes, hasSidePanel, hasSummary, pageZoom, presenting])
+}

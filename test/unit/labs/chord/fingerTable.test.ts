@@ -1,0 +1,144 @@
+import { describe, expect, test } from 'vitest'
+import { fingerTableLayout, HEADING_HEIGHT } from '../../../../src/labs/chord/drawing/fingerTableLayout.ts'
+import { intervalLabels, intervalPath } from '../../../../src/labs/chord/drawing/intervalMarks.ts'
+import { sidePanelLayout } from '../../../../src/labs/chord/drawing/sidePanelLayout.ts'
+import { fingerTableAt, tableCompletionStep } from '../../../../src/labs/chord/picture/fingerTable.ts'
+import { fingerTableOwner } from '../../../../src/labs/chord/picture/fingerTableOwner.ts'
+import { runChangesAt } from '../../../../src/labs/chord/picture/runChanges.ts'
+import { focusOf } from '../../../../src/scene/focus.ts'
+import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
+
+const fingers80 = recordedChord(publicScenario('chord-fingers-80'))
+
+function tableAt(recording, step: number, bits: number, clicked?: number) {
+  const frame = recording.frame(step)
+  const focus = focusOf(frame)
+  return fingerTableAt(frame, focus, fingerTableOwner(frame, focus, clicked), bits)
+}
+
+describe('the finger table on the stage', () => {
+  test('belongs to node 80 while that node joins and fills it', () => {
+    const owners = [0, 4, 8, 12, 13, 14, 15, 16, 17].map((step) => tableAt(fingers80, step, 7).owner)
+    expect(new Set(owners)).toEqual(new Set([80]))
+  })
+
+  test('belongs to the clicked node, or else to the node that searches its fingers', () => {
+    expect(tableAt(fingers80, 17, 7, 45).owner).toBe(45)
+    expect(tableAt(fingers80, 2, 7).owner).toBe(20)
+    expect(tableAt(recordedChord(publicScenario('chord-lookup-54')), 2, 6)).toMatchObject({
+      owner: 42,
+      highlight: { first: 3, last: 3, tone: 'used' },
+    })
+  })
+
+  test('highlights the fingers that the step sets', () => {
+    expect([12, 13, 17].map((step) => tableAt(fingers80, step, 7).highlight)).toEqual([
+      undefined,
+      { first: 0, last: 4, tone: 'changed' },
+      { first: 6, last: 6, tone: 'changed' },
+    ])
+  })
+
+  test('offers the step that completes it only while it is incomplete', () => {
+    const steps = [0, 15, 17].map((step) =>
+      tableCompletionStep(fingers80.frame(step), tableAt(fingers80, step, 7)),
+    )
+    expect(steps).toEqual([17, 17, undefined])
+  })
+})
+
+describe('the layout of a finger table', () => {
+  const STAGES = [
+    { width: 880, height: 400 },
+    { width: 966, height: 456 },
+    { width: 1440, height: 760 },
+    { width: 664, height: 430 },
+    { width: 390, height: 330 },
+  ]
+  const spaceOn = (stage, bits: number) => {
+    const { width, height, scale } = sidePanelLayout(stage, 2 ** bits, 1, false).panel
+    return { width: width / scale, height: height / scale }
+  }
+
+  test.each(STAGES)('shows all 7 fingers of node 80 with their starts on a stage $width px wide', (stage) => {
+    const { lines, columns } = fingerTableLayout(tableAt(fingers80, 17, 7), spaceOn(stage, 7))
+    expect(lines.map(({ first, after }) => [first, after])).toEqual(
+      [96, 96, 96, 96, 96, 112, 20].map((to, i) => [i, to]),
+    )
+    expect(columns.map(({ name }) => name)).toContain('start')
+  })
+
+  test.each(STAGES)(
+    'merges equal fingers, and loses none, with m = 32 on a stage $width px wide',
+    (stage) => {
+      const base = publicScenario('chord-new')
+      const recording = recordedChord({
+        ...base,
+        config: { ...base.config, bits: 32, nodes: { count: 200, placement: 'random' } },
+      })
+      const table = tableAt(recording, 0, 32)
+      const space = spaceOn(stage, 32)
+      const { lines, shape, rowHeight } = fingerTableLayout(table, space)
+      const expanded = lines.flatMap(({ first, last, after }) => Array(last - first + 1).fill(after))
+      expect(expanded).toEqual(recording.frame(0).state(table.owner).fingers)
+      expect(shape).toBe(stage.width < 560 ? 'strip' : 'rows')
+      if (shape === 'rows')
+        expect(HEADING_HEIGHT + lines.length * rowHeight).toBeLessThanOrEqual(space.height)
+    },
+  )
+})
+
+describe('finger intervals on the ring', () => {
+  const { ring, bounds } = sidePanelLayout({ width: 966, height: 456 }, 128, 1, false)
+
+  test('the interval [112, 16) runs clockwise through identifier 0', () => {
+    const [x1, y1, , , , isLargeArc, isClockwise, x2, y2] = intervalPath(ring, 112, 16, 32)
+      .match(/-?[\d.]+/g)
+      .map(Number)
+    expect([isLargeArc, isClockwise]).toEqual([0, 1])
+    expect([x1 < ring.centre.x, x2 > ring.centre.x, Math.max(y1, y2) < ring.centre.y]).toEqual([
+      true,
+      true,
+      true,
+    ])
+  })
+
+  test.each([0, 1, 2, 3, 4, 5, 6])('the start of finger %i is labeled within the ring’s area', (i) => {
+    const { rows } = tableAt(fingers80, 17, 7)
+    const labels = intervalLabels(ring, rows, { first: i, last: i }, bounds)
+    expect(labels[0].text).toContain(String(rows[i].start))
+    expect(
+      labels.filter(({ at, width }) => at.x - width / 2 < bounds.left || at.x + width / 2 > bounds.right),
+    ).toEqual([])
+  })
+})
+
+describe('the changes shown at the end of a run', () => {
+  test('are the four pointers that join(50) changes', () => {
+    const recording = recordedChord(publicScenario('chord-join-50'))
+    expect(runChangesAt(recording.frame(recording.length)).changes).toEqual([
+      { node: 44, field: 'successor', before: 58, after: 50 },
+      { node: 58, field: 'predecessor', before: 44, after: 50 },
+      { node: 50, field: 'successor', before: null, after: 58 },
+      { node: 50, field: 'predecessor', before: null, after: 44 },
+    ])
+  })
+
+  test('give way to a crash in the last step', () => {
+    const join = publicScenario('chord-join-50')
+    const recording = recordedChord({ ...join, actions: [...join.actions, { do: 'crash', node: 8 }] })
+    expect(runChangesAt(recording.frame(recording.length))).toBeUndefined()
+  })
+
+  test('are those of the repair if a node crashed', () => {
+    const recording = recordedChord(publicScenario('chord-broken-two-rings'))
+    const { since, changes } = runChangesAt(recording.frame(recording.length))
+    expect([since, changes.map(({ node, before, after }) => [node, before, after])]).toEqual([
+      'crash',
+      [
+        [25, 31, 25],
+        [60, 19, 60],
+      ],
+    ])
+  })
+})

@@ -1,0 +1,105 @@
+import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { documentOf } from '../../../../src/engine/scenario/scenario.ts'
+import { chordLessons } from '../../../../src/labs/chord/lessons.ts'
+import { minRingBits, parseNodeList, resizeRing, stableRing } from '../../../../src/labs/chord/ownRing.ts'
+import { defaultContact, joinedNodes } from '../../../../src/labs/chord/picture/contacts.ts'
+import { successorListRemedy } from '../../../../src/labs/chord/successorListRemedy.ts'
+import { notIdeal } from '../../../../src/protocols/chord/properties.ts'
+import { survey } from '../../../../src/protocols/chord/survey.ts'
+import { useNotices } from '../../../../src/store/notices.ts'
+import { usePlayer } from '../../../../src/store/player.ts'
+import { useSession } from '../../../../src/store/session.ts'
+import { publicNames, publicScenario, read, recordedChord } from '../../../support/scenarios.ts'
+
+const opened = () => useSession.getState().opened
+const recorded = () =>
+  vi.waitUntil(() => opened().recording.complete && !opened().recordingOn, { timeout: 20_000 })
+
+async function openAtEnd(name: string) {
+  await useSession.getState().open(publicScenario(name), { builtIn: name })
+  await recorded()
+  useSession.getState().goTo(opened().length)
+}
+
+beforeEach(() => {
+  useNotices.setState({ notices: [] })
+  // Node has no animation frames.
+  usePlayer.setState({ play: () => {}, seek: useSession.getState().goTo })
+})
+
+describe('the node list', () => {
+  test('accepts commas, spaces and hexadecimal numbers, and sorts the nodes', () => {
+    expect(parseNodeList(' 14,1  8; 0x15,', 6)).toEqual({ nodes: [1, 8, 14, 21] })
+  })
+
+  test('names the cause of invalid input', () => {
+    const errors = ['', '1, x', '1, -2', '1.5', '1, 64', '8, 3, 8', '99999999999'].map((text) =>
+      parseNodeList(text, 6),
+    )
+    expect(errors.filter((result) => 'nodes' in result)).toEqual([])
+    expect(errors.map(({ error }) => error)).toMatchInlineSnapshot(`
+      [
+        "Enter at least one node, for example 1, 4, 7.",
+        "“x” is not an identifier. With m = 6, identifiers range from 0 to 63.",
+        "“-2” is not an identifier. With m = 6, identifiers range from 0 to 63.",
+        "“1.5” is not an identifier. With m = 6, identifiers range from 0 to 63.",
+        "Node 64 is too large. With m = 6, identifiers range from 0 to 63. Increase m to 7.",
+        "Node 8 is listed twice. Each node needs its own identifier.",
+        "Node 99999999999 is too large. With m = 6, identifiers range from 0 to 63.",
+      ]
+    `)
+  })
+
+  test.each(publicNames.filter((name) => /^chord-(?!challenge)/.test(name)))(
+    'gives a stable ring in %s',
+    (name) => {
+      const recording = recordedChord(read(documentOf(stableRing(publicScenario(name), [1, 8, 14, 42]))))
+      const start = recording.frame(0)
+      expect([recording.length, start.addresses, notIdeal(survey(start))]).toEqual([0, [1, 8, 14, 42], []])
+      expect(start.state(8).fingers.slice(0, 6)).toEqual([14, 14, 14, 42, 42, 42])
+    },
+  )
+
+  test('stored keys do not keep m from shrinking to fit the nodes', () => {
+    const ring = stableRing(publicScenario('chord-join-50'), [0, 1, 3])
+    expect(minRingBits(ring)).toBe(3)
+    expect(Object.keys(read(documentOf(resizeRing(ring, 3))).config.keys)).toEqual(['2', '6'])
+  })
+})
+
+test('a form never suggests a contact node that is still joining', () => {
+  const recording = recordedChord(publicScenario('chord-join-50'))
+  const contactAt = (step: number) =>
+    defaultContact(recording.frame(step), joinedNodes(recording.frame(step)), 50)
+  expect(joinedNodes(recording.frame(1))).not.toContain(50)
+  expect([1, 7, 16].map(contactAt)).toEqual([4, 4, 50])
+})
+
+describe('a crash at the end of the tour', () => {
+  test.each([4, 8, 15, 20, 32, 35, 44, 50, 58])(
+    'of node %i is repaired by one remedy while the node stays down',
+    async (node) => {
+      await openAtEnd('chord-join-50')
+      expect(successorListRemedy(opened())).toBeUndefined()
+      useSession.getState().act({ do: 'crash', node })
+      successorListRemedy(opened()).run()
+      await recorded()
+      const end = opened().recording.frame(opened().length)
+      expect([end.status(node), survey(end).live.length, notIdeal(survey(end))]).toEqual(['crashed', 8, []])
+      expect(useNotices.getState().notices).toEqual([])
+    },
+  )
+})
+
+test.each(Object.entries(chordLessons.byScenario).filter(([, { suggestion }]) => 'run' in suggestion))(
+  'the suggestion of %s runs without an error',
+  { tags: ['slow'] },
+  async (name, { suggestion }) => {
+    await openAtEnd(name)
+    const before = opened().recording
+    suggestion.run()
+    await recorded()
+    expect(opened().recording).not.toBe(before)
+    expect(useNotices.getState().notices).toEqual([])
+  },
+)
