@@ -8,8 +8,8 @@ import { useView } from '../store/view.ts'
 import styles from './InFlight.module.css'
 import { MessageMenu } from './MessageMenu.tsx'
 
-/** As many as one row holds. */
-const SHOWN = 2
+/** One row holds two messages if their labels together have at most this many characters. */
+const MAX_ROW_CHARACTERS = 12
 
 /** The messages in flight as buttons, that of the sentence first: what a capsule on the figure offers, for keyboard and screen reader. */
 export function InFlight() {
@@ -22,9 +22,11 @@ export function InFlight() {
     .filter(({ look }) => look.tone !== 'lost')
     .sort((a, b) => byImportance(a.look, b.look))
   if (flying.length === 0) return <span className={styles.none}>no messages</span>
+  const firstTwoLabels = flying.slice(0, 2).map(({ record }) => opened.protocol.label(record.message))
+  const shown = firstTwoLabels.join('').length <= MAX_ROW_CHARACTERS ? 2 : 1
   return (
     <span className={`${styles.list} ${all ? styles.all : ''}`}>
-      {flying.slice(0, all ? flying.length : SHOWN).map(({ record, look }) => (
+      {flying.slice(0, all ? flying.length : shown).map(({ record, look }) => (
         <button
           key={record.id}
           type="button"
@@ -45,9 +47,9 @@ export function InFlight() {
           <bdi>{opened.protocol.label(record.message)}</bdi> <small>to {record.to}</small>
         </button>
       ))}
-      {flying.length > SHOWN && (
+      {flying.length > shown && (
         <button type="button" className={styles.more} aria-expanded={all} onClick={() => setAll(!all)}>
-          {all ? 'Show fewer' : `+${flying.length - SHOWN}`}
+          {all ? 'Show fewer' : `+${flying.length - shown}`}
         </button>
       )}
       {canAsk(opened) && (
