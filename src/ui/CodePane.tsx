@@ -3,9 +3,17 @@ import { Listing, type Standing } from './Listing.tsx'
 import { useNodeTone } from './useNodeTone.ts'
 
 /** The pseudo-code at the step on screen. */
-export function CodePane({ standing }: { standing?: Standing }) {
+export function CodePane({ standing, idleProcedure }: { standing?: Standing; idleProcedure?: string }) {
   const opened = useSession((session) => session.opened)
   const toneOf = useNodeTone()
   if (opened === undefined) return null
-  return <Listing done={opened.frame.last} listing={opened.listing} toneOf={toneOf} standing={standing} />
+  return (
+    <Listing
+      done={opened.frame.last}
+      listing={opened.listing}
+      toneOf={toneOf}
+      standing={standing}
+      idleProcedure={idleProcedure}
+    />
+  )
 }

@@ -29,16 +29,19 @@ export function Listing({
   listing,
   toneOf,
   standing,
+  idleProcedure,
 }: {
   done: Step<unknown> | undefined
   listing: readonly Procedure[]
   toneOf: (address: Address) => NodeTone
   standing?: Standing | undefined
+  /** The name of the procedure to show in a step that runs no code. */
+  idleProcedure?: string | undefined
 }) {
   const lineId = done && runningLine(done)
   const running = lineId === undefined ? undefined : procedureOf(listing, lineId)
   const shown = listing
-    .filter((procedure) => standing !== undefined || procedure === running)
+    .filter((procedure) => standing !== undefined || procedure.name === (running?.name ?? idleProcedure))
     .map((procedure): Shown => ({ procedure, step: procedure === running ? done : undefined }))
   const box = useRef<HTMLElement>(null)
   const height = useSize(box)?.height

@@ -1,0 +1,19 @@
+import type { Destination, Lesson } from './lesson.ts'
+
+/**
+ * Links each lesson of a lab to the one after it.
+ *
+ * @param lessons by scenario name, in teaching order.
+ * @param afterLast where the last lesson leads.
+ */
+export function inSequence(
+  lab: string,
+  lessons: Readonly<Record<string, Omit<Lesson, 'next'>>>,
+  afterLast: Destination,
+): Record<string, Lesson> {
+  const entries = Object.entries(lessons)
+  const destinations = entries.map(([name, { subject }]) => ({ title: subject, path: `/${lab}/${name}` }))
+  return Object.fromEntries(
+    entries.map(([name, lesson], i) => [name, { ...lesson, next: destinations[i + 1] ?? afterLast }]),
+  )
+}

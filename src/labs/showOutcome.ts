@@ -1,0 +1,20 @@
+import type { Scenario } from '../engine/scenario/scenario.ts'
+import { editScenario } from '../store/editScenario.ts'
+
+/** The cursor that stands for the last step of a run, however long the run is. */
+export const LAST_STEP = Number.MAX_SAFE_INTEGER
+
+/** Runs the changed scenario and shows its last step. `setting` names the change in error messages and in Undo. */
+export function showOutcome(setting: string, change: (scenario: Scenario) => Scenario): void {
+  editScenario(setting, change, LAST_STEP)
+}
+
+/** The same for a change of some values in the scenario's `config`. */
+export function showOutcomeWithConfig<Config extends object>(setting: string, values: Partial<Config>): void {
+  showOutcome(setting, (old) => ({ ...old, config: { ...(old.config as Config), ...values } }))
+}
+
+/** The same with exactly these lines of the pseudocode disabled. */
+export function showOutcomeWithout(...lines: string[]): void {
+  showOutcome('the pseudocode', (old) => ({ ...old, without: lines }))
+}
