@@ -28,7 +28,7 @@ export const TOPICS: readonly Topic[] = [
   topic('overlays', 'Other DHTs', false, '/overlays/compare'),
   topic('raft', 'Raft'),
   topic('threads', 'Concurrency'),
-  topic('tiers', 'Cloud tiers'),
+  topic('tiers', 'Cloud tiers', false, '/tiers/slowest'),
   topic('stack', 'The whole stack'),
 ]
 

@@ -3,20 +3,10 @@ import { allCopies } from '../../protocols/tiers/names.ts'
 import { perform } from '../../store/perform.ts'
 import { type ActionField, ActionForm } from '../../ui/ActionForm.tsx'
 import { LayerMenu } from '../../ui/LayerSwitches.tsx'
+import { MoreActions } from '../../ui/MoreActions.tsx'
 import { useOneOpen } from '../../ui/useOneOpen.ts'
 import { LAYERS } from './layers.ts'
 import styles from './panes/panes.module.css'
-
-const USER_ACTIONS = [
-  { verb: 'request', label: 'Request' },
-  { verb: 'update', label: 'Update' },
-] as const
-
-const REPLICA_ACTIONS = [
-  { verb: 'stall', label: 'Stall replica' },
-  { verb: 'clear', label: 'Clear cache' },
-  { verb: 'crash', label: 'Crash' },
-] as const
 
 /** What a user can ask of the cloud, and do to a copy, at any step. */
 export function TiersActions({ config }: { config: TiersConfig }) {
@@ -28,26 +18,31 @@ export function TiersActions({ config }: { config: TiersConfig }) {
   const copy: ActionField[] = [
     { name: 'node', label: 'Replica', kind: 'choice', options: allCopies(config), initial: '1a' },
   ]
+  const userAction = (verb: 'request' | 'update', label: string) => (
+    <ActionForm
+      label={label}
+      fields={asking}
+      {...opening(verb)}
+      onSubmit={({ key, user }) => perform({ do: verb, key: Number(key), user })}
+    />
+  )
+  const replicaAction = (verb: 'stall' | 'clear' | 'crash', label: string) => (
+    <ActionForm
+      label={label}
+      fields={copy}
+      {...opening(verb)}
+      onSubmit={(values) => perform({ do: verb, ...values })}
+    />
+  )
   return (
     <div className={styles.actions}>
-      {USER_ACTIONS.map(({ verb, label }) => (
-        <ActionForm
-          key={verb}
-          label={label}
-          fields={asking}
-          {...opening(verb)}
-          onSubmit={({ key, user }) => perform({ do: verb, key: Number(key), user })}
-        />
-      ))}
-      {REPLICA_ACTIONS.map(({ verb, label }) => (
-        <ActionForm
-          key={verb}
-          label={label}
-          fields={copy}
-          {...opening(verb)}
-          onSubmit={(values) => perform({ do: verb, ...values })}
-        />
-      ))}
+      {userAction('request', 'Request a page')}
+      {replicaAction('stall', 'Slow down a replica')}
+      <MoreActions>
+        {userAction('update', 'Update a page')}
+        {replicaAction('clear', 'Clear a cache')}
+        {replicaAction('crash', 'Crash a replica')}
+      </MoreActions>
       <LayerMenu layers={LAYERS} />
     </div>
   )

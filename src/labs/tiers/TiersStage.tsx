@@ -96,7 +96,7 @@ function Stage({ scenario, config, frame }: Cloud) {
       selected={useSelectedNode()}
       menuOf={(name) => nodeActions(name, frame)}
       still={
-        <g className={styles.figure} transform={`translate(${left} ${TOP}) scale(${zoom})`}>
+        <g className={styles.figure} transform={`translate(${left} ${TOP}) scale(${zoom})`} data-key-object>
           <Headings plan={plan} shards={config.shards} />
           {!plan.isTiny && <Caches picture={picture} plan={plan} />}
           <Nodes picture={picture} plan={plan} chosen={chosen} />

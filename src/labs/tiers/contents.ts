@@ -4,40 +4,18 @@ import { computedPages } from './pages.ts'
 export const contents = (experiments: (hint: string) => PageEntry): LabContents => ({
   scenarios: [
     {
-      name: 'tiers-request',
-      title: 'A request passes through the tiers',
-      group: 'Tiers',
-      keywords: 'cloud balancer index database background',
-    },
-    {
-      name: 'tiers-hot-key',
-      title: 'A hot key overloads one shard',
-      group: 'Caches',
-      keywords: 'skew zipf popularity load',
-    },
-    {
-      name: 'tiers-cold-cache',
-      title: 'A cold cache makes requests slower',
-      group: 'Caches',
-      keywords: 'miss warm empty hit rate',
-    },
-    {
-      name: 'tiers-lost-shard',
-      title: 'Both replicas of a shard crash',
-      group: 'Caches',
-      keywords: 'crash timeout replica',
-    },
-    {
-      name: 'tiers-stale',
-      title: 'A lost message causes a stale read',
-      group: 'Caches',
-      keywords: 'consistency invalidation',
-    },
-    {
       name: 'tiers-fan-out',
       title: 'A request waits for the slowest of 8 shards',
       group: 'Fan-out',
       keywords: 'tail latency parallel',
+      opensInKeySteps: true,
+    },
+    {
+      name: 'tiers-hedged',
+      title: 'A hedged request cuts tail latency',
+      group: 'Fan-out',
+      keywords: 'tail backup second copy',
+      opensInKeySteps: true,
     },
     {
       name: 'tiers-hundred',
@@ -46,19 +24,51 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       keywords: 'tail at scale dean barroso',
     },
     {
-      name: 'tiers-hedged',
-      title: 'A hedged request cuts tail latency',
-      group: 'Fan-out',
-      keywords: 'tail backup second copy',
-    },
-    {
       name: 'tiers-update',
       title: 'An update waits for the slowest replica',
-      group: 'Fan-out',
+      group: 'Updates',
       keywords: 'slowest write ack',
+    },
+    {
+      name: 'tiers-stale',
+      title: 'A lost message causes a stale read',
+      group: 'Updates',
+      keywords: 'consistency invalidation',
+      opensInKeySteps: true,
+    },
+    {
+      name: 'tiers-request',
+      title: 'A request passes through the tiers',
+      group: 'Tiers and caches',
+      keywords: 'cloud balancer index database background',
+      opensInKeySteps: true,
+    },
+    {
+      name: 'tiers-cold-cache',
+      title: 'A cold cache makes requests slower',
+      group: 'Tiers and caches',
+      keywords: 'miss warm empty hit rate',
+    },
+    {
+      name: 'tiers-hot-key',
+      title: 'A hot key overloads one shard',
+      group: 'Tiers and caches',
+      keywords: 'skew zipf popularity load',
+    },
+    {
+      name: 'tiers-lost-shard',
+      title: 'Both replicas of a shard crash',
+      group: 'Tiers and caches',
+      keywords: 'crash timeout replica',
     },
   ],
   pages: [
+    {
+      id: 'slowest',
+      title: 'The slowest of k servers',
+      hint: 'Tail latency: the more servers a request needs, the more often it is slow',
+      load: async () => (await import('./slowest/SlowestPage.tsx')).SlowestPage,
+    },
     ...computedPages,
     experiments('Measure tail latency, hit rate and load over thousands of requests'),
   ],

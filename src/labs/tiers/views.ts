@@ -1,11 +1,12 @@
 import { plainLanes } from '../../scene/plainLanes.ts'
 import { Checks } from '../../ui/Checks.tsx'
-import { CodePane } from '../../ui/CodePane.tsx'
 import type { LabViews } from '../lab.ts'
 import { glossary } from './glossary.ts'
+import { lessons } from './lessons.ts'
 import { LoadPane } from './panes/LoadPane.tsx'
-import { Sliders } from './panes/Sliders.tsx'
+import { FanOutSlider } from './panes/Sliders.tsx'
 import { TailPane } from './panes/TailPane.tsx'
+import { TiersCode } from './panes/TiersCode.tsx'
 import { TiersInspector } from './panes/TiersInspector.tsx'
 import { tiersSigns } from './signs.tsx'
 import { TiersParameters } from './TiersParameters.tsx'
@@ -15,13 +16,14 @@ import { TiersStage } from './TiersStage.tsx'
 export const tiersViews: LabViews = {
   Stage: TiersStage,
   Parameters: TiersParameters,
-  beside: { Sliders },
+  QuickSettings: FanOutSlider,
+  beside: { Sliders: FanOutSlider },
+  lessons,
   panes: [
-    { id: 'Sizes', label: 'Setup', Content: Sliders, kind: 'state' },
+    { id: 'Code', label: 'Code', Content: TiersCode, kind: 'code', tabbed: true },
+    { id: 'State', label: 'State', Content: TiersInspector, kind: 'state', tabbed: true },
     { id: 'Tail', label: 'Latency', Content: TailPane, kind: 'state', tabbed: true, projected: true },
     { id: 'Load', label: 'Load', Content: LoadPane, kind: 'state', tabbed: true, projected: true },
-    { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', tabbed: true },
-    { id: 'State', label: 'State', Content: TiersInspector, kind: 'state', tabbed: true },
     { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', projected: true },
   ],
   glossary,

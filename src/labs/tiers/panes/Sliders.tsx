@@ -7,8 +7,23 @@ import styles from './panes.module.css'
 
 const COUNTS = [1, 2, 3, 4, 6, 8, 12, 16, 32, 50, 100, 200]
 
-const SLIDERS = [
-  { name: 'fanOut', letter: 'k', words: 'Fan-out', stops: COUNTS, text: String },
+interface Setting {
+  readonly name: 'fanOut' | 'slow' | 'hedge_ms' | 'shards' | 'replicas' | 'cacheSize' | 'skew'
+  readonly letter: string
+  readonly words: string
+  readonly stops: readonly number[]
+  readonly text: (value: number) => string
+}
+
+const FAN_OUT: Setting = {
+  name: 'fanOut',
+  letter: 'k',
+  words: 'Shards per page',
+  stops: COUNTS,
+  text: String,
+}
+
+const OTHER_SETTINGS: readonly Setting[] = [
   {
     name: 'slow',
     letter: 'p',
@@ -27,16 +42,21 @@ const SLIDERS = [
   { name: 'replicas', letter: 'r', words: 'Replicas', stops: [1, 2, 3], text: String },
   { name: 'cacheSize', letter: 'c', words: 'Cache size', stops: [0, 1, 2, 5, 10, 20, 50, 100], text: String },
   { name: 'skew', letter: 's', words: 'Popularity skew', stops: [0, 0.5, 1, 1.5, 2, 3], text: String },
-] as const
+]
+
+/** The one slider that stays in view beside a run. */
+export const FanOutSlider = () => <Sliders settings={[FAN_OUT]} />
+
+export const OtherSliders = () => <Sliders settings={OTHER_SETTINGS} />
 
 /** Each change runs the one request and the thousands again. */
-export function Sliders() {
+function Sliders({ settings }: { settings: readonly Setting[] }) {
   const cloud = useCloud()
   if (cloud === undefined) return null
   const least = leastFor(cloud.scenario)
   return (
-    <section className={styles.sliders} aria-label="Setup">
-      {SLIDERS.map(({ name, letter, words, stops, text }) => {
+    <div className={styles.sliders}>
+      {settings.map(({ name, letter, words, stops, text }) => {
         const value = cloud.config[name]
         const values = [...new Set([...stops, value])]
           .filter((one) => one >= (least[name] ?? 0))
@@ -54,6 +74,6 @@ export function Sliders() {
           />
         )
       })}
-    </section>
+    </div>
   )
 }

@@ -2,7 +2,6 @@ import { interval95 } from '../../../experiments/statistics.ts'
 import { slowByFormula, type Tally } from '../../../experiments/tiers/crowd.ts'
 import { oddsText } from '../../../protocols/tiers/parameters.ts'
 import { SLOW_ms } from '../../../protocols/tiers/times.ts'
-import { Chart } from '../../../ui/chart/Chart.tsx'
 import { numberText } from '../../../ui/chart/picture.ts'
 import { TwinTable } from '../../../ui/TwinTable.tsx'
 import { publishedCrowds } from '../crowd/asked.ts'
@@ -10,7 +9,6 @@ import { useCrowds } from '../crowd/crowds.ts'
 import { percentText } from '../picture/words.ts'
 import { Row } from '../Row.tsx'
 import { useCloud } from '../useCloud.ts'
-import { formulaPicture } from './formulaPicture.ts'
 import { Playing } from './Playing.tsx'
 import styles from './panes.module.css'
 
@@ -47,9 +45,6 @@ export function TailPane() {
           : 'Each of k replies is slow with probability p. The prediction 1 − (1 − p)^k ignores crashes and cache misses.'}
       </p>
       <Playing whose="published" crowds={examples} label="Measure k = 100 and 2,000" />
-      <div className={styles.curves}>
-        <Chart picture={formulaPicture(cloud.config.slow, examples)} height={90} small />
-      </div>
     </section>
   )
 }

@@ -1,0 +1,86 @@
+import { ArrowRight, Play } from 'lucide-react'
+import { useDeferredValue, useMemo } from 'react'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { formatLink } from '../../../store/link.ts'
+import buttons from '../../../ui/Button.module.css'
+import { Slider } from '../../../ui/Slider.tsx'
+import { Sheet } from '../../../ui/sheet/Sheet.tsx'
+import { PlainTable } from '../../../ui/TwinTable.tsx'
+import { useAddressFaults } from '../../../ui/useAddressFaults.ts'
+import { useAddressState } from '../../../ui/useAddressState.ts'
+import type { PageProps } from '../../lab.ts'
+import { FAN_OUTS, formatFanOut, readAddress, readFanOut } from './address.ts'
+import { headlineOf } from './headline.ts'
+import { RequestRows } from './RequestRows.tsx'
+import styles from './Slowest.module.css'
+import { SlowestRail } from './SlowestRail.tsx'
+import { exampleOf, isSlowReply, sampleRequests } from './sample.ts'
+
+const pathOf = (scenario: Scenario) =>
+  formatLink(
+    {
+      source: { builtIn: undefined },
+      scenario,
+      tree: { branches: [{ origin: undefined }] },
+      branch: 0,
+      cursor: 0,
+    },
+    undefined,
+    'beats',
+  )
+
+/** The first lesson of the lab: the more servers a request needs, the more often one of them is slow. */
+export function SlowestPage({ rest, keep }: PageProps) {
+  const [chosenFanOut, setFanOut] = useAddressState(rest, keep, readFanOut, formatFanOut)
+  useAddressFaults(rest, readAddress)
+  // Simulating the sample must not hold up the slider.
+  const fanOut = useDeferredValue(chosenFanOut)
+  const requests = useMemo(() => sampleRequests(fanOut), [fanOut])
+  const example = exampleOf(requests)
+  return (
+    <Sheet
+      title="The slowest of k servers"
+      sentence={headlineOf(fanOut)}
+      figure={(size) => <RequestRows requests={requests} size={size} />}
+      table={
+        <PlainTable
+          caption="Simulated requests"
+          titles={['Request', 'Slow replies', 'Slowest reply (ms)']}
+          rows={requests.map(({ number, replies_ms, slowest_ms }) => [
+            number,
+            replies_ms.filter(isSlowReply).length,
+            Math.round(slowest_ms),
+          ])}
+        />
+      }
+      tools={
+        <>
+          <div className={styles.slider} data-key-object>
+            <Slider
+              letter="k"
+              words="servers per request"
+              min={0}
+              max={FAN_OUTS.length - 1}
+              value={FAN_OUTS.indexOf(chosenFanOut)}
+              text={String(chosenFanOut)}
+              onChange={(stop) => setFanOut((old) => FAN_OUTS[stop] ?? old)}
+            />
+          </div>
+          <a
+            className={`${buttons.button} ${buttons.solid} ${styles.link}`}
+            href={`#${pathOf(example.scenario)}`}
+            data-aside
+          >
+            <Play size={16} aria-hidden="true" />
+            Watch request {example.number}
+          </a>
+          <a className={`${buttons.button} ${styles.link}`} href="#/tiers/tiers-hedged" data-aside>
+            Next: Hedged requests
+            <ArrowRight size={16} aria-hidden="true" />
+          </a>
+        </>
+      }
+      rail={<SlowestRail fanOut={fanOut} requests={requests} />}
+    />
+  )
+}

@@ -1,0 +1,36 @@
+import { useMemo } from 'react'
+import { Chart } from '../../../ui/chart/Chart.tsx'
+import { Section } from '../../../ui/sheet/Sheet.tsx'
+import { chancePicture } from './chancePicture.ts'
+import { formatSlowChance } from './headline.ts'
+import styles from './Slowest.module.css'
+import { type SampledRequest, SLOW_PROBABILITY } from './sample.ts'
+
+export function SlowestRail({ fanOut, requests }: { fanOut: number; requests: readonly SampledRequest[] }) {
+  const picture = useMemo(() => chancePicture(fanOut), [fanOut])
+  const fastChance = 1 - SLOW_PROBABILITY
+  return (
+    <>
+      <Section title="Chance of a slow request" isProjected>
+        <output className={styles.value} data-value="chance">
+          {formatSlowChance(fanOut)}
+        </output>
+        <p>
+          Each reply is fast with probability {fastChance}. A request is fast only if all its replies are
+          fast. So it is slow with probability 1&nbsp;−&nbsp;{fastChance}
+          <sup>{fanOut}</sup>.
+        </p>
+      </Section>
+      <Section title="Slow requests in the figure">
+        <output className={styles.value} data-value="sample">
+          {requests.filter(({ isSlow }) => isSlow).length} of {requests.length}
+        </output>
+        <p>The requests are a small random sample, so their share can differ from the exact chance.</p>
+      </Section>
+      <Section title="More servers make more requests slow">
+        <Chart picture={picture} height={190} small />
+        <p>This effect of rare slow replies is called tail latency.</p>
+      </Section>
+    </>
+  )
+}

@@ -1,0 +1,34 @@
+import { slowByFormula } from '../../../experiments/tiers/crowd.ts'
+import { upTo } from '../../../protocols/tiers/names.ts'
+import type { Picture } from '../../../ui/chart/picture.ts'
+import { FAN_OUTS } from './address.ts'
+import { SLOW_PROBABILITY } from './sample.ts'
+
+const MAX_FAN_OUT = Math.max(...FAN_OUTS)
+
+const pointAt = (fanOut: number): [number, number] => [
+  fanOut,
+  100 * slowByFormula({ slow: SLOW_PROBABILITY, fanOut }),
+]
+
+/** The chance of a slow request for every fan-out, with the chosen fan-out marked. */
+export function chancePicture(fanOut: number): Picture {
+  return {
+    title: 'Chance of a slow request',
+    x: { label: 'Servers per request (k)', scale: 'linear', from: 0, to: MAX_FAN_OUT },
+    y: { label: 'Slow requests (%)', scale: 'linear', from: 0, to: 100 },
+    curves: [
+      { name: 'Chance', shape: 'line', tone: 'now', mark: 0, points: upTo(MAX_FAN_OUT).map(pointAt) },
+      {
+        name: `k = ${fanOut}`,
+        shape: 'line',
+        tone: 'reference',
+        mark: 0,
+        points: [
+          [fanOut, 0],
+          [fanOut, 100],
+        ],
+      },
+    ],
+  }
+}

@@ -1,0 +1,15 @@
+import { slowByFormula } from '../../../experiments/tiers/crowd.ts'
+import { oddsText } from '../../../protocols/tiers/parameters.ts'
+import { SLOW_PROBABILITY } from './sample.ts'
+
+/** The chance that at least one of `fanOut` replies is slow, such as "63%". */
+export const formatSlowChance = (fanOut: number): string =>
+  `${Math.round(100 * slowByFormula({ slow: SLOW_PROBABILITY, fanOut }))}%`
+
+export function headlineOf(fanOut: number): string {
+  const outcome = `*${formatSlowChance(fanOut)} of requests are slow*`
+  const cause = `Only ${oddsText(SLOW_PROBABILITY)} replies is slow`
+  return fanOut === 1
+    ? `${cause}. A request that needs just 1 server waits for 1 reply, so ${outcome}.`
+    : `${cause}. But a request that needs ${fanOut} servers waits for the slowest of ${fanOut} replies, so ${outcome}.`
+}

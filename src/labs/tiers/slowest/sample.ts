@@ -1,0 +1,62 @@
+import { Recorder } from '../../../engine/record/recorder.ts'
+import { SCHEMA, type Scenario } from '../../../engine/scenario/scenario.ts'
+import { DATA_CENTRE } from '../../../experiments/tiers/crowd.ts'
+import { configWith, type TiersConfig } from '../../../protocols/tiers/config.ts'
+import { upTo } from '../../../protocols/tiers/names.ts'
+import { tiers } from '../../../protocols/tiers/protocol.ts'
+import { SLOW_ms } from '../../../protocols/tiers/times.ts'
+import { pictureOf } from '../picture/picture.ts'
+
+/** The probability that one reply is slow. */
+export const SLOW_PROBABILITY = 0.01
+
+const SAMPLE_SIZE = 20
+
+/** Twenty requests can stray far from the exact chance. The seeds from this one on stay close to it at every fan-out. */
+const FIRST_SEED = 59
+
+/** One simulated request. Times count from the moment when the user sent it. */
+export interface SampledRequest {
+  /** From 1 on. */
+  readonly number: number
+  /** The scenario that plays exactly this request. */
+  readonly scenario: Scenario
+  readonly replies_ms: readonly number[]
+  readonly slowest_ms: number
+  readonly isSlow: boolean
+}
+
+export const isSlowReply = (reply_ms: number): boolean => reply_ms >= SLOW_ms
+
+/** Simulates requests that each need a reply from `fanOut` servers. The requests differ only in their seed. */
+export function sampleRequests(fanOut: number): SampledRequest[] {
+  const config = configWith({ fanOut, shards: fanOut, replicas: 1, keys: 1, slow: SLOW_PROBABILITY })
+  return upTo(SAMPLE_SIZE).map((number) => {
+    const scenario = scenarioOf(config, number)
+    const recorder = new Recorder(tiers, scenario)
+    while (!recorder.advance(1000));
+    const { recording } = recorder
+    const replies_ms = pictureOf(recording.frame(recording.length), config).waits.map(({ to_ms }) => to_ms)
+    const slowest_ms = Math.max(...replies_ms)
+    return { number, scenario, replies_ms, slowest_ms, isSlow: isSlowReply(slowest_ms) }
+  })
+}
+
+/** The request that is worth watching: the first slow one, or the first one if none is slow. */
+export const exampleOf = (requests: readonly SampledRequest[]): SampledRequest =>
+  (requests.find(({ isSlow }) => isSlow) ?? requests[0]) as SampledRequest
+
+function scenarioOf(config: TiersConfig, number: number): Scenario {
+  const servers = config.fanOut === 1 ? '1 server' : `${config.fanOut} servers`
+  return {
+    schema: SCHEMA,
+    lab: 'tiers',
+    title: `Request ${number} to ${servers}`,
+    summary: `A user requests a page that needs ${servers}. Each server stores one shard (one part of the data).`,
+    seed: FIRST_SEED + number - 1,
+    network: DATA_CENTRE,
+    config,
+    actions: [{ do: 'request', user: 'u2', key: 1 }],
+    expect: [],
+  }
+}

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest'
+import { FAN_OUTS, readAddress } from '../../../../src/labs/tiers/slowest/address.ts'
+import { formatSlowChance, headlineOf } from '../../../../src/labs/tiers/slowest/headline.ts'
+import { exampleOf, sampleRequests } from '../../../../src/labs/tiers/slowest/sample.ts'
+import { tiers } from '../../../../src/protocols/tiers/protocol.ts'
+import { latencyOf } from '../../../../src/protocols/tiers/result.ts'
+import { recorded } from '../../../support/scenarios.ts'
+
+const slowCount = (fanOut: number) => sampleRequests(fanOut).filter(({ isSlow }) => isSlow).length
+
+test('Dean and Barroso 2013: with 100 servers, 63% of requests are slow', () => {
+  expect([1, 10, 100].map(formatSlowChance)).toEqual(['1%', '10%', '63%'])
+  expect([1, 100].map(headlineOf)).toMatchSnapshot()
+})
+
+test('more servers make more of the sampled requests slow', { tags: ['slow'] }, () => {
+  const counts = FAN_OUTS.map(slowCount)
+  expect(counts).toEqual(counts.toSorted((a, b) => a - b))
+  expect(counts[0]).toBeLessThanOrEqual(1)
+  expect(Math.abs(slowCount(100) - 0.63 * 20)).toBeLessThan(3)
+})
+
+test('the request to watch is the one that is drawn', () => {
+  const { scenario, replies_ms, slowest_ms, isSlow } = exampleOf(sampleRequests(20))
+  const recording = recorded(tiers, scenario)
+  expect(isSlow).toBe(true)
+  expect(replies_ms).toHaveLength(20)
+  // The page takes two more hops of 1 ms to reach the user.
+  expect(latencyOf(recording.frame(recording.length).operations[0])).toBeCloseTo(slowest_ms + 2)
+})
+
+test('a link sets k, and a value that is not on the slider is reported', () => {
+  expect(readAddress('k=10')).toEqual({ fanOut: 10, faults: [] })
+  expect(readAddress('k=1e9')).toEqual({ fanOut: 100, faults: [expect.stringContaining('1e9')] })
+})
