@@ -1,18 +1,25 @@
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { setupOf } from '../../protocols/threads/code.ts'
+import type { Setup } from '../../protocols/threads/state.ts'
 import { NodeId } from '../../ui/NodeId.tsx'
 import { PathGrid } from './PathGrid.tsx'
 import { standingWords } from './picture.ts'
 import styles from './StatePane.module.css'
 import { usePicture } from './usePicture.ts'
 
+const fitsGrid = ({ program, threads, rounds }: Setup) =>
+  program === 'counter' && threads === 2 && rounds === 1
+
+export const hasPathGrid = (scenario: Scenario): boolean => fitsGrid(setupOf(scenario))
+
 /** What each thread holds and does next. Two threads that add once have the picture of their order instead. */
 export function StatePane() {
   const picture = usePicture()
   if (picture === undefined) return null
   const { survey } = picture
-  const { program, threads, rounds } = survey.memory.setup
   return (
     <section className={styles.pane} aria-label="Threads">
-      {program === 'counter' && threads === 2 && rounds === 1 ? (
+      {fitsGrid(survey.memory.setup) ? (
         <PathGrid picture={picture} />
       ) : (
         <table>

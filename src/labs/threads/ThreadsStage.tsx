@@ -5,6 +5,7 @@ import { Button } from '../../ui/Button.tsx'
 import { Figure } from '../../ui/Figure.tsx'
 import { useFigureZoom } from '../../ui/figureZoom.ts'
 import { LayerMenu } from '../../ui/LayerSwitches.tsx'
+import { isAtEndOfRun } from '../../ui/SummarySlot.tsx'
 import { useLayers } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
 import { type Size, useSize } from '../../ui/useSize.ts'
@@ -12,22 +13,23 @@ import { capsulesOf } from './drawing/capsules.ts'
 import { planOf } from './drawing/plan.ts'
 import { Dinner } from './figure/Dinner.tsx'
 import { Machine } from './figure/Machine.tsx'
-import { LAYERS } from './layers.ts'
+import { layersOf } from './layers.ts'
 import { Orders } from './orders/Orders.tsx'
 import type { Picture } from './picture.ts'
 import { leaveToChance, letRun, threadMenu } from './scheduling.ts'
 import styles from './ThreadsStage.module.css'
 import { ThreadsTables } from './ThreadsTables.tsx'
+import { Trace } from './trace/Trace.tsx'
 import { usePicture } from './usePicture.ts'
 
-/** The threads, beside all orders in which they could run. */
+/** The threads, beside the lines that they have run or all interleavings of the program. */
 export function ThreadsStage() {
   const picture = usePicture()
   return picture && <Stage picture={picture} />
 }
 
-/** The figure's room before zoom, and that of the orders in pixels: a phone has them in a pane. */
-function roomsOf({ width, height }: Size, pageZoom: number, presenting: boolean, hasOrders: boolean) {
+/** The figure's room before zoom, and that of the panel beside it in pixels. A phone has no room for the panel. */
+function roomsOf({ width, height }: Size, pageZoom: number, presenting: boolean, hasSide: boolean) {
   const zoom = Math.max(
     1,
     Math.min(
@@ -38,7 +40,7 @@ function roomsOf({ width, height }: Size, pageZoom: number, presenting: boolean,
   )
   const margin = width < 560 ? 8 : width < 860 ? 20 : 32
   const high = Math.max(160, height - (presenting ? 12 : width < 560 ? 58 : 76))
-  const side = hasOrders && width / zoom >= 640 ? Math.min(presenting ? 375 * zoom : 350, width * 0.44) : 0
+  const side = hasSide && width / zoom >= 640 ? Math.min(presenting ? 375 * zoom : 350, width * 0.44) : 0
   return {
     zoom,
     room: {
@@ -47,7 +49,7 @@ function roomsOf({ width, height }: Size, pageZoom: number, presenting: boolean,
       width: (width - side - (side > 0 ? 3 : 2) * margin) / zoom,
       height: high / zoom - 4,
     },
-    orders: side > 0 && { right: margin, width: side, height: high },
+    side: side > 0 && { right: margin, width: side, height: high },
   }
 }
 
@@ -61,14 +63,17 @@ function Stage({ picture }: { picture: Picture }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)
   const pageZoom = useFigureZoom()
-  const layers = useLayers(LAYERS)
+  const isAtEnd = useSession(({ opened }) => opened !== undefined && isAtEndOfRun(opened))
+  const allLayers = useMemo(() => layersOf(isAtEnd), [isAtEnd])
+  const layers = useLayers(allLayers)
+  const showsOrders = layers.orders && !isChallenge
   const drawn = useMemo(() => {
     if (size === undefined || layers.table) return undefined
-    const rooms = roomsOf(size, pageZoom, presenting, layers.orders && !isChallenge)
+    const rooms = roomsOf(size, pageZoom, presenting, showsOrders || layers.trace)
     const plan = planOf(picture.survey, rooms.room)
     return { ...rooms, plan, messages: capsulesOf(picture, plan, rooms.zoom) }
-  }, [picture, size, pageZoom, presenting, layers, isChallenge])
-  const switches = LAYERS.filter(({ name }) => !isChallenge || name !== 'orders')
+  }, [picture, size, pageZoom, presenting, layers, showsOrders])
+  const switches = allLayers.filter(({ name }) => !isChallenge || name !== 'orders')
   const { ready, code } = survey
   return (
     <Figure
@@ -81,7 +86,7 @@ function Stage({ picture }: { picture: Picture }) {
       menuOf={(name) => threadMenu(survey, name as string)}
       still={
         drawn && (
-          <g transform={`scale(${drawn.zoom})`}>
+          <g transform={`scale(${drawn.zoom})`} data-key-object>
             {drawn.plan.table ? (
               <Dinner picture={picture} table={drawn.plan.table} chosen={chosen} />
             ) : (
@@ -115,16 +120,21 @@ function Stage({ picture }: { picture: Picture }) {
               disabled={ready.length === 0}
               onClick={leaveToChance}
             >
-              Random
+              Run at random
+            </Button>
+          )}
+          {drawn?.side && !isChallenge && (
+            <Button onClick={() => useView.getState().setLayer('orders', !showsOrders)}>
+              {showsOrders ? 'Show this interleaving' : 'Show all interleavings'}
             </Button>
           )}
           <LayerMenu layers={switches} />
         </div>
       }
     >
-      {drawn?.orders && (
-        <div className={styles.orders} style={drawn.orders}>
-          <Orders />
+      {drawn?.side && (
+        <div className={styles.side} style={drawn.side}>
+          {showsOrders ? <Orders /> : <Trace picture={picture} />}
         </div>
       )}
     </Figure>

@@ -7,6 +7,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'A race condition loses an update',
       group: 'Shared data',
       keywords: 'two threads add 1 counter lost update interleaving',
+      opensInKeySteps: true,
     },
     {
       name: 'threads-counter-lock',
@@ -45,6 +46,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'Sleeping barber',
       group: 'Classic problems',
       keywords: 'lost wake-up deadlock',
+      opensInKeySteps: true,
     },
     {
       name: 'threads-smokers',
@@ -63,6 +65,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'Master-worker with message passing',
       group: 'Design patterns',
       keywords: 'master slaves MPI',
+      opensInKeySteps: true,
     },
     { name: 'threads-queue', title: 'A shared work queue', group: 'Design patterns' },
     { name: 'threads-challenge-deadlock', title: 'Make two philosophers deadlock', group: 'Challenges' },

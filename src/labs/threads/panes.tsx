@@ -4,8 +4,6 @@ import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Checks } from '../../ui/Checks.tsx'
 import { CodePane } from '../../ui/CodePane.tsx'
-import { useLayers } from '../../ui/useLayers.ts'
-import { LAYERS } from './layers.ts'
 import { Orders } from './orders/Orders.tsx'
 import { usePicture } from './usePicture.ts'
 
@@ -38,9 +36,10 @@ export function ThreadsChecks() {
 }
 
 export function OrdersPane() {
-  return useLayers(LAYERS).orders ? (
-    <Orders />
-  ) : (
+  const isStopped = useView((view) => view.layers.orders === false)
+  return isStopped ? (
     <Button onClick={() => useView.getState().setLayer('orders', true)}>Count all interleavings</Button>
+  ) : (
+    <Orders />
   )
 }

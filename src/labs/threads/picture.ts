@@ -1,4 +1,5 @@
 import type { Frame } from '../../engine/record/frame.ts'
+import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutine, type Step } from '../../engine/record/step.ts'
 import type { Access, Answer, Thread, ThreadsState } from '../../protocols/threads/state.ts'
 import { waitWords } from '../../protocols/threads/stuck.ts'
@@ -36,6 +37,12 @@ export function turnsOf(steps: readonly Step<unknown>[]): Turn[] {
   return steps.flatMap(({ kind, index, node, before }) =>
     kind === 'timer' ? { step: index, name: node as string, line: (before as Thread).line as string } : [],
   )
+}
+
+/** The step by which memory has answered and mail has arrived. */
+export function endOfLine(recording: Pick<Recording<unknown>, 'step'>, step: number): number {
+  const kind = recording.step(step + 1)?.kind
+  return kind === 'message' || kind === 'lost' ? endOfLine(recording, step + 1) : step
 }
 
 export const PHASES = {

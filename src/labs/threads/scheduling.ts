@@ -1,5 +1,4 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import type { Recording } from '../../engine/record/recording.ts'
 import type { Action } from '../../engine/scenario/scenario.ts'
 import { Code, setupOf } from '../../protocols/threads/code.ts'
 import type { Survey } from '../../protocols/threads/survey.ts'
@@ -7,13 +6,9 @@ import { editScenario } from '../../store/editScenario.ts'
 import { perform } from '../../store/perform.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
+import { useView } from '../../store/view.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
-
-/** The step by which memory has answered and mail has arrived. */
-function endOfLine(recording: Recording<unknown>, step: number): number {
-  const kind = recording.step(step + 1)?.kind
-  return kind === 'message' || kind === 'lost' ? endOfLine(recording, step + 1) : step
-}
+import { endOfLine } from './picture.ts'
 
 /** Does something between two lines, once all threads have started, and shows what comes of it. */
 function betweenLines(action: Action): boolean {
@@ -43,6 +38,8 @@ export const leaveToChance = (): boolean => betweenLines({ do: 'chance' })
 
 /** The scenario with this order in the place of its own, from the start. */
 export function takeOrder(order: readonly Address[]): void {
+  // The list that the order was chosen from stays open, although the run is no longer at its end.
+  useView.getState().setLayer('orders', true)
   editScenario(
     'the interleaving',
     (old) => ({ ...old, actions: order.map((node) => ({ do: 'run', node })) }),

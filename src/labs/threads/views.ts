@@ -3,8 +3,9 @@ import { foreignProperties } from '../../protocols/threads/properties.ts'
 import { MEMORY } from '../../protocols/threads/state.ts'
 import type { LabViews } from '../lab.ts'
 import { glossary } from './glossary.ts'
+import { lessons } from './lessons.ts'
 import { OrdersPane, ThreadsChecks, ThreadsCode } from './panes.tsx'
-import { StatePane } from './StatePane.tsx'
+import { hasPathGrid, StatePane } from './StatePane.tsx'
 import { threadsSigns } from './signs.tsx'
 import { ThreadsParameters } from './ThreadsParameters.tsx'
 import { ThreadsStage } from './ThreadsStage.tsx'
@@ -13,11 +14,20 @@ import { ThreadsStage } from './ThreadsStage.tsx'
 export const threadsViews: LabViews = {
   Stage: ThreadsStage,
   Parameters: ThreadsParameters,
-  beside: { layers: { orders: false } },
+  beside: { layers: { orders: false, trace: false } },
   loadQuestions: () => import('./questions.ts'),
   panes: [
     { id: 'Code', label: 'Code', Content: ThreadsCode, kind: 'code' },
-    { id: 'State', label: 'State', Content: StatePane, kind: 'state' },
+    { id: 'State', label: 'State', Content: StatePane, kind: 'state', isFor: hasPathGrid },
+    // On a wide screen the code needs the height, and the figure and the code together show the same.
+    {
+      id: 'State',
+      label: 'State',
+      Content: StatePane,
+      kind: 'state',
+      onlyNarrow: true,
+      isFor: (scenario) => !hasPathGrid(scenario),
+    },
     {
       id: 'Orders',
       label: 'Interleavings',
@@ -29,6 +39,7 @@ export const threadsViews: LabViews = {
     { id: 'Checks', label: 'Invariants', Content: ThreadsChecks, kind: 'state', projected: true },
   ],
   tryIt: { crashLabel: 'Kill thread', hasNoNetwork: true },
+  lessons,
   glossary,
   signs: threadsSigns,
   lanes: (recording, length) => recording.addressesAt(length).filter((name) => name !== MEMORY),

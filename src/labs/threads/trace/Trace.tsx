@@ -1,0 +1,59 @@
+import { useRef } from 'react'
+import { useSize } from '../../../ui/useSize.ts'
+import tiles from '../orders/Orders.module.css'
+import type { Picture } from '../picture.ts'
+import styles from './Trace.module.css'
+import { type TraceRow, traceRows, watchedVariable } from './traceRows.ts'
+
+/** Heights in em, as in the style sheet. */
+const [ROW_HEIGHT, HEAD_HEIGHT] = [2.2, 4.6]
+
+/** The interleaving so far, one line per row. The latest lines that fit are shown. */
+export function Trace({ picture }: { picture: Picture }) {
+  const box = useRef<HTMLElement>(null)
+  const height = useSize(box)?.height ?? 0
+  const fontSize = box.current === null ? 14 : Number.parseFloat(getComputedStyle(box.current).fontSize)
+  const rows = traceRows(picture, Math.max(1, Math.floor((height / fontSize - HEAD_HEIGHT) / ROW_HEIGHT)))
+  const variable = watchedVariable(picture)
+  const { threads } = picture.survey.code
+  return (
+    <section ref={box} className={styles.trace} aria-label="Lines run so far">
+      <h2>Lines run so far</h2>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">Thread</th>
+            <th scope="col">Line</th>
+            {variable && <th scope="col">{variable}</th>}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => (
+            <Row key={row.number} row={row} isOddThread={threads.indexOf(row.thread) % 2 === 1} />
+          ))}
+        </tbody>
+      </table>
+      {rows.length === 0 && <p>The threads take turns. Each line that a thread runs will appear here.</p>}
+    </section>
+  )
+}
+
+function Row({
+  row: { thread, text, result, watched },
+  isOddThread,
+}: {
+  row: TraceRow
+  isOddThread: boolean
+}) {
+  return (
+    <tr>
+      <th scope="row">
+        <b className={isOddThread ? tiles.second : tiles.first}>{thread}</b>
+      </th>
+      <td>
+        <code>{text}</code> {result !== undefined && <small>→ {result}</small>}
+      </td>
+      {watched !== undefined && <td className={styles.watched}>{watched}</td>}
+    </tr>
+  )
+}

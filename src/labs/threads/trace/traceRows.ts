@@ -1,0 +1,42 @@
+import type { Step } from '../../../engine/record/step.ts'
+import { MEMORY, type Memory, type ThreadsState } from '../../../protocols/threads/state.ts'
+import { endOfLine, type Picture, turnsOf } from '../picture.ts'
+
+/** A line that a thread has run. */
+export interface TraceRow {
+  /** The position in the interleaving, from 1 on. */
+  readonly number: number
+  readonly thread: string
+  readonly text: string
+  /** What the line computed, or "blocked". */
+  readonly result: string | undefined
+  /** The value of the watched variable after the line. */
+  readonly watched: number | undefined
+}
+
+/** The name of the program's shared variable, if it has exactly one. */
+export function watchedVariable({ survey }: Picture): string | undefined {
+  const variables = Object.entries(survey.code.shared).filter(([, { kind }]) => kind === 'variable')
+  return variables.length === 1 ? variables[0]?.[0] : undefined
+}
+
+/** The last `count` lines that the threads have run up to the frame. */
+export function traceRows(picture: Picture, count: number): TraceRow[] {
+  const { recording, cursor } = picture.frame
+  const variable = watchedVariable(picture)
+  const steps = Array.from({ length: cursor }, (_, i) => recording.step(i + 1) as Step<ThreadsState>)
+  const turns = turnsOf(steps)
+  const skipped = Math.max(0, turns.length - count)
+  return turns.slice(skipped).map(({ step, name, line }, i) => {
+    const end = Math.min(cursor, endOfLine(recording, step))
+    const notes = steps.slice(step - 1, end).flatMap((one) => (one.node === name ? one.notes : []))
+    const { cells } = recording.stateAt(MEMORY, end) as Memory
+    return {
+      number: skipped + i + 1,
+      thread: name,
+      text: picture.survey.code.lines.get(line)?.text.trim() ?? line,
+      result: notes.findLast((note) => note.line === line && note.value !== undefined)?.value,
+      watched: variable === undefined ? undefined : cells[variable]?.value,
+    }
+  })
+}
