@@ -3,6 +3,7 @@ import { perform } from '../../store/perform.ts'
 import { ActionForm } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { LayerMenu } from '../../ui/LayerSwitches.tsx'
+import { MoreActions } from '../../ui/MoreActions.tsx'
 import { useOneOpen } from '../../ui/useOneOpen.ts'
 import { maySubmit, switchMachine } from './menus.ts'
 import styles from './panes/panes.module.css'
@@ -32,17 +33,19 @@ export function StackActions({ picture }: { picture: Picture }) {
   const [word = ''] = wordsPut(frame).keys()
   return (
     <div className={styles.actions}>
-      <Button disabled={!maySubmit(picture)} onClick={() => perform({ do: 'submit' })}>
-        Submit
-      </Button>
-      {ofMachine('Crash', 'crash')}
-      {ofMachine('Recover', 'recover')}
+      {ofMachine('Crash a machine', 'crash')}
       <ActionForm
-        label="Read"
+        label="Read a word count"
         fields={[{ name: 'key', label: 'Word', kind: 'text', initial: word }]}
         onSubmit={({ key }) => perform({ do: 'get', key })}
-        {...opening('Read')}
+        {...opening('get')}
       />
+      <MoreActions>
+        {ofMachine('Recover a machine', 'recover')}
+        <Button disabled={!maySubmit(picture)} onClick={() => perform({ do: 'submit' })}>
+          Submit the job
+        </Button>
+      </MoreActions>
       <LayerMenu layers={SWITCHES} />
     </div>
   )

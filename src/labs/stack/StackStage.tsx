@@ -63,7 +63,7 @@ export function StackStage() {
       menuTitle={(node) => machineOf(node, config) ?? String(node)}
       menuOf={(node) => nodeActions(node, picture)}
       still={
-        <g className={styles.figure} transform={`translate(${pair(corner)}) scale(${zoom})`}>
+        <g className={styles.figure} transform={`translate(${pair(corner)}) scale(${zoom})`} data-key-object>
           <Columns picture={picture} plan={plan} extent={extent} chosen={chosen} />
           <Margins picture={picture} plan={plan} chosen={chosen} />
         </g>

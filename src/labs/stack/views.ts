@@ -3,6 +3,7 @@ import { CodePane } from '../../ui/CodePane.tsx'
 import type { LabViews } from '../lab.ts'
 import { glossary } from './glossary.ts'
 import { layerLanes } from './lanes.ts'
+import { lessons } from './lessons.ts'
 import { LayersPane } from './panes/LayersPane.tsx'
 import { StatePane } from './panes/StatePane.tsx'
 import { StackParameters } from './StackParameters.tsx'
@@ -19,6 +20,7 @@ export const stackViews: LabViews = {
     { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', tabbed: true },
     { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', tabbed: true, projected: true },
   ],
+  lessons,
   glossary,
   signs: stackSigns,
   ...layerLanes,

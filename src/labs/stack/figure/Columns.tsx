@@ -4,6 +4,7 @@ import { cellOf, middleOf, type Plan, type Rect } from '../drawing/plan.ts'
 import type { Extent } from '../drawing/tiles.ts'
 import type { Picture } from '../picture/picture.ts'
 import { nodeOf } from '../picture/places.ts'
+import { ActiveLayer } from './ActiveLayer.tsx'
 import { Blocks, blockPlaces, Rooms, Tasks, taskPlaces, Words } from './Cells.tsx'
 import styles from './figure.module.css'
 import { RingNode, Successors } from './Ring.tsx'
@@ -50,6 +51,7 @@ export function Columns({ picture, plan, extent, chosen }: Props) {
             height={22}
           />
         ))}
+      {active.layer && <ActiveLayer layer={active.layer} plan={plan} />}
       <Reading picture={picture} plan={plan} extent={extent} />
       {machines.flatMap((machine) =>
         LAYERS.map((layer) => {

@@ -13,7 +13,7 @@ import styles from './panes.module.css'
 export function LayersPane() {
   const picture = usePicture()
   if (picture === undefined) return null
-  const { failure, frame, config } = picture
+  const { failure, frame, config, active } = picture
   const costs = costsOf(picture)
   const back = taken(failure?.back, frame.cursor)
   const span_s = Math.max(config.parts.mapreduce.datanode_timeout_s, ...costs.map(({ blind_s }) => blind_s))
@@ -28,7 +28,9 @@ export function LayersPane() {
         </caption>
         <tbody>
           {failure ? (
-            costs.map((cost) => <CostRow key={cost.layer} cost={cost} span_s={span_s} />)
+            costs.map((cost) => (
+              <CostRow key={cost.layer} cost={cost} span_s={span_s} isActive={cost.layer === active.layer} />
+            ))
           ) : (
             <Standings picture={picture} />
           )}
@@ -41,7 +43,7 @@ export function LayersPane() {
 function Standings({ picture }: { picture: Picture }) {
   const lines = standings(picture)
   return LAYERS.map((layer) => (
-    <tr key={layer}>
+    <tr key={layer} aria-current={layer === picture.active.layer}>
       <th scope="row">{TITLES[layer]}</th>
       <td>
         <strong>{lines[layer][0]}</strong>
@@ -54,13 +56,15 @@ function Standings({ picture }: { picture: Picture }) {
 function CostRow({
   cost: { layer, noticed, when, why, blind_s, isBlind, lost, mended, whole },
   span_s,
+  isActive,
 }: {
   cost: Cost
   span_s: number
+  isActive: boolean
 }) {
   const numberOf = useStepNumber()
   return (
-    <tr data-cost={layer}>
+    <tr data-cost={layer} aria-current={isActive}>
       <th scope="row">
         {TITLES[layer]}
         {noticed ? (

@@ -50,7 +50,11 @@ export function pictureOf(frame: Frame<unknown>, config: StackConfig, outage?: O
     chain,
     failure,
     active: {
-      layer: last?.node == null ? undefined : layerOf(last.node, last.input),
+      // A crash or a recovery hits all layers of a machine at once.
+      layer:
+        last?.node == null || last.kind === 'crash' || last.kind === 'recover'
+          ? undefined
+          : layerOf(last.node, last.input),
       machine: chain?.machine ?? machineOf(last?.node, config),
     },
     request: requestOf(frame, config),

@@ -1,0 +1,23 @@
+import type { Layer } from '../../../protocols/stack/layers.ts'
+import type { Plan } from '../drawing/plan.ts'
+import styles from './figure.module.css'
+
+const OVERHANG = 8
+
+/** A band across the row of the layer in which the step happens. */
+export function ActiveLayer({ layer, plan }: { layer: Layer; plan: Plan }) {
+  const { head, y, height, street } = plan.rows[layer]
+  // The street is in the middle of the space under the cells.
+  const bottom = 2 * street - (y + height)
+  return (
+    <rect
+      className={styles.activeLayer}
+      x={-OVERHANG}
+      y={head - 2}
+      width={plan.width + 2 * OVERHANG}
+      height={bottom - head + 2}
+      rx={8}
+      data-active-layer={layer}
+    />
+  )
+}

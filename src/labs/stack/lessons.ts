@@ -1,0 +1,53 @@
+import { perform } from '../../store/perform.ts'
+import type { Destination, Lessons } from '../lesson.ts'
+import { inSequence } from '../lessonSequence.ts'
+import { switchMachine } from './menus.ts'
+
+const HOME: Destination = { title: 'All topics', path: '/' }
+
+export const lessons: Lessons = {
+  byScenario: inSequence(
+    'stack',
+    {
+      'stack-word-count': {
+        subject: 'One job through five layers',
+        summary:
+          'Five layers share the same machines. HDFS stores the input, Mesos offers the CPUs and MapReduce counts. Chord locates the replicas, and quorums store the counts.',
+        suggestion: {
+          question: 'The job also counted the word “be”. Which machines answer a read of its count?',
+          label: 'Read the count of “be”',
+          run: () => perform({ do: 'get', key: 'be' }),
+        },
+      },
+      'stack-machine-dies': {
+        subject: 'A crash during the job',
+        summary:
+          'Each layer detects a crash with its own timeout and repairs its own part. Chord is first and HDFS is last. The job still produces the correct counts.',
+        suggestion: {
+          question: 'What does each layer do when machine w3 comes back?',
+          label: 'Recover w3',
+          run: () => switchMachine('recover', 'w3'),
+        },
+      },
+      'stack-replica-dies': {
+        subject: 'A crash after the job',
+        summary:
+          'The read succeeds before any layer has detected the crash, because two of the three replicas are a read quorum. The layers then repair themselves one by one.',
+        suggestion: {
+          question: 'Machine w6 also stores “rose”. Can the layers repair a second crash?',
+          label: 'Crash w6',
+          run: () => switchMachine('crash', 'w6'),
+        },
+      },
+    },
+    HOME,
+  ),
+  fallback: {
+    suggestion: {
+      question: 'Which layer is the first to detect that a machine has crashed?',
+      label: 'Crash a machine during the job',
+      path: '/stack/stack-machine-dies',
+    },
+    next: HOME,
+  },
+}
