@@ -34,7 +34,7 @@ export const labs: readonly Lab[] = [
   {
     id: 'raft',
     title: 'Raft',
-    first: 'raft-request',
+    first: 'raft-election',
     loadContents: async () => (await import('./raft/contents.ts')).contents(experiments),
     load: async () => (await import('./raft/views.ts')).raftViews,
   },
@@ -55,7 +55,7 @@ export const labs: readonly Lab[] = [
   {
     id: 'tiers',
     title: 'Cloud tiers',
-    first: 'tiers-request',
+    first: 'tiers-fan-out',
     loadContents: async () => (await import('./tiers/contents.ts')).contents(experiments),
     load: async () => (await import('./tiers/views.ts')).tiersViews,
   },

@@ -16,7 +16,6 @@ export type PaneId =
   | 'Master'
   | 'Odds'
   | 'Orders'
-  | 'Rules'
   | 'Settings'
   | 'Shares'
   | 'Sizes'

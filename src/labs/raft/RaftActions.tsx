@@ -1,12 +1,10 @@
-import { useRef, useState } from 'react'
 import { leaderOf } from '../../protocols/raft/cluster.ts'
-import type { Point } from '../../scene/geometry.ts'
 import { cutOff } from '../../store/cutOff.ts'
 import { perform } from '../../store/perform.ts'
 import { type ActionField, ActionForm } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { LayerMenu } from '../../ui/LayerSwitches.tsx'
-import { PointMenu } from '../../ui/Menu.tsx'
+import { MoreActions } from '../../ui/MoreActions.tsx'
 import { useOneOpen } from '../../ui/useOneOpen.ts'
 import { LAYERS } from './layers.ts'
 import { comeBack, nextValue, stop, timeActions } from './menus.ts'
@@ -24,8 +22,6 @@ const choice = (
 export function RaftActions({ picture }: { picture: Picture }) {
   const { frame, config, servers } = picture
   const opening = useOneOpen()
-  const [menuAt, setMenuAt] = useState<Point>()
-  const timers = useRef<HTMLElement>(null)
   const form = (
     words: string,
     fields: ActionField[],
@@ -55,29 +51,16 @@ export function RaftActions({ picture }: { picture: Picture }) {
   return (
     <div className={styles.actions}>
       {form(
-        'Put',
+        'Write a value',
         [...asking, { name: 'value', label: 'Value', kind: 'text', initial: nextValue(picture) }],
         doing('put'),
       )}
-      {form('Get', asking, doing('get'))}
-      {form('Time out', [choice('node', 'Server', config.servers, follower?.name)], doing('timeout'))}
-      {form('Crash', [choice('node', 'Server', config.servers, leader.name)], doing('crash'))}
-      {form('Pause', [choice('node', 'Server', config.servers, leader.name)], ({ node = '' }) =>
-        stop(node).run(),
-      )}
-      {form(
-        comeBack(down.name, picture).label,
-        [choice('node', 'Server', config.servers, down.name)],
-        ({ node = '' }) => comeBack(node, picture).run(),
-        ({ node = '' }) => comeBack(node, picture).label,
-      )}
+      {form('Crash a server', [choice('node', 'Server', config.servers, leader.name)], doing('crash'))}
       {frame.networkPartition ? (
-        <Button onClick={() => perform({ do: 'heal' })} aria-label="Heal the network">
-          Heal
-        </Button>
+        <Button onClick={() => perform({ do: 'heal' })}>Heal the network</Button>
       ) : (
         form(
-          'Partition',
+          'Partition the network',
           [
             {
               name: 'side',
@@ -90,43 +73,44 @@ export function RaftActions({ picture }: { picture: Picture }) {
           ({ side }) => cutOff(frame.addresses, side),
         )
       )}
-      {form(
-        'Members',
-        [
-          {
-            name: 'members',
-            label: `Voting members (currently ${leader.configuration.members.length} of ${servers.length} servers)`,
-            hint: 'Select the servers that will be voting members. The other servers keep running, but do not vote. To add servers, use the “Servers” setting.',
-            kind: 'set',
-            options: config.servers,
-            initial: leader.configuration.members.join(','),
-          },
-        ],
-        ({ members }) => perform({ do: 'change', members: members ? members.split(',') : [] }),
-        () => 'Request membership change',
-      )}
-      <Button
-        aria-haspopup="menu"
-        onClick={({ currentTarget }) => {
-          timers.current = currentTarget
-          const { x, bottom } = currentTarget.getBoundingClientRect()
-          setMenuAt({ x, y: bottom })
-        }}
-      >
-        Timers
-      </Button>
+      <MoreActions>
+        {form('Read a value', asking, doing('get'))}
+        {form(
+          'Start an election',
+          [choice('node', 'Server', config.servers, follower?.name)],
+          doing('timeout'),
+        )}
+        {form('Pause a server', [choice('node', 'Server', config.servers, leader.name)], ({ node = '' }) =>
+          stop(node).run(),
+        )}
+        {form(
+          `${comeBack(down.name, picture).label} a server`,
+          [choice('node', 'Server', config.servers, down.name)],
+          ({ node = '' }) => comeBack(node, picture).run(),
+          ({ node = '' }) => `${comeBack(node, picture).label} ${node}`,
+        )}
+        {form(
+          'Change the members',
+          [
+            {
+              name: 'members',
+              label: `Voting members (currently ${leader.configuration.members.length} of ${servers.length} servers)`,
+              hint: 'Select the servers that will be voting members. The other servers keep running, but do not vote. To add servers, use the “Servers” setting.',
+              kind: 'set',
+              options: config.servers,
+              initial: leader.configuration.members.join(','),
+            },
+          ],
+          ({ members }) => perform({ do: 'change', members: members ? members.split(',') : [] }),
+          () => 'Request membership change',
+        )}
+        {timeActions(picture).map((item) => (
+          <Button key={item.label} title={item.hint} onClick={() => item.run()}>
+            {item.label}
+          </Button>
+        ))}
+      </MoreActions>
       <LayerMenu layers={LAYERS} />
-      {menuAt && (
-        <PointMenu
-          at={menuAt}
-          title="Timers"
-          items={timeActions(picture)}
-          onClose={() => {
-            setMenuAt(undefined)
-            timers.current?.focus()
-          }}
-        />
-      )}
     </div>
   )
 }

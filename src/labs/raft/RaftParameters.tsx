@@ -70,7 +70,7 @@ export function RaftParameters() {
     >
       <Stepper
         label="Servers"
-        title="The number of servers at the start of the run. You cannot remove a server that appears in the scenario’s actions. To change the voting members during the run, use “Members”."
+        title="The number of servers at the start of the run. You cannot remove a server that appears in the scenario’s actions. To change the voting members during the run, use “Change the members”."
         value={config.servers.length}
         min={fewestServers(scenario)}
         max={MOST_SERVERS}

@@ -96,7 +96,7 @@ function Stage({ picture }: { picture: Picture }) {
       selected={selected}
       menuOf={(name) => nodeActions(name, picture)}
       still={
-        <g className={styles.figure} transform={`translate(${pair(corner)}) scale(${zoom})`}>
+        <g className={styles.figure} transform={`translate(${pair(corner)}) scale(${zoom})`} data-key-object>
           <Logs picture={picture} plan={plan} about={selected} />
           <Nodes picture={picture} plan={plan} chosen={chosen} />
           <Conditions picture={picture} plan={plan} />

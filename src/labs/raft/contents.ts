@@ -3,12 +3,6 @@ import type { LabContents, PageEntry } from '../lab.ts'
 export const contents = (experiments: (hint: string) => PageEntry): LabContents => ({
   scenarios: [
     {
-      name: 'raft-request',
-      title: 'A write is committed by a majority',
-      group: 'Elections and logs',
-      keywords: 'consensus append commit majority request replicated',
-    },
-    {
       name: 'raft-election',
       title: 'The leader crashes and a new one is elected',
       group: 'Elections and logs',
@@ -21,16 +15,23 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       keywords: 'tie random timeout',
     },
     {
-      name: 'raft-minority',
-      title: 'A leader in the minority cannot commit',
+      name: 'raft-request',
+      title: 'A write is committed by a majority',
       group: 'Elections and logs',
-      keywords: 'partition cut',
+      keywords: 'consensus append commit majority request replicated',
+      opensInKeySteps: true,
     },
     {
       name: 'raft-leader-kept',
       title: 'A committed write survives a leader crash',
       group: 'Elections and logs',
       keywords: 'k5 durable',
+    },
+    {
+      name: 'raft-minority',
+      title: 'A leader in the minority cannot commit',
+      group: 'Elections and logs',
+      keywords: 'partition cut',
     },
     {
       name: 'raft-figure-7',

@@ -82,13 +82,9 @@ export function timeActions({ frame, config }: Picture): MenuItem[] {
       { do: 'hold' },
       steps,
     ),
-    item(
-      `Make the run at least this much longer. Then step or play to see what happens.`,
-      'Extend the run by at least this time, then step or play',
-      {
-        do: 'advance',
-        seconds: ms / 1000,
-      },
-    ),
+    item(`Extend the run by ${ms} ms`, 'Extend the run by at least this time, then step or play', {
+      do: 'advance',
+      seconds: ms / 1000,
+    }),
   ]
 }

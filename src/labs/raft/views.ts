@@ -1,10 +1,9 @@
 import { plainLanes } from '../../scene/plainLanes.ts'
-import { Checks } from '../../ui/Checks.tsx'
-import { CodePane } from '../../ui/CodePane.tsx'
 import type { LabViews } from '../lab.ts'
 import { glossary } from './glossary.ts'
-import { HistoryPane } from './panes/HistoryPane.tsx'
-import { RulesPane } from './panes/RulesPane.tsx'
+import { lessons } from './lessons.ts'
+import { RaftCode } from './panes/RaftCode.tsx'
+import { RaftInvariants } from './panes/RaftInvariants.tsx'
 import { StatePane } from './panes/StatePane.tsx'
 import { breachWords } from './picture/breach.ts'
 import { RaftParameters } from './RaftParameters.tsx'
@@ -16,12 +15,11 @@ export const raftViews: LabViews = {
   Stage: RaftStage,
   Parameters: RaftParameters,
   panes: [
-    { id: 'Code', label: 'Code', Content: CodePane, kind: 'code' },
-    { id: 'State', label: 'State', Content: StatePane, kind: 'state', tabbed: true },
-    { id: 'History', label: 'History', Content: HistoryPane, kind: 'state', tabbed: true },
-    { id: 'Rules', label: 'Rules', Content: RulesPane, kind: 'state', tabbed: true },
-    { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', projected: true },
+    { id: 'Code', label: 'Code', Content: RaftCode, kind: 'code' },
+    { id: 'State', label: 'State', Content: StatePane, kind: 'state' },
+    { id: 'Checks', label: 'Invariants', Content: RaftInvariants, kind: 'state', projected: true },
   ],
+  lessons,
   breachWords,
   glossary,
   signs: raftSigns,

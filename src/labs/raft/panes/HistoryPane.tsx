@@ -16,8 +16,8 @@ export function HistoryPane() {
         ? 'Linearizable: the results are the same as if the requests had run one at a time.'
         : 'Not linearizable: the results marked ✕ are impossible if the requests run one at a time.'
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a long history scrolls
-    <section className={styles.pane} aria-label="History of client requests" tabIndex={0}>
+    <section className={styles.pane} aria-label="History of client requests">
+      <h2>History of client requests</h2>
       <p>{requests.length > 0 ? words : 'No client has sent a request yet.'}</p>
       <ol className={styles.history}>
         {requests.map(({ operation, client, asked, answer, time }, i) => {

@@ -30,6 +30,7 @@ export function RulesPane() {
   }
   return (
     <section className={styles.pane} aria-label="Safety rules">
+      <h2>Safety rules</h2>
       <p>Disable a rule, or let the model checker search for a violation without that rule.</p>
       {rules.map(({ line, words, guards, text, holds }) => (
         <div key={line} className={styles.rule}>

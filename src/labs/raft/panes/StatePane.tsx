@@ -36,6 +36,10 @@ export function StatePane() {
       {shown(read)}
     </Field>
   )
+  const members = (s: Server) => membersWords(configurationOf(s, config.servers))
+  // The row is left out while every server has always been a member.
+  const hasOtherMembers =
+    config.members !== undefined || seen?.log.some(({ command }) => command.do === 'configure')
   const followers = Object.keys(seen?.s.nextIndex ?? {}).filter((one) => one !== name)
   return (
     <div className={styles.state}>
@@ -72,7 +76,7 @@ export function StatePane() {
                 {isCampaigning(seen)
                   ? field('votes', 'votes', (s) => s.votes.join(' ') || 'none')
                   : field('votedFor', 'votedFor', (s) => s.votedFor ?? 'none')}
-                {field('members', 'log', (s) => membersWords(configurationOf(s, config.servers)))}
+                {hasOtherMembers && field('members', 'log', members)}
               </>
             )}
             <Field title="commitIndex" name="commitIndex" wraps>

@@ -1,0 +1,24 @@
+import { expect, vi } from 'vitest'
+import { factsOf, valueAt } from '../../src/engine/run/claim.ts'
+import type { Lessons } from '../../src/labs/lesson.ts'
+import { useSession } from '../../src/store/session.ts'
+import { publicScenario } from './scenarios.ts'
+
+const opened = () => useSession.getState().opened
+const recordingEnds = () => vi.waitFor(() => expect(opened().recordingOn).toBe(false), { timeout: 60_000 })
+
+/** Presses the button of a scenario's summary. Returns a function that reads a fact of the run that follows. */
+export async function factsAfterSuggestion({ byScenario }: Lessons, name: string) {
+  // Going to a step ends the animation, which Node does not have.
+  vi.stubGlobal('cancelAnimationFrame', () => {})
+  await useSession.getState().open(publicScenario(name), { builtIn: name }, { cursor: 100_000 })
+  await recordingEnds()
+  const before = opened().recording
+  const { suggestion } = byScenario[name]
+  if ('run' in suggestion) suggestion.run()
+  await recordingEnds()
+  const { protocol, recording, length } = opened()
+  expect(recording === before, 'the run is unchanged').toBe(false)
+  const facts = factsOf(protocol as never, recording.frame(length) as never)
+  return (path: string) => valueAt(facts, path.split('.'))
+}
