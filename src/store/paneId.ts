@@ -5,7 +5,6 @@
 export type PaneId =
   | 'Answer'
   | 'Block'
-  | 'Bytes'
   | 'Checks'
   | 'Code'
   | 'Futures'

@@ -13,11 +13,11 @@ import { ActionForm } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { InLayer } from '../../ui/inLayer.ts'
 import { LayerMenu } from '../../ui/LayerSwitches.tsx'
+import { MoreActions } from '../../ui/MoreActions.tsx'
 import { useOneOpen } from '../../ui/useOneOpen.ts'
 import styles from './ActionBar.module.css'
 import { FunctionsMenu } from './functions/FunctionsMenu.tsx'
-import { JobMenu } from './JobMenu.tsx'
-import { LAYERS } from './layers.ts'
+import { useStageLayers } from './layers.ts'
 import { SLOWER } from './nodeActions.ts'
 import { workersIn } from './picture/picture.ts'
 import { addressOfJob, addressOfWritten, countsWords } from './result/brought.ts'
@@ -40,44 +40,27 @@ export function ActionBar({
   const hasJob = client?.role === 'client' && client.input.length > 0
   const scenario = useSession((session) => session.opened?.scenario)
   const hasResult = hasJob && client.phase === 'done'
+  const { layers } = useStageLayers()
   const control = useOneOpen()
   const canSubmit = objections({ do: 'submit' }, world).length === 0
   if (use(InLayer))
     return (
       <div className={styles.bar}>
         <WordMenu />
-        <LayerMenu layers={LAYERS} />
+        <LayerMenu layers={layers} />
       </div>
     )
-  return (
-    <div className={styles.bar}>
-      {canSubmit && (
-        <Button onClick={() => perform({ do: 'submit' })}>
-          <Play size={15} aria-hidden="true" />
-          Run the job
-        </Button>
-      )}
-      {hasResult && scenario && (
-        <Button
-          onClick={() => {
-            location.hash = `/mapreduce/result/${addressOfResult(scenario, world)}`
-          }}
-        >
-          <ChartBarDecreasing size={15} aria-hidden="true" />
-          Result
-        </Button>
-      )}
-      {first !== undefined && (
+  const faults = first !== undefined && (
         <>
           <ActionForm
             {...control('crash')}
-            label="Crash"
+            label="Crash a worker"
             fields={[{ name: 'node', label: 'Worker', kind: 'choice', options: live, initial: first }]}
             onSubmit={({ node }) => perform({ do: 'crash', node: node as string })}
           />
           <ActionForm
             {...control('slow')}
-            label="Slow down"
+            label="Slow down a worker"
             fields={[
               { name: 'node', label: 'Worker', kind: 'choice', options: live, initial: first },
               {
@@ -94,11 +77,34 @@ export function ActionBar({
             }
           />
         </>
+      )
+  // A challenge is solved by injecting faults, and its text cannot be edited.
+  const isChallenge = scenario?.goal !== undefined
+  return (
+    <div className={styles.bar}>
+      {isChallenge ? faults : hasJob && (<><TextMenu /><WordMenu /></>)}
+      {canSubmit && (
+        <Button onClick={() => perform({ do: 'submit' })}>
+          <Play size={15} aria-hidden="true" />
+          Run the job
+        </Button>
       )}
+      {hasResult && scenario && (
+        <Button
+          onClick={() => {
+            location.hash = `/mapreduce/result/${addressOfResult(scenario, world)}`
+          }}
+        >
+          <ChartBarDecreasing size={15} aria-hidden="true" />
+          Show the result
+        </Button>
+      )}
+      <MoreActions>
+{isChallenge ? <WordMenu /> : faults}
       {files.length > 0 && (
         <ActionForm
           {...control('read')}
-          label="Read"
+          label="Read a file"
           fields={[
             { name: 'file', label: 'File', kind: 'choice', options: files, initial: files[0] as string },
             {
@@ -123,19 +129,9 @@ export function ActionBar({
           }
         />
       )}
-      {hasJob && (
-        <>
-          <span className={styles.larger}>
-            <JobMenu />
-            <TextMenu />
-          </span>
-          <WordMenu />
-          <span className={styles.roomy}>
-            <FunctionsMenu />
-          </span>
-        </>
-      )}
-      <LayerMenu layers={LAYERS} />
+{hasJob && <FunctionsMenu />}
+</MoreActions>
+      <LayerMenu layers={layers} />
     </div>
   )
 }

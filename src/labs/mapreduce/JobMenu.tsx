@@ -5,7 +5,6 @@ import { Button } from '../../ui/Button.tsx'
 import { Popup } from '../../ui/Popup.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
 import styles from './Menus.module.css'
-import { WorkersStepper } from './WorkersStepper.tsx'
 
 const PARTITIONERS: readonly { value: Partitioner; words: string; hint: string }[] = [
   {
@@ -32,7 +31,7 @@ export function JobMenu() {
   const edit = (what: string, change: Partial<MapReduceConfig>) =>
     editScenario(what, (old) => ({ ...old, config: { ...(old.config as MapReduceConfig), ...change } }))
   return (
-    <Popup trigger={<Button>Job…</Button>} aria-label="Job settings">
+    <Popup trigger={<Button>Job settings…</Button>} side="bottom" aria-label="Job settings">
       <div className={styles.form}>
         <label>
           <span>Partition by</span>
@@ -73,7 +72,6 @@ export function JobMenu() {
           step={25}
           onChange={(percent) => edit('slowstart', { slowstart: percent / 100 })}
         />
-        <WorkersStepper />
         <Stepper
           label="Replicas per block"
           title="The number of datanodes that store each block"

@@ -1,24 +1,26 @@
 import { useMemo, useRef, useState } from 'react'
 import type { World } from '../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
+import { CLIENT, MASTER, type MapReduceState, NAMENODE } from '../../protocols/mapreduce/state.ts'
 import { focusOf } from '../../scene/focus.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { Figure } from '../../ui/Figure.tsx'
 import { useFigureZoom } from '../../ui/figureZoom.ts'
+import { useLayers } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
 import { useSize } from '../../ui/useSize.ts'
 import { ActionBar } from './ActionBar.tsx'
+import type { Content } from './drawing/columnWidths.ts'
 import { drawJob } from './drawing/drawing.ts'
 import { layOut, NARROW, type Part } from './drawing/layout.ts'
 import { partOf } from './drawing/part.ts'
 import { JobFigure } from './figure/JobFigure.tsx'
 import styles from './JobStage.module.css'
 import { JobTable } from './JobTable.tsx'
-import { LAYERS } from './layers.ts'
+import { useStageLayers } from './layers.ts'
 import { nodeActions } from './nodeActions.ts'
-import { pictureOf, shapeOf } from './picture/picture.ts'
+import { jobOf, pictureOf, shapeOf, workersIn } from './picture/picture.ts'
 import { useFollowedWord } from './useTrail.ts'
 
 const PARTS = [
@@ -27,10 +29,16 @@ const PARTS = [
   { part: 'output', words: 'Output' },
 ] as const
 
+function contentOf({ job, input }: MapReduceConfig): Content {
+  if (job !== 'wordcount') return 'custom'
+  return input !== undefined && 'pairs' in input ? 'pairs' : 'words'
+}
+
 /** A job in columns, from the splits of its input to the files of its output. */
 export function JobStage() {
   const opened = useSession((session) => session.opened)
-  const asTable = useView((view) => view.layers.table ?? false)
+  const { layers } = useStageLayers()
+  const { table: asTable, nodes: hasNodes } = useLayers(layers)
   const presenting = useView((view) => view.presenting)
   const selected = useSelectedNode()
   const selectedByUser = useView((view) => view.selected)
@@ -50,9 +58,16 @@ export function JobStage() {
     [frame, config],
   )
   const { maps = 0, reducers = 0 } = shape ?? {}
+  const { recording, length = 0 } = opened ?? {}
+  // Each reducer's box has its final height from the start, so that nothing moves during the run.
+  const keys = useMemo(() => {
+    const job = recording && jobOf(recording.frame(length) as World<MapReduceState>)
+    return job?.reduces.map(({ winner }) => winner?.report.inputGroups ?? 0)
+  }, [recording, length])
+  const content = config && contentOf(config)
   const layout = useMemo(
-    () => size && layOut(size, zoom, { maps, reducers }, part, presenting),
-    [size, zoom, maps, reducers, part, presenting],
+    () => size && layOut(size, zoom, { maps, reducers, keys, content }, part, { presenting, hasNodes }),
+    [size, zoom, maps, reducers, keys, content, part, presenting, hasNodes],
   )
   const picture = useMemo(
     () =>
@@ -77,7 +92,7 @@ export function JobStage() {
   if (frame === undefined || focus === undefined || config === undefined) return null
 
   const world = frame as World<MapReduceState>
-  const ids = drawing?.chips.map(({ address }) => address) ?? []
+  const ids = [CLIENT, NAMENODE, MASTER, ...workersIn(world)].filter((id) => world.status(id) !== undefined)
   return (
     <Figure
       box={box}
@@ -92,7 +107,7 @@ export function JobStage() {
       messages={drawing?.messages ?? []}
       zoom={zoom}
       twin={asTable && picture && <JobTable picture={picture} />}
-      layers={LAYERS}
+      layers={layers}
       actions={<ActionBar world={world} selected={selected} />}
     >
       {size !== undefined && size.width < NARROW && !asTable && (

@@ -4,7 +4,7 @@ import { formatPair } from '../../protocols/mapreduce/words.ts'
 import { TwinTable, TwinTables } from '../../ui/TwinTable.tsx'
 import type { MapPicture } from './picture/maps.ts'
 import type { JobPicture } from './picture/picture.ts'
-import type { ReducePicture } from './picture/reduces.ts'
+import { type ReducePicture, valuesOfRow } from './picture/reduces.ts'
 import { formatHosts, type SplitPicture } from './picture/splits.ts'
 import { WordButton } from './WordButton.tsx'
 
@@ -22,7 +22,7 @@ export function JobTable({ picture }: { picture: JobPicture }) {
       >
         {maps.slice(0, MOST_ROWS).map((map) => (
           <tr key={map.index} data-row={`m${map.index}`}>
-            <th scope="row">m{map.index}</th>
+            <th scope="row">{map.index}</th>
             <td>{splits[map.index] && formatHosts(splits[map.index] as SplitPicture)}</td>
             <td>{map.doing ?? map.standing}</td>
             <td>{workerOf(map)}</td>
@@ -39,7 +39,7 @@ export function JobTable({ picture }: { picture: JobPicture }) {
       >
         {reduces.slice(0, MOST_ROWS).map((reduce) => (
           <tr key={reduce.index} data-row={`r${reduce.index}`}>
-            <th scope="row">r{reduce.index}</th>
+            <th scope="row">{reduce.index}</th>
             <td>{reduce.keys}</td>
             <td>{reduce.standing}</td>
             <td>{workerOf({ ...reduce, backup: reduce.backup?.worker })}</td>
@@ -71,7 +71,7 @@ function workerOf({ worker, lost, backup }: Pick<MapPicture, 'worker' | 'lost' |
 function partitionsOf({ partitions = [] }: MapPicture): ReactNode {
   return partitions.map(({ pairs, records }, reducer) => (
     <Fragment key={reducer}>
-      {reducer > 0 && '; '}r{reducer}: {records === 0 ? 'empty' : <Pairs pairs={pairs} />}
+      {reducer > 0 && '; '}reducer {reducer}: {records === 0 ? 'empty' : <Pairs pairs={pairs} />}
       {records > pairs.length && ' …'}
     </Fragment>
   ))
@@ -90,13 +90,10 @@ function Pairs({ pairs }: { pairs: readonly Pair[] }) {
 function valuesOf({ rows }: ReducePicture): ReactNode {
   return rows
     .filter(({ values, fresh }) => values.length + fresh.length > 0)
-    .map(({ word, values, fresh }, i) => {
-      const news = fresh.length > 0 ? `${values.length > 0 ? ' + ' : ''}${fresh.join(', ')} new` : ''
-      return (
-        <Fragment key={word}>
-          {i > 0 && '; '}
-          <WordButton word={word}>{`${word}: ${values.join(', ')}${news}`}</WordButton>
-        </Fragment>
-      )
-    })
+    .map((row, i) => (
+      <Fragment key={i}>
+        {i > 0 && '; '}
+        <WordButton word={row.word}>{`"${row.word}" → [${valuesOfRow(row).join(', ')}]`}</WordButton>
+      </Fragment>
+    ))
 }

@@ -5,12 +5,9 @@ import { builtInNamed } from '../../store/builtIn.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
 import { Stepper } from '../../ui/Stepper.tsx'
-import { FunctionsMenu } from './functions/FunctionsMenu.tsx'
 import { HdfsParameters } from './hdfs/HdfsParameters.tsx'
 import { JobMenu } from './JobMenu.tsx'
-import styles from './MapReduceParameters.module.css'
 import { splitBytesFor, splitBytesOf, splitsOf } from './sizes.ts'
-import { TextMenu } from './TextMenu.tsx'
 import { WorkersStepper } from './WorkersStepper.tsx'
 
 /** The parameters of a job; each change runs it again at once. */
@@ -33,13 +30,7 @@ export function MapReduceParameters() {
         onChange={(reducers) => edit('reducers', (old) => ({ ...old, reducers }))}
       />
       <WorkersStepper />
-      <span className={styles.folded}>
-        <span className={styles.phone}>
-          <JobMenu />
-          <TextMenu />
-        </span>
-        <FunctionsMenu />
-      </span>
+      <JobMenu />
     </>
   )
 }

@@ -1,12 +1,12 @@
-import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { useSession } from '../../store/session.ts'
 import { HdfsStage } from './hdfs/HdfsStage.tsx'
 import { JobStage } from './JobStage.tsx'
+import { useStageLayers } from './layers.ts'
 
-/** A job in its columns; HDFS by itself where the scenario has none. */
+/** A job in its columns, or the machines of HDFS. */
 export function MapReduceStage() {
   const opened = useSession((session) => session.opened)
+  const { showsMachines } = useStageLayers()
   if (opened === undefined) return null
-  const { input } = opened.scenario.config as MapReduceConfig
-  return input === undefined ? <HdfsStage opened={opened} /> : <JobStage />
+  return showsMachines ? <HdfsStage opened={opened} /> : <JobStage />
 }

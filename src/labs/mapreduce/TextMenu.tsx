@@ -1,7 +1,9 @@
 import { type ChangeEvent, type FormEvent, useState } from 'react'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
+import { inputFiles } from '../../protocols/mapreduce/input.ts'
 import { mapOf } from '../../protocols/mapreduce/settings.ts'
-import { toBytes } from '../../protocols/mapreduce/text.ts'
+import { toBytes, toText } from '../../protocols/mapreduce/text.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { useNotices } from '../../store/notices.ts'
 import { readTextFile } from '../../store/readTextFile.ts'
@@ -24,11 +26,13 @@ const WORDS = {
 /** Runs the job on another text: typed or pasted, from a file, or one that comes with the page. */
 export function TextMenu() {
   const [open, setOpen] = useState(false)
-  const config = useSession((session) => session.opened?.scenario.config as MapReduceConfig | undefined)
+  const scenario = useSession((session) => session.opened?.scenario)
+  const config = scenario?.config as MapReduceConfig | undefined
   const words = config?.words ?? 'asTheyStand'
   const hasOwnFunctions = config !== undefined && config.job !== 'wordcount'
   // Kept here, because the popup unmounts its form when it closes.
-  const [typed, setTyped] = useState('')
+  const [edited, setEdited] = useState<string>()
+  const typed = edited ?? (open && scenario ? editableText(scenario) : '')
   const openLargeFile = hasOwnFunctions ? refuseLargeFile : countAll
   const run = (title: string, text: string) => {
     setOpen(false)
@@ -60,7 +64,7 @@ export function TextMenu() {
     )
   }
   return (
-    <Popup trigger={<Button>Text…</Button>} open={open} onOpenChange={setOpen} aria-label="Input text">
+    <Popup trigger={<Button>Edit the text</Button>} open={open} onOpenChange={setOpen} aria-label="Input text">
       <form className={`${styles.form} ${styles.text}`} onSubmit={paste}>
         <label>
           <span>{hasOwnFunctions ? 'Input text for your functions' : 'Text to count'}</span>
@@ -70,7 +74,7 @@ export function TextMenu() {
             required
             placeholder="a rose is a rose"
             value={typed}
-            onChange={({ target }) => setTyped(target.value)}
+            onChange={({ target }) => setEdited(target.value)}
           />
         </label>
         {hasOwnFunctions && mapOf(config) === 'pairs' && (
@@ -121,6 +125,17 @@ export function TextMenu() {
   )
 }
 
+/** A longer text would make the field slow. */
+const MAX_EDITABLE_BYTES = 20_000
+
+/** The job's input as one text, or nothing if the input is large or a list of pairs. */
+function editableText(scenario: Scenario): string {
+  const config = scenario.config as MapReduceConfig
+  const files = mapOf(config) === 'pairs' ? [] : inputFiles(config, scenario.files).map(({ data }) => data)
+  if (files.reduce((sum, { length }) => sum + length, 0) > MAX_EDITABLE_BYTES) return ''
+  return files.map((data) => toText(data).trimEnd()).join('\n')
+}
+
 /** Opens what is too long to be stepped through where all its words are counted. */
 function countAll(file: File): void {
   location.hash = `/mapreduce/result/${addressOfFile(file)}`
@@ -133,7 +148,7 @@ function refuseLargeFile({ name }: File): void {
     ofPlace: true,
     title: `${name} is too large for your functions`,
     lines: [
-      `In the browser, your functions can process up to ${LIMITS.bytes / 1e6} MB. For a larger text, choose “Functions…”, then “Download for Hadoop”.`,
+      `In the browser, your functions can process up to ${LIMITS.bytes / 1e6} MB. For a larger text, choose “Edit the functions”, then “Download for Hadoop”.`,
     ],
   })
 }

@@ -18,7 +18,7 @@ export function WordMenu() {
       open={open}
       onOpenChange={setOpen}
       aria-label="Choose a word to follow"
-      trigger={<Button>Word…</Button>}
+      trigger={<Button>Follow a word</Button>}
     >
       <WordSearch />
     </Popup>

@@ -12,7 +12,7 @@ export const mapReduceSigns: readonly Sign[] = [
     ),
     name: 'Solid, stripes, dots',
     means:
-      'Each reducer (r0, r1, …) has its own pattern. The same pattern marks the map output that goes to this reducer',
+      'Each reducer has its own pattern. The same pattern marks the map output that goes to this reducer',
   },
   {
     drawing: (

@@ -7,12 +7,12 @@ import type { LabViews } from '../lab.ts'
 import { glossary } from './glossary.ts'
 import { BlockPane } from './hdfs/BlockPane.tsx'
 import { HdfsChecks } from './hdfs/HdfsChecks.tsx'
+import { lessons } from './lessons.ts'
 import { MapReduceParameters } from './MapReduceParameters.tsx'
 import { MapReduceStage } from './MapReduceStage.tsx'
 import { scenarioOfDroppedText } from './ownText.ts'
-import { BytesPane } from './panes/BytesPane.tsx'
 import { JobChecks } from './panes/JobChecks.tsx'
-import { MasterPane } from './panes/MasterPane.tsx'
+import { JobPane } from './panes/JobPane.tsx'
 import { WordPane } from './panes/WordPane.tsx'
 import { mapReduceSigns } from './signs.tsx'
 import { bars, lanes } from './timeline/bars.ts'
@@ -30,8 +30,7 @@ export const mapReduceViews: LabViews = {
   panes: [
     { id: 'Code', label: 'Code', Content: CodePane, kind: 'code' },
     { id: 'Word', label: 'Word', Content: WordPane, kind: 'state', isFor: hasJob },
-    { id: 'Master', label: 'Master', Content: MasterPane, kind: 'state', isFor: hasJob },
-    { id: 'Bytes', label: 'Bytes', Content: BytesPane, kind: 'state', isFor: hasJob },
+    { id: 'Master', label: 'Job', Content: JobPane, kind: 'state', isFor: hasJob },
     {
       id: 'Block',
       label: 'Block',
@@ -49,6 +48,7 @@ export const mapReduceViews: LabViews = {
       isFor: (scenario) => !hasJob(scenario),
     },
   ],
+  lessons,
   glossary,
   words: whyWords,
   signs: mapReduceSigns,

@@ -23,7 +23,7 @@ const DOING = {
   writing: 'writing',
 } as const
 
-/** "r1 fetching", "m0 mapping, m4 reading", "r0 done", "idle", "crashed" or "marked dead". */
+/** "reducer 1 fetching", "map task 0 done", "idle", "crashed" or "marked dead". */
 export function workerWords(world: World<MapReduceState>, worker: string): WorkerWords {
   const master = world.state(MASTER) as MasterState | undefined
   if (world.status(worker) !== 'up') {
@@ -42,14 +42,14 @@ export function workerWords(world: World<MapReduceState>, worker: string): Worke
   return { text: last === undefined ? `idle${slow}` : `${last} done${slow}`, standing: 'fine' }
 }
 
-/** "m2", or "r2 backup" where it runs beside a slow attempt. */
+/** "map task 2", or "reducer 2 backup" where it runs beside a slow attempt. */
 function nameOf(master: MasterState | undefined, id: AttemptId): string {
   const name = parseAttempt(id)
   if (name === undefined) return id
   const job = master?.job
   const tasks = name.kind === 'map' ? job?.maps : job?.reduces
   const backup = tasks?.[name.task]?.attempts[name.attempt]?.backup === true
-  return `${name.kind === 'map' ? 'm' : 'r'}${name.task}${backup ? ' backup' : ''}`
+  return `${name.kind === 'map' ? 'map task' : 'reducer'} ${name.task}${backup ? ' backup' : ''}`
 }
 
 /** "1 block", "3 blocks". */
@@ -86,7 +86,7 @@ export function nodeWords(world: World<MapReduceState>, address: string): string
   }
 }
 
-const CLIENT_WORDS = {
+export const CLIENT_WORDS = {
   idle: 'ready to submit the job',
   writing: 'writing the input to HDFS',
   submitting: 'submitting the job',

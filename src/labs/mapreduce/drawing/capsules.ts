@@ -29,7 +29,9 @@ export function capsulesOf(
   followed?: FollowedWord,
 ): DrawnMessage[] {
   // Who comes first gets the better place.
-  const order = shownMessages(frame).sort((a, b) => byImportance(a.look, b.look))
+  const order = shownMessages(frame)
+    .filter(({ record }) => around.layout.hasNodes || (record.message as MapReduceMessage).kind === 'piece')
+    .sort((a, b) => byImportance(a.look, b.look))
   const crowded =
     order.filter(({ record }) => !isHeartbeat(record.message as MapReduceMessage)).length > MOST_WORDS
   const drawn = order.map(({ record, look: usual }, i): Unplaced => {

@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Curve, Point } from '../../../scene/geometry.ts'
-import { type Box, boxIn, type JobLayout, partitionRow } from './layout.ts'
+import { type Box, boxIn, type JobLayout } from './layout.ts'
 import type { Place, Way } from './places.ts'
 import type { ChipPlace } from './strip.ts'
 
@@ -8,7 +8,8 @@ import type { ChipPlace } from './strip.ts'
 export interface Surroundings {
   readonly layout: JobLayout
   readonly chips: ReadonlyMap<Address, ChipPlace>
-  readonly reducers: number
+  /** The row of a map task's output for one reducer. */
+  readonly partition: (map: number, reducer: number) => Box | undefined
   /** The names of the columns. */
   readonly titles: readonly Box[]
   /** Boxes of replicas while the input is written. */
@@ -22,7 +23,7 @@ const SHORT = 5
 /** How far beside a box a way from the nodes comes down to it, in pixels before zoom. */
 const BESIDE = 64
 /** How far beside a box it passes the titles of the columns: between two of them. */
-const BETWEEN = 12
+const BETWEEN = 6
 
 /** The way of a message between two places. */
 export function curveOf({ from, to }: Way, around: Surroundings): Curve {
@@ -57,7 +58,7 @@ export function boxOf(place: Place, around: Surroundings): Box {
       return around.replica(place.split, place.worker) ?? around.chips.get(place.worker) ?? fallback
     case 'partition':
       return (
-        partitionRow(layout, place.map, place.reducer, around.reducers) ??
+        around.partition(place.map, place.reducer) ??
         around.tile('map', place.map) ??
         fallback
       )

@@ -3,10 +3,12 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { CLIENT, MASTER, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
+import { phaseOf } from '../picture/phase.ts'
 import { type JobPicture, workersIn } from '../picture/picture.ts'
 import { capsulesOf, type FollowedWord } from './capsules.ts'
 import type { Surroundings } from './curves.ts'
 import { type Box, boxIn, type JobLayout } from './layout.ts'
+import { partitionRow } from './partitions.ts'
 import { type Place, wayOf } from './places.ts'
 import { type ShuffleMark, shuffleMarks } from './shuffle.ts'
 import { type ChipPlace, placeChips } from './strip.ts'
@@ -57,7 +59,7 @@ export function drawJob(
 ): JobDrawing {
   const world = frame as Frame<MapReduceState>
   const services = [CLIENT, NAMENODE, MASTER].filter((address) => world.status(address) !== undefined)
-  const places = placeChips(layout, services, workersIn(world))
+  const places = layout.hasNodes ? placeChips(layout, services, workersIn(world)) : []
   const inFocus = new Set(focus.nodes)
   const chips = places.map((place): ChipMark => {
     const state = world.state(place.address)
@@ -71,11 +73,11 @@ export function drawJob(
   })
   const replicas = replicaMarks(picture, layout)
   const tiles = layout.scale === 'tiles' ? tilesOf(picture, layout) : undefined
-  const titles = titlesOf(layout, combiner, replicas.length > 0)
+  const titles = titlesOf(layout, combiner, replicas.length > 0, phaseOf(picture, frame.last))
   const around: Surroundings = {
     layout,
     chips: new Map(places.map((place) => [place.address, place])),
-    reducers: picture.reduces.length,
+    partition: (map, reducer) => partitionRow(picture.maps[map], reducer, layout),
     titles,
     replica: (split, worker) => replicas.find((mark) => mark.split === split && mark.worker === worker),
     tile: (kind, index) => tiles?.[kind === 'map' ? 'maps' : 'reduces'].boxOf(index),

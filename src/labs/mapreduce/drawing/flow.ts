@@ -1,8 +1,18 @@
+import type { Pair } from '../../../protocols/mapreduce/state.ts'
+import { formatPair } from '../../../protocols/mapreduce/words.ts'
+import { monoWidth } from './fit.ts'
+
 /** A piece of text on the figure that stays in one line, and the words of the job that it stands for. */
 export interface Token {
   readonly text: string
   readonly keys: readonly string[]
+  /** Set if the text is one whole pair. */
+  readonly pair?: Pair
 }
+
+export const tokenOfPair = (pair: Pair): Token => ({ text: formatPair(...pair), keys: [pair[0]], pair })
+
+export const ELLIPSIS: Token = { text: '…', keys: [] }
 
 /** A token in its line, from column `at` on. */
 export interface Placed extends Token {
@@ -13,11 +23,27 @@ export interface Placed extends Token {
 const WIDE =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe4f\uff00-\uff60\uffe0-\uffe6]|[\u{1f300}-\u{1faff}\u{20000}-\u{3fffd}]/gu
 
+/** Punctuation is set narrower than a letter by this share, so that more pairs fit into a line. */
+const SQUEEZE = 0.4
+const NARROW = /[()[\]", ]/
+
+const squeezeOf = (character = '') => (NARROW.test(character) ? SQUEEZE : 0)
+
+/** The `dx` of an SVG text whose width is then `columnsOf(text)`. */
+export function kerningOf(text: string, size: number): string | undefined {
+  if (!NARROW.test(text)) return undefined
+  const half = monoWidth('0', size) / 2
+  return [...text]
+    .map((character, i, all) => (-half * (squeezeOf(all[i - 1]) + squeezeOf(character))).toFixed(2))
+    .join(' ')
+}
+
 /** The width of a text in characters of the code's font. */
 export function columnsOf(text: string): number {
   const wide = text.match(WIDE) ?? []
   const units = wide.reduce((sum, character) => sum + character.length, 0)
-  return text.length - units + (wide.length * 5) / 3
+  const narrow = text.split(NARROW).length - 1
+  return text.length - units + (wide.length * 5) / 3 - narrow * SQUEEZE
 }
 
 /**
@@ -52,7 +78,7 @@ export function flow(
   const [first] = last
   if (first !== undefined && endOf(last) > wide - 1) {
     // A piece of a long word fills the line.
-    last[0] = { ...first, text: piecesOf(first, wide - 1)[0]?.text ?? '' }
+    last[0] = { keys: first.keys, at: first.at, text: piecesOf(first, wide - 1)[0]?.text ?? '' }
   }
   last.push({ text: '…', keys: rest.flatMap(({ keys }) => keys), at: Math.min(endOf(last) + 1, wide - 1) })
   return shown
@@ -72,5 +98,5 @@ function piecesOf(token: Token, wide: number): readonly Token[] {
     if (columnsOf(longer) <= wide) pieces[pieces.length - 1] = longer
     else pieces.push(character)
   }
-  return pieces.map((text) => ({ ...token, text }))
+  return pieces.map((text) => ({ keys: token.keys, text }))
 }

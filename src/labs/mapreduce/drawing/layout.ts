@@ -1,4 +1,5 @@
 import type { Size } from '../../../ui/useSize.ts'
+import { BASE_WIDTH, COLUMNS, COMPACT_WIDTHS, type Column, type Content, type Widths, widthsFor } from './columnWidths.ts'
 
 /** A rectangle of the drawing, in pixels from its top left corner. */
 export interface Box {
@@ -7,9 +8,6 @@ export interface Box {
   readonly width: number
   readonly height: number
 }
-
-/** The columns that hold boxes. The shuffle is what lies between the partitions and the reducers. */
-export type Column = 'split' | 'map' | 'partition' | 'reduce' | 'output'
 
 /** Part of a column, from left to right. */
 export interface Span {
@@ -40,10 +38,13 @@ export interface JobLayout {
   readonly margin: number
   /** Where the nodes and the columns end on the right. */
   readonly right: number
+  /** Whether the row of nodes is drawn, with the messages that start or end there. */
+  readonly hasNodes: boolean
   /** The row of nodes on top: two lines of them on a narrow stage. */
   readonly strip: { readonly y: number; readonly height: number; readonly lines: 1 | 2 }
   /** Middle of the free way between the nodes and the columns' titles. */
   readonly corridorY: number
+  readonly headings: { readonly y: number; readonly height: number }
   /** Baseline of the columns' titles. */
   readonly titleY: number
   readonly columns: Readonly<Record<Column, Span>>
@@ -56,44 +57,27 @@ export interface JobLayout {
   /** Where a backup of a reducer stands, under the reducers. */
   readonly backup: Box
   /** Sizes of letters in pixels. */
-  readonly letters: {
-    readonly text: number
-    readonly mono: number
-    readonly id: number
-    /** Of the words of splits and of the pairs beside them. */
-    readonly words: number
-  }
+  readonly letters: { readonly text: number; readonly mono: number }
 }
 
-/** How many of what a job has. */
+/** The size of a job. */
 export interface JobShape {
   readonly maps: number
   readonly reducers: number
+  /** The number of keys that each reducer has at the end of the run, if known. */
+  readonly keys?: readonly number[] | undefined
+  readonly content?: Content
 }
 
-type Widths = Readonly<Record<Column, { readonly width: number; readonly gap: number }>>
+/** A smaller stage or row, before zoom, has no space for the pairs that map emits. */
+const PAIRS_FROM = { width: 840, row: 50 } as const
 
-/** Widths as they are drawn for a stage of 1008 pixels, and the gap behind each column. */
-const WIDTHS: Widths = {
-  split: { width: 150, gap: 26 },
-  map: { width: 94, gap: 24 },
-  partition: { width: 174, gap: 150 },
-  reduce: { width: 190, gap: 32 },
-  output: { width: 104, gap: 0 },
-}
-/** The same where a map shows its pairs beside the lines of its split. */
-const WITH_PAIRS: Widths = {
-  split: { width: 118, gap: 12 },
-  map: { width: 224, gap: 30 },
-  partition: { width: 130, gap: 112 },
-  reduce: { width: 180, gap: 24 },
-  output: { width: 100, gap: 0 },
-}
-/** A stage less wide than this, before zoom, has no room for them; nor has a row less high. */
-const PAIRS_FROM = { width: 880, row: 64 } as const
-/** The width of three short pairs in a line, as a part of the letters' size: 26 characters of the code's font. */
-const PAIRS_WIDTH = 15.6
-const ORDER: readonly Column[] = ['split', 'map', 'partition', 'reduce', 'output']
+/** The line height as a multiple of the font size. */
+export const LEAD = { high: 1.35, low: 1.14 } as const
+/** The height that the title of a box and its padding take, in lines. */
+const TITLE_LINES = 1.55
+/** A reducer with more keys than this gets no extra height for them. */
+const MAX_WEIGHTED_KEYS = 10
 
 /** The columns of each part of a narrow stage. */
 const PARTS: Readonly<Record<Part, readonly [Column, Column]>> = {
@@ -123,7 +107,13 @@ const MOST_MAPS = 12
 const MOST_REDUCERS = 8
 
 /** Lays the figure out for a stage. `presenting`: there are no actions under it. */
-export function layOut(size: Size, zoom: number, shape: JobShape, part: Part, presenting = false): JobLayout {
+export function layOut(
+  size: Size,
+  zoom: number,
+  shape: JobShape,
+  part: Part,
+  { presenting = false, hasNodes = true } = {},
+): JobLayout {
   const narrow = size.width < NARROW
   const phone = size.width < PHONE
   const low = size.height < LOW * Math.max(1, zoom)
@@ -132,38 +122,48 @@ export function layOut(size: Size, zoom: number, shape: JobShape, part: Part, pr
   const lines = narrow && size.height >= lowest(size) ? 2 : 1
   const strip = { y: low ? 4 : 5, height: chip, lines } as const
   const stripEnd = strip.y + lines * chip + (lines - 1) * 5
-  // What travels between the nodes has the corridor to itself: a capsule fits between the nodes and the titles.
-  const corridorY = stripEnd + 17 * zoom
-  const titleY = stripEnd + (low ? 46 : 50) * zoom
-  const top = titleY + (low ? 8 : 10) * zoom
+  // A message between two nodes fits between the nodes and the headings.
+  const corridorY = stripEnd + 16 * zoom
+  const headings = { y: hasNodes ? stripEnd + 31 * zoom : strip.y, height: Math.max(20, (low ? 24 : 28) * zoom) }
+  const top = headings.y + headings.height + (low ? 6 : 9) * zoom
   const bottom = size.height - roomBelow(size, phone, presenting, zoom)
   const shown = narrow ? PARTS[part] : (['split', 'output'] as const)
   // On a projection the code follows at once.
   const right = size.width - margin - (presenting && !narrow ? BEFORE_CODE : 0)
   // On a projection maps go down to the edge: a backup of a reducer stands in another column.
   const mapBottom = presenting ? size.height - 8 : bottom
-  const rows = rowsIn(shape.maps, top, mapBottom, 124 * zoom, (low || presenting ? 8 : 16) * zoom)
-  const reduceRows = rowsIn(shape.reducers, top, bottom, 190 * zoom, 13 * zoom)
+  const gap = (low || presenting ? 6 : 12) * zoom
+  const rows = rowsIn(shape.maps, top, mapBottom, 150 * zoom, gap)
+  const evenRows = rowsIn(shape.reducers, top, bottom, 260 * zoom, gap)
   // Without a map, such as for an empty text, there is room enough; so there is without reducers, for HDFS alone.
   const row = rows[0]?.height ?? Number.POSITIVE_INFINITY
-  const reduceRow = reduceRows[0]?.height ?? Number.POSITIVE_INFINITY
+  const reduceRow = evenRows[0]?.height ?? Number.POSITIVE_INFINITY
   const scale = scaleOf(shape, row, reduceRow, zoom)
   const withPairs = size.width >= PAIRS_FROM.width * zoom && row >= PAIRS_FROM.row * zoom && scale === 'boxes'
-  const widths = withPairs ? WITH_PAIRS : WIDTHS
-  const columns = spans(widths, margin, right, shown)
-  const factor = columns.map.width / widths.map.width / zoom
-  // On a projection letters grow with their columns, as far as the rows have room for them.
-  const room = Math.min(row / (shape.reducers * 19 + 4), row / PAIRS_FROM.row, reduceRow / 76)
-  const grown = presenting && withPairs ? Math.min(14 * room, columns.map.width / PAIRS_WIDTH) : 0
+  const { content = 'words' } = shape
+  const columns = spans(withPairs ? widthsFor(content, hasNodes) : COMPACT_WIDTHS, margin, right, shown)
+  const keys = evenRows.map((_, i) => Math.min(MAX_WEIGHTED_KEYS, Math.max(1, shape.keys?.[i] ?? 1)))
   const smallest = 13 * Math.max(1, zoom)
-  const letter = (base: number) => Math.max(smallest, base * zoom * Math.min(1, factor), (base / 14) * grown)
+  // Text grows with the columns, as long as three lines of a split and the keys of the reducers still fit.
+  const reduceLines = keys.reduce((sum, count) => sum + count + TITLE_LINES, 0)
+  const fitting = Math.min(
+    presenting ? Number.POSITIVE_INFINITY : 17 * zoom,
+    row / ((content === 'pairs' ? 2 : 3) + TITLE_LINES) / 1.25,
+    (reduceRow * keys.length) / reduceLines / 1.25 || Number.POSITIVE_INFINITY,
+  )
+  const grown = (base: number) =>
+    Math.max(smallest, withPairs ? Math.min(fitting, (base * (right - margin)) / BASE_WIDTH) : 0)
+  const letters = { text: grown(12.4), mono: grown(content === 'pairs' ? 15 : 12.6) }
+  const line = letters.mono * LEAD.low
+  const reduceRows = weighted(evenRows, keys, (1 + TITLE_LINES) * line)
+  const lastRow = reduceRows.at(-1)
   return {
     size,
     zoom,
     scale,
     detailed: {
-      maps: row >= Math.max(58, shape.reducers * 19 + 4) * zoom,
-      reduces: reduceRow >= 76 * zoom,
+      maps: row >= Math.max(PAIRS_FROM.row * zoom, shape.reducers * line + 4 * zoom),
+      reduces: reduceRow >= (2 + TITLE_LINES) * line,
     },
     withPairs,
     inLines:
@@ -171,27 +171,38 @@ export function layOut(size: Size, zoom: number, shape: JobShape, part: Part, pr
     part: narrow ? part : undefined,
     margin,
     right,
+    hasNodes,
     strip,
     corridorY,
-    titleY,
+    headings,
+    titleY: headings.y + headings.height / 2 + smallest * 0.38,
     columns,
     rows: scale === 'tiles' ? [] : rows,
     reduceRows: scale === 'tiles' ? [] : reduceRows,
     top,
     bottom,
     backup: {
-      x: columns.reduce.x,
-      y: (reduceRows.at(-1)?.y ?? top) + (reduceRows.at(-1)?.height ?? 0) + 8 * zoom,
-      width: columns.reduce.width,
+      x: columns.reduce.x - 36 * zoom,
+      y: (lastRow?.y ?? top) + (lastRow?.height ?? 0) + 8 * zoom,
+      width: columns.reduce.width + 36 * zoom,
       height: 30 * zoom,
     },
-    letters: {
-      text: letter(14),
-      mono: letter(14),
-      id: letter(18),
-      words: withPairs ? Math.max(smallest, grown) : letter(14),
-    },
+    letters,
   }
+}
+
+/** Shares the height of even rows by their number of keys. A row with one key gets `least`, if there is space. */
+function weighted(rows: JobLayout['rows'], keys: readonly number[], least: number): JobLayout['rows'] {
+  const even = rows[0]?.height ?? 0
+  const base = Math.min(even, least)
+  const weights = keys.map((count) => count - 0.8)
+  const unit = ((even - base) * rows.length) / weights.reduce((sum, weight) => sum + weight, 0)
+  let shift = 0
+  return rows.map(({ y }, i) => {
+    const row = { y: y + shift, height: base + (weights[i] ?? 0) * unit }
+    shift += row.height - even
+    return row
+  })
 }
 
 const lowest = ({ width }: Size) => (width < ONE_LINE ? LOWEST.upright : LOWEST.wide)
@@ -211,20 +222,20 @@ function spans(
   end: number,
   [first, last]: readonly [Column, Column],
 ): Record<Column, Span> {
-  const from = ORDER.indexOf(first)
-  const to = ORDER.indexOf(last)
-  const units = ORDER.slice(from, to + 1).reduce(
+  const from = COLUMNS.indexOf(first)
+  const to = COLUMNS.indexOf(last)
+  const units = COLUMNS.slice(from, to + 1).reduce(
     (sum, column, i) => sum + widths[column].width + (from + i < to ? widths[column].gap : 0),
     0,
   )
   const unit = Math.max(0.2, (end - start) / units)
-  const before = ORDER.slice(0, from).reduce(
+  const before = COLUMNS.slice(0, from).reduce(
     (sum, column) => sum + widths[column].width + widths[column].gap,
     0,
   )
   let x = start - before * unit
   const found = {} as Record<Column, Span>
-  for (const column of ORDER) {
+  for (const column of COLUMNS) {
     found[column] = { x, width: widths[column].width * unit }
     x += (widths[column].width + widths[column].gap) * unit
   }
@@ -255,19 +266,4 @@ function scaleOf({ maps, reducers }: JobShape, row: number, reduceRow: number, z
 export function boxIn(layout: JobLayout, column: Column, index: number): Box | undefined {
   const row = (column === 'reduce' || column === 'output' ? layout.reduceRows : layout.rows)[index]
   return row && { ...layout.columns[column], ...row }
-}
-
-/** The part of the partitions' box that holds one reducer's pairs. */
-export function partitionRow(
-  layout: JobLayout,
-  map: number,
-  reducer: number,
-  reducers: number,
-): Box | undefined {
-  const box = boxIn(layout, 'partition', map)
-  if (box === undefined) return undefined
-  if (!layout.detailed.maps) return box
-  const pad = 4 * layout.zoom
-  const height = (box.height - 2 * pad) / reducers
-  return { x: box.x, y: box.y + pad + reducer * height, width: box.width, height }
 }

@@ -1,5 +1,7 @@
+import type { Point } from '../../../scene/geometry.ts'
 import type { ReducePicture, ReduceRow } from '../picture/reduces.ts'
 import { type Box, boxIn, type JobLayout } from './layout.ts'
+import { headOf, linesIn, padOf } from './words.ts'
 
 /** What stands in a line of a box. */
 export interface Row<T> {
@@ -14,58 +16,24 @@ export interface Row<T> {
 export interface Rows<T> {
   readonly rows: readonly Row<T>[]
   readonly more: number
-  /** The baseline of the line that says how many. */
-  readonly moreY: number
-  /** Whether they stand in two columns, with the room for a word and a number each. */
-  readonly inColumns: boolean
+  /** The start of the line that says how many. */
+  readonly moreAt: Point
 }
-
-/** The baseline of the name of a reducer, and of its file. */
-export function titleOf(box: Box, { zoom, letters }: JobLayout): number {
-  return box.y + Math.min(28 * zoom, box.height * 0.42 + letters.text * 0.2)
-}
-
-export const padOfReduce = (box: Box, { zoom }: JobLayout) => Math.min(14 * zoom, box.width * 0.075)
-export const padOfOutput = (box: Box, { zoom }: JobLayout) => Math.min(12 * zoom, box.width * 0.11)
 
 /**
- * Sets rows under the title of a box, in two columns where one does not hold them and the box is wide enough.
+ * Sets rows under the title of a box.
  *
  * @param isWanted a row that is shown in any case: the last one makes room for it.
  */
-function place<T>(
-  all: readonly T[],
-  box: Box,
-  pad: number,
-  layout: JobLayout,
-  canHaveColumns: boolean,
-  isWanted: (row: T) => boolean,
-): Rows<T> {
-  const { letters, zoom } = layout
-  const from = titleOf(box, layout)
-  const room = box.y + box.height - from - 9 * zoom
-  const least = letters.mono * 1.32
-  const fits = Math.max(0, Math.floor(room / least))
-  const inColumns = canHaveColumns && all.length > fits
-  const most = inColumns ? 2 * fits : fits
-  const cutOff = all.length > most
-  const shown = withWanted(all, cutOff ? Math.max(0, most - 1) : all.length, isWanted)
-  const inColumn = inColumns ? Math.ceil((shown.length + (cutOff ? 1 : 0)) / 2) : shown.length
-  const lead = Math.min(
-    24 * zoom,
-    Math.max(least, room / Math.max(1, inColumn + (cutOff && !inColumns ? 1 : 0))),
-  )
-  const width = (box.width - 2 * pad) / (inColumns ? 2 : 1)
+function place<T>(all: readonly T[], box: Box, layout: JobLayout, isWanted: (row: T) => boolean): Rows<T> {
+  const { most, lead } = linesIn(box, layout, all.length)
+  const shown = withWanted(all, all.length > most ? Math.max(0, most - 1) : all.length, isWanted)
+  const pad = padOf(box, layout)
+  const startOf = (line: number) => ({ x: box.x + pad, y: headOf(box, layout) + lead * (line + 1) })
   return {
-    rows: shown.map((row, i) => ({
-      row,
-      x: box.x + pad + (i >= inColumn ? width : 0),
-      y: from + lead * ((i >= inColumn ? i - inColumn : i) + 1),
-      width,
-    })),
+    rows: shown.map((row, i) => ({ row, ...startOf(i), width: box.width - 2 * pad })),
     more: all.length - shown.length,
-    moreY: from + lead * (inColumns ? inColumn : shown.length + 1),
-    inColumns,
+    moreAt: startOf(shown.length),
   }
 }
 
@@ -86,7 +54,7 @@ export function rowsOfReduce(
   if (box === undefined || !layout.detailed.reduces) return undefined
   const isWanted = ({ word, fresh }: ReduceRow) =>
     followed === undefined ? fresh.length > 0 : word === followed
-  return place(rows, box, padOfReduce(box, layout), layout, layout.withPairs, isWanted)
+  return place(rows, box, layout, isWanted)
 }
 
 /** The lines of an output file. */
@@ -97,5 +65,5 @@ export function rowsOfOutput<T extends readonly [string, unknown]>(
 ): Rows<T> | undefined {
   const box = boxIn(layout, 'output', index)
   if (box === undefined || !layout.detailed.reduces) return undefined
-  return place(pairs, box, padOfOutput(box, layout), layout, false, ([word]) => word === followed)
+  return place(pairs, box, layout, ([word]) => word === followed)
 }

@@ -2,7 +2,8 @@ import type { Curve, Point } from '../../../scene/geometry.ts'
 import type { JobPicture } from '../picture/picture.ts'
 import type { PieceStanding, ReducePicture } from '../picture/reduces.ts'
 import { hookOf, shuffleCurve } from './curves.ts'
-import { boxIn, type JobLayout, partitionRow } from './layout.ts'
+import { boxIn, type JobLayout } from './layout.ts'
+import { partitionRow } from './partitions.ts'
 
 /** The way of one partition of a map's output to its reducer. */
 export interface ShuffleMark {
@@ -23,7 +24,7 @@ export function shuffleMarks({ maps, reduces }: JobPicture, layout: JobLayout): 
     const box = boxIn(layout, 'reduce', reduce.index)
     if (box === undefined) return []
     return reduce.pieces.flatMap((standing, map): ShuffleMark[] => {
-      const row = partitionRow(layout, map, reduce.index, reduces.length)
+      const row = partitionRow(maps[map], reduce.index, layout)
       if (standing === 'none' || row === undefined) return []
       const hook = hookOf(box, map, maps.length, layout.zoom)
       const records = maps[map]?.partitions?.[reduce.index]?.records ?? 1

@@ -5,7 +5,8 @@ import { countOf } from '../picture/counts.ts'
 import type { JobPicture } from '../picture/picture.ts'
 import { valuesIn } from '../picture/trail.ts'
 import { hookOf, shuffleCurve } from './curves.ts'
-import { type Box, boxIn, type JobLayout, partitionRow } from './layout.ts'
+import { type Box, boxIn, type JobLayout } from './layout.ts'
+import { partitionRow } from './partitions.ts'
 import { rowsOfOutput, rowsOfReduce } from './rows.ts'
 import { type Word, wordsOfMap, wordsOfSplit } from './words.ts'
 
@@ -48,7 +49,7 @@ export function threadOf(picture: JobPicture, layout: JobLayout, word: string): 
     const split = splits[i]
     const inText = split === undefined ? [] : wordsOfSplit(split, shape.map, layout).filter(isLit)
     const emitted = wordsOfMap(map, layout).filter(isLit)
-    const row = partitionRow(layout, i, reducer, reduces.length)
+    const row = partitionRow(map, reducer, layout)
     const isThere = (combined[i] ?? []).length > 0
     if (inText.length > 0 || isThere || emitted.length > 0) places.add(`split ${i}`).add(`map ${i}`)
     if (isThere) places.add(`partition ${i}`)
@@ -63,7 +64,7 @@ export function threadOf(picture: JobPicture, layout: JobLayout, word: string): 
   // The threads come in one under the other, as thick as their line when there are many.
   let y = rowOf && rowOf.y - mono * 0.33 - thickness(total) / 2
   counts.forEach((count, i) => {
-    const row = partitionRow(layout, i, reducer, reduces.length)
+    const row = partitionRow(maps[i], reducer, layout)
     if (count === 0 || row === undefined) return
     const width = thickness(count)
     const end =
@@ -93,7 +94,7 @@ function throughMap(
   { letters, zoom }: JobLayout,
 ): string {
   if (box === undefined) return ''
-  const under = letters.words * 0.26
+  const under = letters.mono * 0.26
   return emitted
     .map((pair, i) => {
       const source = inText[Math.min(i, inText.length - 1)]

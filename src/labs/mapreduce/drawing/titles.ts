@@ -1,54 +1,66 @@
-import type { Box, JobLayout } from './layout.ts'
+import type { Tense } from '../../../scene/spaceTime.ts'
+import { PHASES, type Phase } from '../picture/phase.ts'
+import type { Box, JobLayout, Span } from './layout.ts'
 
-/** The name of a column, and the place that it takes. */
+/** The heading of a column. The box encloses its text. */
 export interface Title extends Box {
   readonly name: string
+  /** The arrow behind the text. */
+  readonly band: Span
+  readonly tense: Tense
 }
 
-/** Size of the letters, in pixels. */
+/** The font size in pixels. */
 export function titleSize({ zoom, letters }: Pick<JobLayout, 'zoom' | 'letters'>): number {
-  return Math.max(13.5, 15 * zoom * (zoom > 1 ? 0.9 : 1), letters.text)
+  return Math.max(13, Math.min(15 * zoom, letters.text * 1.05))
 }
 
-/** The names of the columns: the phases of a job, in order. While the input is written, its copies stand for the maps. */
-export function titlesOf(layout: JobLayout, combiner: boolean, isWriting: boolean): Title[] {
-  const { columns, titleY, zoom, scale, part, withPairs } = layout
+/** A name, the first phase that it covers, and its left edge. */
+type Heading = readonly [name: string, phase: Phase, x: number]
+
+function headingsOf(layout: JobLayout, combiner: boolean, isWriting: boolean): readonly Heading[] {
+  const { columns, margin, scale, part, inLines, zoom } = layout
+  if (inLines) return [[{ map: 'Map', shuffle: 'Shuffle', output: 'Output' }[part ?? 'map'], 'input', margin]]
+  const reduce = columns.reduce.x
+  if (scale === 'tiles')
+    return [
+      ['Map', 'input', columns.split.x],
+      ['Reduce', 'shuffle', reduce],
+    ]
+  const input: Heading = ['Input', 'input', columns.split.x]
+  const output: Heading = ['Output', 'output', columns.output.x]
+  if (isWriting) return [input, ['Replicas', 'map', columns.map.x], ['Reduce', 'reduce', reduce], output]
+  // The gap is narrower than the word, so the heading of the shuffle overlaps its neighbors' columns.
+  const overlap = 10 * zoom
+  return [
+    input,
+    ['Map', 'map', columns.map.x],
+    [combiner ? 'Combine' : 'Partition', 'combine', columns.partition.x],
+    ['Shuffle', 'shuffle', columns.partition.x + columns.partition.width - overlap],
+    ['Reduce', 'reduce', reduce + overlap],
+    output,
+  ]
+}
+
+/** The column headings. While the input is being written, its replicas take the place of the map tasks. */
+export function titlesOf(layout: JobLayout, combiner: boolean, isWriting: boolean, now: Phase): Title[] {
+  const { columns, titleY, zoom, right, inLines } = layout
   const letter = titleSize(layout)
-  const partitionEnd = columns.partition.x + columns.partition.width
-  const combined = combiner && columns.partition.width > 136 * zoom
-  const copies = [['replicas', columns.map.x]] as const
-  const phases = [
-    ['map', columns.map.x],
-    [withPairs && combiner ? 'combine' : combined ? 'combine, partition' : 'partition', columns.partition.x],
-    ['shuffle', (partitionEnd + columns.reduce.x) / 2 - letter * 1.7],
-  ] as const
-  const results = [
-    [withPairs ? 'reduce' : 'sort, reduce', columns.reduce.x],
-    ['output', columns.output.x],
-  ] as const
-  // Where HDFS runs alone nothing is reduced.
-  const hasJob = layout.reduceRows.length > 0
-  const piece = hasJob ? 'split' : 'block'
-  const titles: readonly (readonly [string, number])[] = layout.inLines
-    ? [[part === 'shuffle' ? 'reduce' : (part ?? 'map'), layout.margin]]
-    : scale === 'tiles'
-      ? [
-          ['map', columns.split.x],
-          ['reduce', columns.reduce.x],
-        ]
-      : [
-          [
-            withPairs && hasJob ? 'input splits' : part === undefined ? `HDFS ${piece}` : piece,
-            columns.split.x,
-          ],
-          ...(isWriting || !hasJob ? copies : phases),
-          ...(hasJob ? results : []),
-        ]
-  return titles.map(([name, x]) => ({
-    name: name.charAt(0).toUpperCase() + name.slice(1),
-    x,
-    y: titleY - letter * 0.75,
-    width: name.length * letter * 0.52,
-    height: letter,
-  }))
+  const headings = headingsOf(layout, combiner, isWriting)
+  const current = headings.findLastIndex(([, phase]) => PHASES.indexOf(phase) <= PHASES.indexOf(now))
+  const end = inLines ? right : columns.output.x + columns.output.width
+  return headings.map(([name, , x], i) => {
+    const next = headings[i + 1]?.[2]
+    const band = { x, width: (next === undefined ? end : next + 3 * zoom) - x }
+    const width = name.length * letter * 0.52
+    return {
+      name,
+      band,
+      tense: i < current ? 'past' : i === current ? 'now' : 'future',
+      x: x + (band.width - width) / 2,
+      y: titleY - letter * 0.75,
+      width,
+      height: letter,
+    }
+  })
 }

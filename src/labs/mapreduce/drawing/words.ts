@@ -1,12 +1,14 @@
 import type { MapFunction, Pair } from '../../../protocols/mapreduce/state.ts'
 import { toBytes, toText } from '../../../protocols/mapreduce/text.ts'
 import { map } from '../../../protocols/mapreduce/wordCount.ts'
+import type { Point } from '../../../scene/geometry.ts'
 import type { MapPicture } from '../picture/maps.ts'
 import type { JobPicture } from '../picture/picture.ts'
+import { valuesOfRow } from '../picture/reduces.ts'
 import type { SplitPicture } from '../picture/splits.ts'
 import { monoFits, monoWidth } from './fit.ts'
-import { columnsOf, flow, type Placed, type Token } from './flow.ts'
-import { type Box, boxIn, type JobLayout } from './layout.ts'
+import { columnsOf, ELLIPSIS, flow, type Placed, type Token, tokenOfPair } from './flow.ts'
+import { type Box, boxIn, type JobLayout, LEAD } from './layout.ts'
 
 /** A word where it stands on the figure. */
 export interface Word extends Token {
@@ -16,24 +18,21 @@ export interface Word extends Token {
   readonly width: number
 }
 
-/** From one line of words to the next, as a part of the letters' size; in a low box they stand closer. */
-const LEAD = { high: 1.3, low: 1.17 } as const
-/** The height of a low box, as a part of the letters' size: three lines stand in it. */
-const LOW = 6.15
-
-/** The baseline of the first line in the box of a split or a map. */
-export function headOf(box: Box, { zoom, letters, withPairs }: JobLayout): number {
-  return (
-    box.y +
-    Math.min(
-      (withPairs && box.height < LOW * letters.words ? 18 : 23) * zoom,
-      box.height * 0.5 + letters.text * 0.35,
-    )
-  )
+/** The baseline of the title of a box. */
+export function headOf(box: Box, { letters }: JobLayout): number {
+  const isLow = box.height < 6 * letters.text
+  return box.y + Math.min(letters.text * (isLow ? 1.2 : 1.45), box.height * 0.5 + letters.text * 0.35)
 }
 
-export const padOf = (box: Box, { zoom, withPairs }: JobLayout) =>
-  Math.min((withPairs ? 10 : 12) * zoom, box.width * 0.08)
+export const padOf = (box: Box, { zoom }: JobLayout) => Math.min(10 * zoom, Math.max(6, box.width * 0.04))
+
+/** How many lines fit under the title of a box, and their height if `wanted` lines are needed. */
+export function linesIn(box: Box, layout: JobLayout, wanted: number): { most: number; lead: number } {
+  const { mono } = layout.letters
+  const space = box.y + box.height - headOf(box, layout) - mono * 0.42
+  const most = Math.max(0, Math.floor(space / (mono * LEAD.low) + 0.05))
+  return { most, lead: Math.min(mono * LEAD.high, space / Math.max(1, Math.min(most, wanted))) }
+}
 
 /** The words of a split's text. */
 export function wordsOfSplit({ index, text }: SplitPicture, how: MapFunction, layout: JobLayout): Word[] {
@@ -45,8 +44,8 @@ export function wordsOfSplit({ index, text }: SplitPicture, how: MapFunction, la
 export function wordsOfMap({ index, emission }: MapPicture, layout: JobLayout): Word[] {
   const box = boxIn(layout, 'map', index)
   if (box === undefined || emission === undefined || !layout.withPairs) return []
-  const lines = emission.lines.filter((line) => line.length > 0).map((line) => line.map(tokenOf))
-  return placed(emission.count === undefined ? [...lines, [{ text: '…', keys: [] }]] : lines, box, layout)
+  const lines = emission.lines.filter((line) => line.length > 0).map((line) => line.map(tokenOfPair))
+  return placed(emission.count === undefined ? [...lines, [ELLIPSIS]] : lines, box, layout)
 }
 
 /** A task in words, across a narrow stage: what has become of its text by now. */
@@ -64,48 +63,50 @@ export function wordsInLine(
   const ofMap = () => {
     const { partitions, emission } = maps[index] ?? {}
     if (partitions !== undefined) return pairs(partitions.flatMap((partition) => partition.pairs))
-    return emission?.lines.flat().map(tokenOf) ?? tokensOf(splits[index]?.text ?? '', shape.map).flat()
+    return emission?.lines.flat().map(tokenOfPair) ?? tokensOf(splits[index]?.text ?? '', shape.map).flat()
   }
   const ofReduce = () => {
     const written = outputs[index]?.pairs ?? []
     if (part === 'output' && written.length > 0) return pairs(written)
     const rows = reduces[index]?.rows ?? []
-    return pairs(rows.map(({ word, values, fresh }) => [word, [...values, ...fresh].join('+')]))
+    return rows
+      .filter((row) => valuesOfRow(row).length > 0)
+      .map((row): Token => ({ text: `${row.word}→[${valuesOfRow(row).join(', ')}]`, keys: [row.word] }))
   }
-  const x = box.x + monoWidth('m00 ', letters.words)
-  const lead = letters.words * LEAD.low
-  const wide = monoFits(box.x + box.width - x, letters.words)
+  const x = box.x + monoWidth('m00 ', letters.mono)
+  const lead = letters.mono * LEAD.low
+  const wide = monoFits(box.x + box.width - x, letters.mono)
   const most = Math.max(1, Math.floor(box.height / lead))
-  return flow([part === 'map' ? ofMap() : ofReduce()], wide, most).flatMap((line, i) =>
-    line.map(({ text, keys, at }) => ({
-      text,
-      keys,
-      x: x + monoWidth('0', letters.words) * at,
-      y: box.y + lead * (i + 1),
-      width: monoWidth('0', letters.words) * columnsOf(text),
+  const lines = flow([part === 'map' ? ofMap() : ofReduce()], wide, most)
+  return placeWords(lines, { x, y: box.y + lead }, lead, letters.mono)
+}
+
+/** Gives pixel positions to lines of tokens, whose first baseline starts at `start`. */
+export function placeWords(
+  lines: readonly (readonly Placed[])[],
+  start: Point,
+  lead: number,
+  size: number,
+): Word[] {
+  const cell = monoWidth('0', size)
+  return lines.flatMap((line, i) =>
+    line.map(({ at, ...token }) => ({
+      ...token,
+      x: start.x + cell * at,
+      y: start.y + lead * i,
+      width: cell * columnsOf(token.text),
     })),
   )
 }
 
-const tokenOf = ([key, value]: Pair): Token => ({ text: `(${key}, ${value})`, keys: [key] })
-
 function placed(lines: readonly (readonly Token[])[], box: Box, layout: JobLayout): Word[] {
-  const { letters, zoom } = layout
+  const { mono } = layout.letters
   const pad = padOf(box, layout)
-  const head = headOf(box, layout)
-  const isLow = layout.withPairs && box.height < LOW * letters.words
-  const lead = letters.words * (isLow ? LEAD.low : LEAD.high)
-  const most = Math.floor((box.y + box.height - head - (isLow ? 6 : 8) * zoom) / lead)
+  // The same line height in every box keeps the pairs beside the text that they come from.
+  const { most, lead } = linesIn(box, layout, Number.POSITIVE_INFINITY)
   if (most < 1) return []
-  return flow(lines, monoFits(box.width - 2 * pad, letters.words), most).flatMap((line, i) =>
-    line.map(({ text, keys, at }: Placed) => ({
-      text,
-      keys,
-      x: box.x + pad + monoWidth('0', letters.words) * at,
-      y: head + lead * (i + 1) + 2 * zoom,
-      width: monoWidth('0', letters.words) * columnsOf(text),
-    })),
-  )
+  const wide = (box.width - 2 * pad) / monoWidth('0', mono)
+  return placeWords(flow(lines, wide, most), { x: box.x + pad, y: headOf(box, layout) + lead }, lead, mono)
 }
 
 const known = new Map<string, readonly (readonly Token[])[]>()

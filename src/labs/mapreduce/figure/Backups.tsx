@@ -18,7 +18,10 @@ export function Backups({
   const [first, ...others] = running
   if (first?.backup === undefined) return null
   const { x, y, width, height } = layout.backup
-  const words = `backup of r${first.index} on ${first.backup.worker}${others.length > 0 ? ` +${others.length}` : ''}`
+  const words =
+    others.length > 0
+      ? `Backups of ${running.length} reducers`
+      : `Reducer ${first.index} backup on ${first.backup.worker}`
   const isActive = running.some(({ index }) => active.has(`backup ${index}`))
   return (
     <g

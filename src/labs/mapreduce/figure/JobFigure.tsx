@@ -5,6 +5,7 @@ import type { JobDrawing } from '../drawing/drawing.ts'
 import { boxIn } from '../drawing/layout.ts'
 import { threadOf } from '../drawing/thread.ts'
 import type { Touch } from '../picture/trail.ts'
+import { useFeaturedKey } from '../useFeaturedKey.ts'
 import { useTouchWords, useTrail } from '../useTrail.ts'
 import { Backups } from './Backups.tsx'
 import styles from './boxes.module.css'
@@ -20,13 +21,21 @@ import { Strip } from './Strip.tsx'
 import { ThreadLines } from './Thread.tsx'
 import { TilesFigure } from './TilesFigure.tsx'
 import { Titles } from './Titles.tsx'
-import { Followed } from './Words.tsx'
+import { Featured, Followed } from './Words.tsx'
 
 /** A job without what moves: the nodes, and the columns from the splits to the output. */
 export const JobFigure = memo(function JobFigure({ drawing }: { drawing: JobDrawing }) {
   const { layout, chips, titles } = drawing
   return (
     <>
+      <rect
+        data-key-object
+        fill="none"
+        x={layout.margin}
+        y={layout.headings.y}
+        width={layout.right - layout.margin}
+        height={Math.max(0, layout.bottom - layout.headings.y)}
+      />
       <Strip chips={chips} layout={layout} />
       <Titles layout={layout} titles={titles} />
       {layout.inLines ? (
@@ -46,6 +55,7 @@ function Columns({ drawing }: { drawing: JobDrawing }) {
   const writing = new Set(picture.pipelines.map(({ split }) => split))
   const followed = useView((view) => view.followed)
   const follow = useView((view) => view.follow)
+  const featured = useFeaturedKey()
   const cursor = useSession((session) => session.opened?.cursor)
   const thread = useMemo(
     () => (followed === undefined ? undefined : threadOf(picture, layout, followed)),
@@ -62,7 +72,7 @@ function Columns({ drawing }: { drawing: JobDrawing }) {
   const isOnThread = (map: number, reducer: number) =>
     reducer === thread?.reducer && thread.marks.some(({ name }) => name === `shuffle ${map}`)
   return (
-    <Followed value={followed}>
+    <Followed value={followed}><Featured value={followed === undefined ? featured : undefined}>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the rail has the words as buttons, and a field that finds one */}
       <g
         className={thread && styles.following}
@@ -137,7 +147,7 @@ function Columns({ drawing }: { drawing: JobDrawing }) {
         <Backups reduces={picture.reduces} layout={layout} active={active} />
         {thread && <ThreadLines thread={thread} />}
       </g>
-    </Followed>
+    </Featured></Followed>
   )
 }
 

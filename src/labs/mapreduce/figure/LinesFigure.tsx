@@ -18,14 +18,14 @@ export function LinesFigure({ drawing: { tiles, layout, picture } }: { drawing: 
         if (box === undefined) return null
         return (
           <g key={index} data-task={`${letter}${index}`} data-standing={standing}>
-            <text className={ink.strong} x={box.x} y={box.y + letters.words * 1.17} fontSize={letters.words}>
+            <text className={ink.strong} x={box.x} y={box.y + letters.mono * 1.17} fontSize={letters.mono}>
               {letter}
               {index}
             </text>
             <Words
               words={wordsInLine(picture, index, box, layout)}
               tone={ink.data ?? ''}
-              size={letters.words}
+              size={letters.mono}
             />
           </g>
         )

@@ -1,10 +1,11 @@
-import { cutUi } from '../drawing/fit.ts'
+import { cutUi, uiFits } from '../drawing/fit.ts'
 import type { Box, JobLayout } from '../drawing/layout.ts'
 import { headOf, padOf, wordsOfMap } from '../drawing/words.ts'
 import type { MapPicture } from '../picture/maps.ts'
 import { counted } from '../words.ts'
 import styles from './boxes.module.css'
 import ink from './ink.module.css'
+import { Lines } from './Lines.tsx'
 import { Arrow } from './shapes.tsx'
 import { Words } from './Words.tsx'
 
@@ -24,7 +25,7 @@ export function MapBox({
   const { standing, again, byBackup, backup, worker } = map
   const redone = again || byBackup || backup !== undefined || (map.lost.length > 0 && standing !== 'done')
   const look = standing === 'planned' || standing === 'waiting' ? styles.pale : redone ? styles.again : ''
-  const pad = Math.min(14 * zoom, box.width * 0.1)
+  const pad = padOf(box, layout)
   const lines = linesOf(map)
   if (layout.withPairs)
     return (
@@ -38,9 +39,11 @@ export function MapBox({
     )
   const roomFor = Math.max(1, Math.floor((box.height - 8 * zoom) / (letters.text * 1.25)))
   const shown = lines.slice(0, Math.max(0, roomFor - 1))
-  const idSize = box.height < 50 * zoom ? letters.text : letters.id
+  const idSize = letters.text
   const lead = Math.min(25 * zoom, (box.height - idSize - 12 * zoom) / Math.max(1, shown.length))
   const inline = shown.length === 0 && worker !== undefined && standing !== 'waiting'
+  const fullName = `Map task ${map.index}`
+  const fits = fullName.length + (inline ? worker.length + 1 : 0) <= uiFits(box.width - 2 * pad, idSize)
   const first =
     shown.length === 0
       ? box.y + box.height / 2 + idSize * 0.36
@@ -62,7 +65,7 @@ export function MapBox({
         rx={Math.min(14 * zoom, box.height / 4)}
       />
       <text x={box.x + pad} y={first} fontSize={idSize}>
-        <tspan className={look === styles.pale ? ink.faint : ink.strong}>m{map.index}</tspan>
+        <tspan className={look === styles.pale ? ink.faint : ink.strong}>{fits ? fullName : `Map ${map.index}`}</tspan>
         {inline && (
           <tspan className={ink.plain} dx={5} fontSize={letters.text}>
             {worker}
@@ -105,7 +108,7 @@ function WideBox({
   look: string
 }) {
   const { letters, zoom } = layout
-  const { index, standing, worker } = map
+  const { index, standing, worker, lineOf } = map
   const [pad, head] = [padOf(box, layout), headOf(box, layout)]
   const [first, second] = lines
   const isPale = standing === 'planned' || standing === 'waiting'
@@ -116,12 +119,12 @@ function WideBox({
       data-standing={standing}
       data-node={worker}
     >
-      <rect className={styles.frame} {...box} rx={Math.min(14 * zoom, box.height / 4)} />
+      <rect className={styles.frame} {...box} rx={Math.min(10 * zoom, box.height / 4)} />
       <text x={box.x + pad} y={head} fontSize={letters.text}>
-        <tspan className={isPale ? ink.faint : ink.strong}>m{index}</tspan>
+        <tspan className={isPale ? ink.faint : ink.strong}>Map task {index}</tspan>
         {first && (
           <tspan className={ink[first.tone]} dx={6}>
-            {first.text === worker ? `on ${worker}` : first.text}
+            {first.text === worker && second?.tone !== 'greenInk' ? `on ${worker}` : first.text}
           </tspan>
         )}
       </text>
@@ -136,7 +139,16 @@ function WideBox({
           {second.text}
         </text>
       )}
-      <Words words={wordsOfMap(map, layout)} tone={ink.data ?? ''} size={letters.words} />
+      <Words words={wordsOfMap(map, layout)} tone={ink.data ?? ''} size={letters.mono} />
+      {lineOf !== undefined && (
+        <Lines text={`Map task ${lineOf} reads this text.`} box={box} from={head} pad={pad} letters={letters} />
+      )}
+      <Arrow
+        from={box.x + box.width}
+        to={layout.columns.partition.x - 2}
+        y={box.y + box.height / 2}
+        pale={map.partitions === undefined}
+      />
     </g>
   )
 }
@@ -157,7 +169,6 @@ function linesOf({
   byBackup,
   doing,
   pairs,
-  lineOf,
 }: MapPicture): Line[] {
   if (standing === 'planned') return []
   const lines: Line[] = []
@@ -173,7 +184,6 @@ function linesOf({
   if (byBackup) lines.push({ text: 'backup', tone: 'greenInk' })
   else if (backup !== undefined) lines.push({ text: `backup ${backup}`, tone: 'greenInk' })
   else if (doing !== undefined && pairs === undefined) lines.push({ text: doing, tone: 'plain' })
-  else if (lineOf !== undefined) lines.push({ text: `read by m${lineOf}`, tone: 'faint' })
   else if (pairs !== undefined) lines.push({ text: counted(pairs, 'pair'), tone: 'plain' })
   return lines
 }

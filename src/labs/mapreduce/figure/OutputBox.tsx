@@ -2,12 +2,14 @@ import { useContext } from 'react'
 import type { Pair } from '../../../protocols/mapreduce/state.ts'
 import { cut, monoFits, monoWidth } from '../drawing/fit.ts'
 import type { Box, JobLayout } from '../drawing/layout.ts'
-import { padOfOutput, rowsOfOutput, titleOf } from '../drawing/rows.ts'
+import { rowsOfOutput } from '../drawing/rows.ts'
+import { headOf, padOf } from '../drawing/words.ts'
 import type { OutputPicture } from '../picture/outputs.ts'
 import { counted } from '../words.ts'
 import styles from './boxes.module.css'
 import ink from './ink.module.css'
 import { Lines } from './Lines.tsx'
+import { MoreKeys } from './MoreKeys.tsx'
 import { CutCorner } from './shapes.tsx'
 import { Followable, Followed, litRow } from './Words.tsx'
 
@@ -28,8 +30,8 @@ export function OutputBox({
   const { letters, zoom, detailed } = layout
   const { standing, index, pairs } = output
   const stored = standing === 'stored'
-  const pad = padOfOutput(box, layout)
-  const head = titleOf(box, layout)
+  const pad = padOf(box, layout)
+  const head = headOf(box, layout)
   const look = stored ? '' : styles.pale
   return (
     <g data-output={index} data-standing={standing}>
@@ -37,11 +39,7 @@ export function OutputBox({
       <text className={stored ? ink.strong : ink.faint} x={box.x + pad} y={head} fontSize={letters.text}>
         File {index}
       </text>
-      {standing !== 'stored' && box.height > 46 * zoom && (
-        <text className={ink.faint} x={box.x + pad} y={head + letters.text * 1.6} fontSize={letters.text}>
-          {WORDS[standing]}
-        </text>
-      )}
+      {!stored && <Lines text={WORDS[standing]} box={box} from={head} pad={pad} letters={letters} />}
       {stored && detailed.reduces && <Pairs output={output} layout={layout} />}
       {stored && !detailed.reduces && (
         <Lines text={summaryOf(pairs)} box={box} from={head} pad={pad} letters={letters} />
@@ -58,12 +56,12 @@ function summaryOf(pairs: readonly Pair[]): string {
 function Pairs({ output, layout }: { output: OutputPicture; layout: JobLayout }) {
   const placed = rowsOfOutput(output, layout, useContext(Followed))
   if (placed === undefined) return null
-  const { rows, more, moreY } = placed
-  const { mono, text } = layout.letters
+  const { rows } = placed
+  const { mono } = layout.letters
   return (
     <>
       {rows.map(({ row: [word, count], x, y, width }) => {
-        const number = cut(String(count), monoFits(width * 0.75, mono))
+        const number = cut(String(count), Math.max(monoFits(width * 0.6, mono), monoFits(width, mono) - word.length - 1))
         return (
           <Followable key={word} keys={[word]} lit={litRow({ x, y, width }, mono)}>
             <text className={ink.data} x={x} y={y} fontSize={mono}>
@@ -75,11 +73,7 @@ function Pairs({ output, layout }: { output: OutputPicture; layout: JobLayout })
           </Followable>
         )
       })}
-      {more > 0 && (
-        <text className={ink.faint} x={rows[0]?.x} y={moreY} fontSize={text}>
-          +{more.toLocaleString('en')}
-        </text>
-      )}
+      <MoreKeys rows={placed} layout={layout} />
     </>
   )
 }

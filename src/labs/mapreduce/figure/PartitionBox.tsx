@@ -1,18 +1,11 @@
 import { useContext } from 'react'
-import { shownValue, toBytes } from '../../../protocols/mapreduce/text.ts'
-import { cut, fitValues, monoFits, pairLines } from '../drawing/fit.ts'
 import type { Box, JobLayout } from '../drawing/layout.ts'
+import { indentOf, partitionRows, wordsOfPartition } from '../drawing/partitions.ts'
 import type { MapPicture, PartitionPicture } from '../picture/maps.ts'
-import { valuesIn } from '../picture/trail.ts'
-import { counted } from '../words.ts'
 import styles from './boxes.module.css'
 import ink from './ink.module.css'
 import { Swatch } from './shapes.tsx'
-import words from './Words.module.css'
-import { Followable, Followed } from './Words.tsx'
-
-/** From one line of pairs to the next, as a part of the letters' size. */
-const LEAD = 1.3
+import { Followed, Words } from './Words.tsx'
 
 /** What a map leaves on its worker's disk: a row of pairs for each reducer. */
 export function PartitionBox({
@@ -46,7 +39,7 @@ export function PartitionBox({
       />
       {partitions !== undefined &&
         (detailed.maps ? (
-          <Rows partitions={partitions} map={index} box={box} layout={layout} active={active} />
+          <Rows map={map} layout={layout} active={active} />
         ) : (
           <Counts partitions={partitions} box={box} layout={layout} reducers={reducers} />
         ))}
@@ -54,149 +47,23 @@ export function PartitionBox({
   )
 }
 
-function Rows({
-  partitions,
-  map,
-  box,
-  layout,
-  active,
-}: {
-  partitions: readonly PartitionPicture[]
-  map: number
-  box: Box
-  layout: JobLayout
-  active: ReadonlySet<string>
-}) {
-  const { zoom, letters } = layout
-  const pad = 4 * zoom
-  const height = (box.height - 2 * pad) / partitions.length
-  const side = Math.min(14 * zoom, height * 0.72)
-  const left = box.x + Math.min(12 * zoom, box.width * 0.07)
-  const textX = left + side + Math.min(10 * zoom, box.width * 0.05)
-  const most = Math.max(1, Math.floor((height - 2) / (letters.mono * LEAD)))
-  const wide = monoFits(box.x + box.width - textX - 4 * zoom, letters.mono)
-  return partitions.map((partition, reducer) => {
-    const y = box.y + pad + reducer * height
-    const middle = y + height / 2
-    const isActive = active.has(`partition ${map} ${reducer}`)
+function Rows({ map, layout, active }: { map: MapPicture; layout: JobLayout; active: ReadonlySet<string> }) {
+  const followed = useContext(Followed)
+  const { mono } = layout.letters
+  const side = mono * 0.9
+  return partitionRows(map, layout).map((row) => {
+    const { reducer, lines, x, y, width, height } = row
+    const partition = map.partitions?.[reducer] as PartitionPicture
     return (
-      <g key={reducer} data-partition={`${map} ${reducer}`}>
-        {isActive && (
-          <rect
-            className={styles.activeRow}
-            x={box.x + 4}
-            y={y + 0.5}
-            width={box.width - 8}
-            height={height - 1}
-            rx={5 * zoom}
-          />
+      <g key={reducer} data-partition={`${map.index} ${reducer}`}>
+        {active.has(`partition ${map.index} ${reducer}`) && (
+          <rect className={styles.activeRow} x={x + 3} y={y} width={width - 6} height={height} rx={4} />
         )}
-        {reducer > 0 && (
-          <path
-            className={styles.hairline}
-            d={`M${box.x + 10 * zoom} ${y}H${box.x + box.width - 10 * zoom}`}
-          />
-        )}
-        <Swatch
-          reducer={reducer}
-          x={left}
-          y={middle - side / 2}
-          side={side}
-          empty={partition.records === 0}
-        />
-        <PairsText
-          followed={{ x: box.x + 6 * zoom, width: box.width - 12 * zoom }}
-          partition={partition}
-          x={textX}
-          middle={middle}
-          wide={wide}
-          most={most}
-          letters={letters}
-        />
+        <Swatch reducer={reducer} x={x + (indentOf(layout) - side) / 2} y={y + (height / lines - side) / 2} side={side} />
+        <Words words={wordsOfPartition(partition, row, layout, followed)} tone={ink.data ?? ''} size={mono} />
       </g>
     )
   })
-}
-
-/** The pairs of a partition in lines around `middle`, with the number of those that do not fit. */
-function PairsText({
-  partition: { pairs, records, data },
-  followed,
-  x,
-  middle,
-  wide,
-  most,
-  letters,
-}: {
-  partition: PartitionPicture
-  /** Where the word stands that one follows, if it is here: it takes the row for itself. */
-  followed: { x: number; width: number }
-  x: number
-  middle: number
-  wide: number
-  most: number
-  letters: JobLayout['letters']
-}) {
-  const word = useContext(Followed)
-  const values = word === undefined ? [] : valuesIn(data, toBytes(word)).map(shownValue)
-  if (word !== undefined && values.length > 0) {
-    const fits = monoFits(followed.width - 10, letters.mono)
-    const numbers = fitValues(values, Math.max(3, fits - word.length - 1))
-    const height = letters.mono * 1.5
-    return (
-      <Followable keys={[word]} lit={{ ...followed, y: middle - height / 2, height }}>
-        <text
-          className={ink.count}
-          x={followed.x + followed.width / 2}
-          y={middle}
-          dy="0.35em"
-          textAnchor="middle"
-          fontSize={letters.mono}
-        >
-          {cut(word, Math.max(3, fits - numbers.length - 1))} {numbers}
-        </text>
-      </Followable>
-    )
-  }
-  if (records === 0) {
-    return (
-      <text className={ink.faint} x={x} y={middle} dy="0.35em" fontSize={letters.text}>
-        empty
-      </text>
-    )
-  }
-  const { lines, more } = pairLines(pairs, records, wide, most)
-  const rest = more === 0 ? '' : lines.length === 0 ? counted(more, 'pair') : `+${more.toLocaleString('en')}`
-  const ownLine = rest !== '' && lines.length < most
-  const count = lines.length + (ownLine ? 1 : 0)
-  const lead = letters.mono * LEAD
-  const y = (line: number) => middle + (line - (count - 1) / 2) * lead
-  return (
-    <g fontSize={letters.mono}>
-      {lines.map((line, i) => (
-        <text key={i} x={x} y={y(i)} dy="0.35em">
-          {line.map(([word, value], j) => (
-            <tspan key={j} className={words.word} data-key={word} dx={j === 0 ? 0 : letters.mono * 0.85}>
-              <tspan className={ink.data}>{word}</tspan>
-              <tspan className={ink.count} dx={letters.mono * 0.35}>
-                {value}
-              </tspan>
-            </tspan>
-          ))}
-          {i === lines.length - 1 && !ownLine && rest !== '' && (
-            <tspan className={ink.faintMono} dx={letters.mono * 0.6}>
-              {rest}
-            </tspan>
-          )}
-        </text>
-      ))}
-      {ownLine && (
-        <text className={ink.faintMono} x={x} y={y(count - 1)} dy="0.35em">
-          {rest}
-        </text>
-      )}
-    </g>
-  )
 }
 
 /** In a small box: a swatch for each reducer, with the number of pairs where there is room. */

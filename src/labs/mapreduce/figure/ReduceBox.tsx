@@ -1,6 +1,6 @@
-import { uiFits } from '../drawing/fit.ts'
+import { textWidth } from '../../../scene/fitText.ts'
 import type { Box, JobLayout } from '../drawing/layout.ts'
-import { padOfReduce, titleOf } from '../drawing/rows.ts'
+import { headOf, padOf } from '../drawing/words.ts'
 import type { ReducePicture } from '../picture/reduces.ts'
 import { counted } from '../words.ts'
 import styles from './boxes.module.css'
@@ -25,16 +25,17 @@ export function ReduceBox({
   const { standing, again, byBackup, lost, worker, down } = reduce
   const redone = again || byBackup || (lost.length > 0 && standing === 'waiting')
   const look = standing === 'planned' || standing === 'waiting' ? styles.pale : redone ? styles.again : ''
-  const pad = padOfReduce(box, layout)
-  const side = Math.min(17 * zoom, box.height * 0.4)
-  const head = titleOf(box, layout)
+  const pad = padOf(box, layout)
+  const side = Math.min(letters.text, box.height * 0.4)
+  const head = headOf(box, layout)
   const pale = look === styles.pale
   // The output of one that is done is in HDFS, and outlives its worker.
   const isLost = down && standing !== 'done'
-  const idEnd = box.x + pad + side + 9 * zoom
-  const name = nameOf(reduce)
+  const titleX = box.x + pad + side + 5 * zoom
   const right = box.x + box.width - pad
-  const keysFit = uiFits(right - idEnd - (3 + name.length) * letters.text * 0.58 - 14 * zoom, letters.text)
+  const title = `Reducer ${reduce.index}`
+  const status = isLost ? `${worker} ✕` : statusOf(reduce, layout.hasNodes)
+  const spare = right - titleX - textWidth(`${title} ${status}`.trim(), letters.text)
   return (
     <g
       className={`${styles.task} ${look} ${active ? styles.activeBox : ''}`}
@@ -48,25 +49,16 @@ export function ReduceBox({
         y={box.y}
         width={box.width}
         height={box.height}
-        rx={Math.min(14 * zoom, box.height / 4)}
+        rx={Math.min(10 * zoom, box.height / 4)}
       />
       <Swatch reducer={reduce.index} x={box.x + pad} y={head - side * 0.86} side={side} empty={pale} />
-      <text x={idEnd} y={head} fontSize={Math.min(letters.id, letters.text * 1.2)}>
-        <tspan className={pale ? ink.faint : ink.strong}>r{reduce.index}</tspan>
-        {lost.length > 0 && (
-          <tspan className={ink.struck} dx={6} fontSize={letters.text}>
-            {lost.at(-1)} ✕
-          </tspan>
-        )}
-        <tspan
-          className={isLost ? ink.struck : redone ? ink.greenInk : pale ? ink.faint : ink.plain}
-          dx={6}
-          fontSize={letters.text}
-        >
-          {isLost ? `${worker} ✕` : name}
+      <text x={titleX} y={head} fontSize={letters.text}>
+        <tspan className={pale ? ink.faint : ink.strong}>{title}</tspan>
+        <tspan className={isLost ? ink.struck : redone ? ink.greenInk : ink.plain} dx={5}>
+          {status}
         </tspan>
       </text>
-      {reduce.keys.length <= keysFit && lost.length === 0 && (
+      {textWidth(reduce.keys, letters.text) * 0.9 <= spare && (
         <text className={ink.faint} x={right} y={head} textAnchor="end" fontSize={letters.text}>
           {reduce.keys}
         </text>
@@ -77,8 +69,8 @@ export function ReduceBox({
         <Lines text={summaryOf(reduce)} box={box} from={head} pad={pad} letters={letters} />
       )}
       <Arrow
-        from={box.x + box.width + 1}
-        to={columns.output.x - 4}
+        from={box.x + box.width}
+        to={columns.output.x - 2}
         y={box.y + box.height / 2}
         pale={standing !== 'done' && standing !== 'writing'}
       />
@@ -86,11 +78,11 @@ export function ReduceBox({
   )
 }
 
-/** Who runs it. */
-function nameOf({ worker, standing, lost, again, byBackup }: ReducePicture): string {
-  if (worker === undefined) return standing === 'waiting' ? 'waiting' : ''
-  if (lost.length > 0 && again) return `now ${worker}`
-  return byBackup ? `${worker}, backup` : worker
+/** The reducer's worker. Without the row of nodes it is named only after a failure or a backup. */
+function statusOf({ worker, lost, byBackup }: ReducePicture, hasNodes: boolean): string {
+  if (worker === undefined) return lost.length > 0 ? `${lost.at(-1)} ✕` : ''
+  if (lost.length > 0 || byBackup) return `now ${worker}`
+  return hasNodes ? worker : ''
 }
 
 /** In a small box: how many pieces are there, then the words with their counts. */

@@ -27,8 +27,13 @@ export function SplitBox({
   const stored = hosts.length > 0
   const pad = padOf(box, layout)
   const head = headOf(box, layout)
-  const where = whereText(split)
-  const numberWidth = String(index).length * letters.text * 0.62 + 6
+  const words = wordsOfSplit(split, map, layout)
+  const foot = box.y + box.height - letters.text * 0.6
+  const hasLocation = layout.hasNodes || !stored
+  const hasFoot = hasLocation && foot - (words.at(-1)?.y ?? head) >= letters.text * 1.2 && box.height >= 7 * letters.text
+  const isInTitle = hasLocation && !hasFoot
+  const numberWidth = isInTitle ? String(index).length * letters.text * 0.62 + 12 * zoom : 0
+  const location = cutUi(whereText(split), box.width - pad - numberWidth, letters.text)
   const middle = box.y + box.height / 2
   return (
     <g data-split={index} data-stored={stored}>
@@ -38,19 +43,15 @@ export function SplitBox({
         className={`${stored ? '' : styles.pale} ${active ? styles.activeBox : ''}`}
       />
       <text x={box.x + pad} y={head} fontSize={letters.text}>
-        <tspan className={stored ? ink.strong : ink.faint}>{index}</tspan>
-        <tspan className={stored ? ink.plain : ink.faint} dx={6}>
-          {cutUi(where, box.width - 2 * pad - numberWidth - 8 * zoom, letters.text)}
-        </tspan>
+        <tspan className={stored ? ink.strong : ink.faint}>{isInTitle ? index : `Split ${index}`}</tspan>
+        {hasLocation && (
+          <tspan className={stored ? ink.plain : ink.faint} {...(hasFoot ? { x: box.x + pad, y: foot } : { dx: 5 })}>
+            {location}
+          </tspan>
+        )}
       </text>
-      <Words
-        words={wordsOfSplit(split, map, layout)}
-        tone={stored ? (ink.data ?? '') : (ink.dataPale ?? '')}
-        size={letters.words}
-      />
-      {!layout.withPairs && (
-        <Arrow from={box.x + box.width + 1} to={columns.map.x - 4} y={middle} pale={!stored} />
-      )}
+      <Words words={words} tone={stored ? (ink.data ?? '') : (ink.dataPale ?? '')} size={letters.mono} />
+      <Arrow from={box.x + box.width} to={columns.map.x - 2} y={middle} pale={!stored} />
     </g>
   )
 }

@@ -1,9 +1,9 @@
 import { memo } from 'react'
 import type { JobLayout } from '../drawing/layout.ts'
 import { type Title, titleSize } from '../drawing/titles.ts'
-import ink from './ink.module.css'
+import styles from './Titles.module.css'
 
-/** The names of the columns. */
+/** The phases as column headings. The current phase is highlighted. */
 export const Titles = memo(function Titles({
   layout,
   titles,
@@ -11,13 +11,22 @@ export const Titles = memo(function Titles({
   layout: JobLayout
   titles: readonly Title[]
 }) {
+  const { y, height } = layout.headings
+  const tip = height / 4
   return (
     <g fontSize={titleSize(layout)}>
-      {titles.map(({ name, x }) => (
-        <text key={name} className={ink.title} x={x} y={layout.titleY}>
-          {name}
-        </text>
-      ))}
+      {titles.map(({ name, x, width, band, tense }, i) => {
+        const end = i === titles.length - 1 ? `h${tip}v${height}` : `l${tip} ${height / 2}l${-tip} ${height / 2}`
+        const notch = i === 0 ? '' : `l${tip} ${-height / 2}`
+        return (
+          <g key={name} className={`${styles.title} ${styles[tense]}`} data-phase={tense}>
+            <path d={`M${band.x} ${y}h${band.width - tip}${end}H${band.x}${notch}z`} />
+            <text x={x + width / 2} y={layout.titleY}>
+              {name}
+            </text>
+          </g>
+        )
+      })}
     </g>
   )
 })

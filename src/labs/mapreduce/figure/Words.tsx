@@ -1,11 +1,15 @@
 import { createContext, useContext } from 'react'
 import type { Token } from '../drawing/flow.ts'
 import type { Word } from '../drawing/words.ts'
+import { CodeText, PairSpans } from './CodeText.tsx'
 import ink from './ink.module.css'
 import styles from './Words.module.css'
 
 /** The word that the user follows. */
 export const Followed = createContext<string | undefined>(undefined)
+
+/** The key that the headline quotes. */
+export const Featured = createContext<string | undefined>(undefined)
 
 /** Whether a piece of text stands for the word that the user follows. */
 export function useIsFollowed(keys: readonly string[]): boolean {
@@ -19,12 +23,12 @@ export function Words({ words, tone, size }: { words: readonly Word[]; tone: str
 }
 
 export function OneWord({ word, tone, size }: { word: Word; tone: string; size: number }) {
-  const { text, keys, x, y, width } = word
+  const { text, keys, pair, x, y, width } = word
   return (
-    <Followable keys={keys} lit={{ x: x - 4, y: y - size * 0.9, width: width + 8, height: size * 1.16 }}>
-      <text className={tone} x={x} y={y} fontSize={size}>
-        {text}
-      </text>
+    <Followable keys={keys} lit={{ x: x - 2, y: y - size * 0.9, width: width + 4, height: size * 1.16 }}>
+      <CodeText text={text} className={pair ? ink.faintMono : tone} x={x} y={y} size={size}>
+        {pair && <PairSpans pair={pair} />}
+      </CodeText>
     </Followable>
   )
 }
@@ -41,13 +45,15 @@ export function Followable({
   children: React.ReactNode
 }) {
   const isLit = useIsFollowed(keys)
+  const featured = useContext(Featured)
+  const isFeatured = keys.length === 1 && keys[0] === featured
   return (
     <g
       className={isLit ? styles.lit : keys.length > 0 ? styles.word : ''}
       data-key={keys[0]}
       data-lit={isLit || undefined}
     >
-      {isLit && <rect className={ink.lit} {...lit} rx={Math.min(5, lit.height / 4)} />}
+      {(isLit || isFeatured) && <rect className={isLit ? ink.lit : ink.featured} {...lit} rx={Math.min(5, lit.height / 4)} />}
       {children}
     </g>
   )
@@ -55,5 +61,5 @@ export function Followable({
 
 /** What is behind a whole line of a box while its word is followed. */
 export function litRow({ x, y, width }: { x: number; y: number; width: number }, size: number) {
-  return { x: x - size * 0.5, y: y - size * 1.08, width: width + size, height: size * 1.5 }
+  return { x: x - 3, y: y - size * 0.92, width: width + 6, height: size * 1.2 }
 }

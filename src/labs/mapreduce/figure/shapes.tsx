@@ -5,7 +5,7 @@ import styles from './boxes.module.css'
 /** A rectangle with a cut corner: a block or a file. */
 export function CutCorner({ box, zoom, className = '' }: { box: Box; zoom: number; className?: string }) {
   const { x, y, width, height } = box
-  const fold = Math.min(14 * zoom, height / 3)
+  const fold = Math.min(10 * zoom, height / 3)
   return (
     <g className={`${styles.sheet} ${className}`}>
       <path d={`M${x} ${y}h${width - fold}l${fold} ${fold}v${height - fold}h${-width}z`} />
@@ -58,7 +58,7 @@ export function Arrow({
   y: number
   pale?: boolean
 }) {
-  if (to - from < 8) return null
+  if (to - from < 7) return null
   return (
     <path
       className={pale ? styles.arrowPale : styles.arrow}

@@ -10,7 +10,7 @@ export function FunctionsMenu() {
   const [open, setOpen] = useState(false)
   return (
     <Popup
-      trigger={<Button>Functions…</Button>}
+      trigger={<Button>Edit the functions</Button>}
       open={open}
       onOpenChange={setOpen}
       aria-label="Map, combine and reduce functions"

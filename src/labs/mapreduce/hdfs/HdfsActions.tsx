@@ -9,10 +9,11 @@ import { ActionForm } from '../../../ui/ActionForm.tsx'
 import { Button } from '../../../ui/Button.tsx'
 import { InLayer } from '../../../ui/inLayer.ts'
 import { LayerMenu } from '../../../ui/LayerSwitches.tsx'
+import { MoreActions } from '../../../ui/MoreActions.tsx'
 import { useOneOpen } from '../../../ui/useOneOpen.ts'
 import { workersIn } from '../picture/picture.ts'
-import styles from './HdfsActions.module.css'
-import { LAYERS } from './layers.ts'
+import styles from '../ActionBar.module.css'
+import { useStageLayers } from '../layers.ts'
 
 /** What users can ask of the file system, and what can happen to its datanodes. */
 export function HdfsActions({
@@ -22,6 +23,7 @@ export function HdfsActions({
   world: World<MapReduceState>
   selected: Address | undefined
 }) {
+  const { layers } = useStageLayers()
   const control = useOneOpen()
   const datanodes = workersIn(world)
   const up = datanodes.filter((name) => world.status(name) === 'up')
@@ -46,12 +48,12 @@ export function HdfsActions({
     initial: files[0] ?? '',
   } as const
   const canRebalance = objections({ do: 'rebalance' }, world).length === 0
-  if (use(InLayer)) return <LayerMenu layers={LAYERS} />
+  if (use(InLayer)) return <LayerMenu layers={layers} />
   return (
-    <div className={styles.bar}>
-      <ActionForm
+<div className={styles.row}>
+<ActionForm
         {...control('write')}
-        label="Write"
+        label="Write a file"
         fields={[
           who,
           { name: 'file', label: 'New file', kind: 'text', initial: newName(files) },
@@ -59,11 +61,9 @@ export function HdfsActions({
         ]}
         onSubmit={({ client, file, bytes }) => perform({ do: 'write', client, file, bytes: Number(bytes) })}
       />
-      {files.length > 0 && (
-        <>
-          <ActionForm
+{files.length > 0 && (<ActionForm
             {...control('read')}
-            label="Read"
+            label="Read a file"
             fields={[
               who,
               file,
@@ -74,9 +74,18 @@ export function HdfsActions({
               perform({ do: 'read', client, file, offset: Number(offset), length: Number(length) })
             }
           />
-          <ActionForm
+)}
+{up.length > 0 && (<ActionForm
+          {...control('crash')}
+          label="Crash a datanode"
+          fields={[{ name: 'node', label: 'Datanode', kind: 'choice', options: up, initial: initial(up) }]}
+          onSubmit={({ node }) => perform({ do: 'crash', node: node as string })}
+        />
+)}
+{(files.length > 0 || down.length > 0) && (<MoreActions>
+{files.length > 0 && (<><ActionForm
             {...control('append')}
-            label="Append"
+            label="Append a record"
             fields={[
               who,
               file,
@@ -86,37 +95,24 @@ export function HdfsActions({
               perform({ do: 'append', client, file, bytes: Number(bytes) })
             }
           />
-          <ActionForm
+<ActionForm
             {...control('delete')}
-            label="Delete"
+            label="Delete a file"
             fields={[who, file]}
             onSubmit={({ client, file }) => perform({ do: 'delete', client, file })}
           />
-          {canRebalance && <Button onClick={() => perform({ do: 'rebalance' })}>Rebalance</Button>}
-        </>
-      )}
-      {up.length > 0 && (
-        <ActionForm
-          {...control('crash')}
-          label="Crash"
-          fields={[{ name: 'node', label: 'Datanode', kind: 'choice', options: up, initial: initial(up) }]}
-          onSubmit={({ node }) => perform({ do: 'crash', node: node as string })}
-        />
-      )}
-      {down.length > 0 && (
-        // Where there is less room, its own menu brings a datanode back.
-        <span className={styles.roomy}>
-          <ActionForm
+{canRebalance && <Button onClick={() => perform({ do: 'rebalance' })}>Rebalance</Button>}</>)}
+{down.length > 0 && (<ActionForm
             {...control('recover')}
-            label="Recover"
+            label="Recover a datanode"
             fields={[
               { name: 'node', label: 'Datanode', kind: 'choice', options: down, initial: initial(down) },
             ]}
             onSubmit={({ node }) => perform({ do: 'recover', node: node as string })}
           />
-        </span>
-      )}
-      <LayerMenu layers={LAYERS} />
+)}
+</MoreActions>)}
+<LayerMenu layers={layers} />
     </div>
   )
 }

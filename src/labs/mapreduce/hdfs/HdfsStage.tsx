@@ -8,12 +8,13 @@ import { Figure } from '../../../ui/Figure.tsx'
 import { useFigureZoom } from '../../../ui/figureZoom.ts'
 import { useLayers } from '../../../ui/useLayers.ts'
 import { useSize } from '../../../ui/useSize.ts'
+import { ActionBar } from '../ActionBar.tsx'
+import { useStageLayers } from '../layers.ts'
 import { drawHdfs } from './drawing/drawing.ts'
 import { layOut } from './drawing/layout.ts'
 import { HdfsFigure } from './figure/HdfsFigure.tsx'
 import { HdfsActions } from './HdfsActions.tsx'
 import { HdfsTable } from './HdfsTable.tsx'
-import { LAYERS } from './layers.ts'
 import { menuOf } from './menu.ts'
 import { hdfsPictureOf } from './picture/picture.ts'
 import { seatingOf } from './picture/seating.ts'
@@ -24,7 +25,10 @@ export function HdfsStage({ opened }: { opened: Opened }) {
   const config = scenario.config as MapReduceConfig
   const presenting = useView((view) => view.presenting)
   const chosen = useView((view) => view.selected)
-  const layers = useLayers(LAYERS)
+  const viewMenu = useStageLayers().layers
+  const layers = useLayers(viewMenu)
+  const hasJob = config.input !== undefined
+  const Actions = hasJob ? ActionBar : HdfsActions
   const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)
   const zoom = useFigureZoom()
@@ -70,9 +74,9 @@ export function HdfsStage({ opened }: { opened: Opened }) {
       messages={drawing?.messages ?? []}
       zoom={zoom}
       twin={layers.table && <HdfsTable picture={picture} />}
-      layers={LAYERS}
-      actionsStay
-      actions={<HdfsActions world={world} selected={chosen} />}
+      layers={viewMenu}
+      actionsStay={!hasJob}
+      actions={<Actions world={world} selected={chosen} />}
     />
   )
 }

@@ -22,6 +22,9 @@ export function parseAttempt(id: string): AttemptName | undefined {
   return { kind: match[1] === 'm' ? 'map' : 'reduce', task: Number(match[2]), attempt: Number(match[3]) }
 }
 
+export const hasEnded = ({ phase }: MapAttempt | ReduceAttempt): boolean =>
+  phase === 'done' || phase === 'failed' || phase === 'killed'
+
 /** Where a task stands, as far as one can see from outside. */
 export interface TaskStanding {
   /** The attempt that counts or, before there is one, the first that runs; undefined while none does. */

@@ -39,7 +39,7 @@ export function journeyOf(
   const times = pairs(emitted)
   const bytes = shuffled.reduce((sum, touch) => sum + touch.bytes, 0)
   const perMap = listed(
-    emitted.map((touch) => `${inWords(touch.values.length)} in m${touch.map}`),
+    emitted.map((touch) => `${inWords(touch.values.length)} in task ${touch.map}`),
     ', ',
   )
   const inSplits = emitted.map((touch) => String(touch.map))

@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { byKey, groupsIn, pairsIn } from '../../../protocols/mapreduce/pairs.ts'
+import { byKey, byValue, groupsIn, pairsIn } from '../../../protocols/mapreduce/pairs.ts'
 import { letterOf, lettersOf } from '../../../protocols/mapreduce/partition.ts'
 import {
   type AttemptId,
@@ -31,6 +31,11 @@ export interface ReduceRow {
   readonly fresh: readonly Value[]
   /** What reduce made of them. */
   readonly sum: Value | undefined
+}
+
+/** The values of a row in the order in which reduce gets them. The simulator fixes that order to make runs repeatable. */
+export function valuesOfRow({ values, fresh, sum }: ReduceRow): readonly Value[] {
+  return sum === undefined ? [...values, ...fresh].sort(byValue) : values
 }
 
 /** How far a map's piece has come on its way to a reducer. */

@@ -8,10 +8,10 @@ import type {
   ReduceAttempt,
   WorkerState,
 } from '../../../protocols/mapreduce/state.ts'
-import { MASTER } from '../../../protocols/mapreduce/state.ts'
+import { CLIENT, MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { lookOf } from '../../../scene/identity.ts'
 import type { TaskBar } from '../../../scene/spaceTime.ts'
-import { parseAttempt } from '../picture/attempts.ts'
+import { hasEnded, parseAttempt } from '../picture/attempts.ts'
 
 type Attempt = MapAttempt | ReduceAttempt
 type Writable = { -readonly [K in keyof TaskBar]: TaskBar[K] }
@@ -28,9 +28,10 @@ const readings = new WeakMap<Recording<unknown>, Reading>()
 
 /**
  * The attempts as stretches of work: from the step in which a worker begins one to the step in which it ends,
- * is killed, or is lost with its worker.
+ * is killed, or is lost with its worker. Without a job there are none, and the timeline shows messages.
  */
-export function bars(recording: Recording<unknown>, length: number): readonly TaskBar[] {
+export function bars(recording: Recording<unknown>, length: number): readonly TaskBar[] | undefined {
+  if (!hasJob(recording)) return undefined
   let reading = readings.get(recording)
   if (reading === undefined) {
     reading = { read: 0, bars: [], open: new Map() }
@@ -72,8 +73,6 @@ function compare(
   }
 }
 
-const hasEnded = ({ phase }: Attempt) => phase === 'done' || phase === 'failed' || phase === 'killed'
-
 function begin(
   node: Address,
   id: AttemptId,
@@ -82,6 +81,7 @@ function begin(
   const name = parseAttempt(id)
   if (name === undefined) return
   const task = `${name.kind === 'map' ? 'm' : 'r'}${name.task}`
+  const title = `${name.kind === 'map' ? 'Map task' : 'Reducer'} ${name.task}`
   const backup = isBackup(recording, index, name)
   const again = name.attempt > 0
   const slow = worker.slow > 1 ? ', slow' : ''
@@ -90,7 +90,8 @@ function begin(
     address: node,
     from: index,
     to: Number.POSITIVE_INFINITY,
-    label: `${task}${backup ? ' backup' : again ? ' rerun' : ''}${slow}`,
+    label: `${title}${backup ? ' backup' : again ? ' rerun' : ''}${slow}`,
+    shortLabels: [title, task],
     tone: again ? 'again' : name.kind === 'map' ? 'plain' : `cat-${lookOf(name.task)}`,
   }
   reading.bars.push(bar)
@@ -127,9 +128,15 @@ function lose(node: Address, index: number, reading: Reading): void {
   }
 }
 
-/** The workers, in the order of the scenario. */
+function hasJob(recording: Recording<unknown>): boolean {
+  const client = recording.stateAt(CLIENT, 0) as MapReduceState | undefined
+  return client?.role === 'client' && client.input.length > 0
+}
+
+/** The workers, in the order of the scenario. Without a job, the client and the namenode come first. */
 export function lanes(recording: Recording<unknown>): readonly Address[] {
-  return recording
+  const workers = recording
     .addressesAt(0)
     .filter((address) => (recording.stateAt(address, 0) as MapReduceState | undefined)?.role === 'worker')
+  return hasJob(recording) ? workers : [CLIENT, NAMENODE, ...workers]
 }

@@ -10,7 +10,7 @@ import { partOf, projector } from './projector.ts'
 
 /** Quorum's sizes and odds are left out: they set and sample a store that runs alone. */
 const SHOWN: Readonly<Record<Layer, Pick<Lens, 'panes'> & { readonly alsoChecks?: string }>> = {
-  mapreduce: { panes: ['Code', 'Word', 'Master', 'Bytes'] },
+  mapreduce: { panes: ['Code', 'Word', 'Master'] },
   mesos: { panes: ['Code', 'Shares', 'State'], alsoChecks: 'NoAgentOverCapacity' },
   hdfs: { panes: ['Code', 'Block'] },
   chord: { panes: ['Code', 'State'] },

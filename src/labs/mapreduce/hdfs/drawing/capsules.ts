@@ -47,7 +47,7 @@ export function capsulesOf(
         ...endsOf({ from: record.from, to: record.to, block: blockOf(message) }, layout, datanodes, busy),
         words: words.length > most ? `${words.slice(0, most - 1)}…` : words,
         isData: 'data' in message && message.data !== null,
-        isRoutine: message.kind === 'heartbeat' && look.tone !== 'told',
+        isRoutine: ['heartbeat', 'ping', 'pong'].includes(message.kind) && look.tone !== 'told',
       }
     })
   // Heartbeats step aside for what the sentence speaks of.

@@ -21,6 +21,8 @@ export interface Daemons {
 export interface CardParts {
   /** Its name: on the left, or on top where the card is narrow. */
   readonly id: Box
+  /** Whether the word "datanode" fits above the name. */
+  readonly hasRole: boolean
   /** Size of its letters. */
   readonly letter: number
   /** There is room for the name and a number. */
@@ -35,6 +37,8 @@ export interface CardParts {
 
 /** Width of "Linux file system", before zoom. */
 const FILE_SYSTEM = 112
+/** Width of the label "datanode" with its padding, before zoom. */
+const ROLE_WIDTH = 70
 
 /** @param longest the longest name of a datanode: all cards are alike. */
 export function cardParts(card: Box, longest: string, zoom: number, layers: Layers): CardParts {
@@ -42,12 +46,15 @@ export function cardParts(card: Box, longest: string, zoom: number, layers: Laye
   const isSmall = card.width < 150 * zoom
   const isNarrow = isSmall && card.height > 80 * zoom
   const hasBeats = layers.heartbeats && card.height >= (layers.daemons ? 130 : 62) * zoom
-  const height = 2 * Math.min(19 * zoom, card.height * 0.3, Math.max(13, card.width * 0.14))
-  const letter = Math.max(13, Math.min(16 * zoom, height * 0.45))
   const inset = 6 * zoom
   const margin = (isTiny ? 2 : isSmall ? 5 : 9) * zoom
+  const hasRole = !layers.daemons && card.width >= 200 * zoom && card.height >= 44 * zoom
+  const height = hasRole
+    ? 35 * Math.max(1, zoom)
+    : 2 * Math.min(19 * zoom, card.height * 0.3, Math.max(13, card.width * 0.14))
+  const letter = Math.max(13, Math.min(16 * zoom, height * 0.45))
   const width = Math.min(
-    Math.max(height, textWidth(longest, letter) + (isTiny ? 2 : 10) * zoom),
+    Math.max(hasRole ? ROLE_WIDTH * Math.max(1, zoom) : height, textWidth(longest, letter) + (isTiny ? 2 : 10) * zoom),
     0.6 * card.width,
   )
   const head = isNarrow ? height + 8 * zoom : 0
@@ -69,6 +76,7 @@ export function cardParts(card: Box, longest: string, zoom: number, layers: Laye
   const hasFill = !isNarrow && area.height >= height + 16 * zoom
   return {
     id,
+    hasRole,
     letter,
     isTiny,
     fill: hasFill ? { x: id.x + width / 2, y: id.y + height + 6 * zoom } : undefined,
@@ -81,7 +89,9 @@ export function cardParts(card: Box, longest: string, zoom: number, layers: Laye
 /** The two daemons side by side over the file system, which the blocks are in. */
 function withDaemons({ x, y, width, height }: Box, zoom: number): { daemons: Daemons; disk: Box } {
   const gap = 4 * zoom
-  const half = (width - gap) / 2
+  // The tasktracker's box also names its task.
+  const datanodeWidth = Math.min((width - gap) / 2, ROLE_WIDTH * Math.max(1, zoom))
+  const trackerWidth = width - gap - datanodeWidth
   const row = Math.min(22 * zoom, height * 0.45)
   const files = { x, y: y + row + gap, width, height: height - row - gap }
   const isHigh = files.height >= 44 * zoom
@@ -90,8 +100,8 @@ function withDaemons({ x, y, width, height }: Box, zoom: number): { daemons: Dae
   const beside = isHigh || !isWide ? 0 : FILE_SYSTEM * zoom
   return {
     daemons: {
-      tasktracker: { x, y, width: half, height: row },
-      datanode: { x: x + half + gap, y, width: half, height: row },
+      tasktracker: { x, y, width: trackerWidth, height: row },
+      datanode: { x: x + trackerWidth + gap, y, width: datanodeWidth, height: row },
       files,
       isNamed: isWide,
       label: isWide

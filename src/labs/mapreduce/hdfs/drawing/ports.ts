@@ -1,5 +1,5 @@
 import type { Address } from '../../../../engine/kernel/role.ts'
-import { NAMENODE } from '../../../../protocols/mapreduce/state.ts'
+import { MASTER, NAMENODE } from '../../../../protocols/mapreduce/state.ts'
 import type { Point } from '../../../../scene/geometry.ts'
 import type { DatanodeMark } from './disks.ts'
 import type { HdfsLayout } from './layout.ts'
@@ -26,11 +26,14 @@ const DETOUR = 100
  * @param busy where ways between the racks are taken already; those of this message are added.
  */
 export function endsOf(
-  { from, to, block }: { from: Address; to: Address; block: string | undefined },
+  { block, ...ends }: { from: Address; to: Address; block: string | undefined },
   layout: HdfsLayout,
   datanodes: readonly DatanodeMark[],
   busy: number[],
 ): Ends {
+  // The jobtracker shares the namenode's box.
+  const boxOf = (address: Address) => (address === MASTER ? NAMENODE : address)
+  const [from, to] = [boxOf(ends.from), boxOf(ends.to)]
   const markOf = (address: Address) => datanodes.find(({ name }) => name === address)
   const { namenode, client, zoom } = layout
   const edge = 28 * zoom
@@ -61,8 +64,8 @@ export function endsOf(
   const start = from === NAMENODE ? undefined : portOf(from, false)
   const end = to === NAMENODE ? undefined : portOf(to, true)
   return {
-    from: start ?? above(end?.[0]?.x ?? namenode.x),
-    to: end ?? above(start?.at(-1)?.x ?? namenode.x),
+    from: start ?? above(end?.[0]?.x ?? namenode.x + namenode.width * 0.2),
+    to: end ?? above(start?.at(-1)?.x ?? namenode.x + namenode.width * 0.5),
   }
 }
 

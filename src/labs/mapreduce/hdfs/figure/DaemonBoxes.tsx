@@ -1,19 +1,22 @@
+import { fitText } from '../../../../scene/fitText.ts'
 import type { Daemons } from '../drawing/cardParts.ts'
 import styles from './figure.module.css'
 
 /** The daemons of a slave over its file system. */
-export function DaemonBoxes({ daemons, size, zoom }: { daemons: Daemons; size: number; zoom: number }) {
+export function DaemonBoxes({ daemons, tasks, size, zoom }: { daemons: Daemons; tasks: readonly string[]; size: number; zoom: number }) {
   const { tasktracker, datanode, files, isNamed, label } = daemons
+  const tracker = isNamed ? 'tasktracker' : 'TT'
+  const isBusy = tasks.length > 0
   return (
     <g className={styles.daemons}>
       {[
-        { box: tasktracker, name: isNamed ? 'tasktracker' : 'TT' },
+        { box: tasktracker, name: isBusy ? `${tracker}: ${tasks.join(', ')}` : tracker },
         { box: datanode, name: isNamed ? 'datanode' : 'DN' },
       ].map(({ box, name }) => (
-        <g key={name}>
+        <g key={name} className={isBusy && box === tasktracker ? styles.busy : undefined}>
           <rect {...box} rx={5 * zoom} />
           <text x={box.x + box.width / 2} y={box.y + box.height / 2} dy="0.35em" fontSize={size}>
-            {name}
+            {fitText(name, box.width * 1.1, size)}
           </text>
         </g>
       ))}

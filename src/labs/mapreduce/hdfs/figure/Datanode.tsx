@@ -21,11 +21,16 @@ export function Datanode({ mark, drawing }: { mark: DatanodeMark; drawing: HdfsD
       data-standing={picture.isUp ? 'up' : 'down'}
     >
       <rect className={styles.frame} x={x} y={y} width={width} height={height} rx={9 * zoom} />
-      {!mark.isTiny && <rect className={styles.id} {...id} rx={id.height / 2} />}
+      {!mark.isTiny && <rect className={styles.id} {...id} rx={mark.hasRole ? 8 * zoom : id.height / 2} />}
+      {mark.hasRole && (
+        <text className={styles.fill} x={id.x + id.width / 2} y={id.y + id.height * 0.4} fontSize={letters.small}>
+          datanode
+        </text>
+      )}
       <text
         className={styles.name}
         x={id.x + id.width / 2}
-        y={id.y + id.height / 2}
+        y={id.y + id.height * (mark.hasRole ? 0.71 : 0.5)}
         dy="0.35em"
         fontSize={mark.letter}
       >
@@ -33,10 +38,10 @@ export function Datanode({ mark, drawing }: { mark: DatanodeMark; drawing: HdfsD
       </text>
       {mark.fill && picture.disk !== undefined && (
         <text className={styles.fill} {...mark.fill} dy="0.7em" fontSize={letters.small}>
-          {Math.round((100 * picture.used) / picture.disk)} %
+          {Math.round((100 * picture.used) / picture.disk)}%
         </text>
       )}
-      {mark.daemons && <DaemonBoxes daemons={mark.daemons} size={letters.small} zoom={zoom} />}
+      {mark.daemons && <DaemonBoxes daemons={mark.daemons} tasks={picture.tasks} size={letters.small} zoom={zoom} />}
       {free.map((box, i) => (
         <Sheet key={i} box={box} look="free" />
       ))}

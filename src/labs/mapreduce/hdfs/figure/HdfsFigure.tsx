@@ -27,9 +27,10 @@ export const HdfsFigure = memo(function HdfsFigure({
     [NAMENODE, layout.namenode],
     ...layout.cards.map((card): [Address, Box] => [card.name, card]),
   ])
+  const hasRoles = datanodes.every(({ hasRole, daemons }) => hasRole || daemons !== undefined)
   const chosen = selected === undefined ? undefined : boxes.get(selected)
   return (
-    <>
+    <g data-key-object>
       <ClientCard drawing={drawing} isUp={!down.includes(CLIENT)} />
       <NamenodeBox drawing={drawing} isUp={!down.includes(NAMENODE)} />
       {layout.racks.map(({ name, x, y, width, height }) => (
@@ -41,7 +42,7 @@ export const HdfsFigure = memo(function HdfsFigure({
             y={y + height - 7 * zoom}
             fontSize={letters.text}
           >
-            {rackWords(name)}
+            {hasRoles ? rackWords(name) : `${name} datanodes`}
           </text>
         </g>
       ))}
@@ -49,7 +50,7 @@ export const HdfsFigure = memo(function HdfsFigure({
         <Datanode key={mark.name} mark={mark} drawing={drawing} />
       ))}
       {chosen && <Halo box={chosen} zoom={zoom} />}
-    </>
+    </g>
   )
 })
 

@@ -26,7 +26,7 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boo
         </tspan>
         {layout.map.width > 300 * zoom && (
           <tspan className={styles.plain} dx={10 * zoom} fontSize={letters.text}>
-            {drawing.layers.daemons ? 'and jobtracker, on one machine' : 'files and block locations'}
+            {subtitleOf(drawing)}
           </tspan>
         )}
       </text>
@@ -53,6 +53,17 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boo
       <Queue drawing={drawing} />
     </g>
   )
+}
+
+/** Smaller blocks than this are a stand-in for real ones. */
+const MIN_REALISTIC_BLOCK_BYTES = 2 ** 20
+
+function subtitleOf({ layers, picture, layout }: HdfsDrawing): string {
+  if (layers.daemons) return 'and jobtracker (master), on one machine'
+  if (picture.blockBytes >= MIN_REALISTIC_BLOCK_BYTES) return 'files and block locations'
+  return layout.map.width > 420 * layout.zoom
+    ? `Blocks of ${picture.blockBytes} bytes stand in for blocks of 64 MB`
+    : `${picture.blockBytes} bytes stand in for 64 MB`
 }
 
 function FileRow({ mark, drawing }: { mark: MapFile; drawing: HdfsDrawing }) {

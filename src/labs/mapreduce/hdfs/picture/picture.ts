@@ -3,9 +3,10 @@ import type { World } from '../../../../engine/kernel/world.ts'
 import type { Frame } from '../../../../engine/record/frame.ts'
 import type { MapReduceConfig } from '../../../../protocols/mapreduce/config.ts'
 import type { BlockId, Lacking, NamenodeState } from '../../../../protocols/mapreduce/hdfs/state.ts'
-import type { MapReduceState } from '../../../../protocols/mapreduce/state.ts'
+import type { MapAttempt, MapReduceState, ReduceAttempt } from '../../../../protocols/mapreduce/state.ts'
 import { type Cluster, clusterOf } from '../../../../protocols/mapreduce/world.ts'
 import { type Focus, focusOf } from '../../../../scene/focus.ts'
+import { hasEnded } from '../../picture/attempts.ts'
 import { blockInEvent } from './event.ts'
 import { lastUse, type Use } from './use.ts'
 
@@ -57,6 +58,8 @@ export interface DatanodePicture {
   readonly disk: number | undefined
   /** So many blocks more fit there. */
   readonly room: number | undefined
+  /** The tasks that the machine's tasktracker is running, such as "map 0". */
+  readonly tasks: readonly string[]
 }
 
 export interface RackPicture {
@@ -70,6 +73,7 @@ type Sizes = Pick<MapReduceConfig, 'heartbeat_s' | 'block_bytes'>
 export interface HdfsPicture {
   /** How many copies of each block there are to be. */
   readonly wanted: number
+  readonly blockBytes: number
   readonly files: readonly FilePicture[]
   readonly lacking: readonly Lacking[]
   readonly racks: readonly RackPicture[]
@@ -97,10 +101,11 @@ export function hdfsPictureOf(
   }
   return {
     wanted: Math.min(namenode.replication, cluster.workers.length),
+    blockBytes: config.block_bytes,
     files: filesOf(cluster, coming),
     lacking: namenode.lacking ?? [],
     racks: [...racks].map(([name, datanodes]) => ({ name, datanodes })),
-    use: lastUse(cluster),
+    use: lastUse(cluster, frame.operations),
     block: blockInEvent(frame, focus),
     active: new Set(focus.nodes),
   }
@@ -124,6 +129,7 @@ function copiesComing({ namenode, client, workers }: Cluster): Coming {
 
 function filesOf({ namenode, workers }: Cluster, coming: Coming): FilePicture[] {
   const standingOf = (datanode: string) => (namenode.datanodes[datanode]?.alive ? 'live' : 'dead')
+  const disks = new Map(workers.map(({ name, state }) => [name, state.blocks]))
   const files = Object.entries(namenode.files).map(
     ([name, blocks]): FilePicture => ({
       name,
@@ -132,7 +138,8 @@ function filesOf({ namenode, workers }: Cluster, coming: Coming): FilePicture[] 
         id,
         file: name,
         index,
-        bytes,
+        // Appends lengthen a block without telling the namenode.
+        bytes: Math.max(bytes, ...replicas.map((name) => disks.get(name)?.[id]?.data.length ?? 0)),
         places: [
           ...replicas.map((datanode): CopyPlace => ({ datanode, standing: standingOf(datanode) })),
           ...(coming.get(id) ?? []).flatMap((datanode): CopyPlace[] =>
@@ -160,6 +167,10 @@ function filesOf({ namenode, workers }: Cluster, coming: Coming): FilePicture[] 
     }),
   )
   return [...files, ...open]
+}
+
+function running(kind: string, attempts: Readonly<Record<string, MapAttempt | ReduceAttempt>>): string[] {
+  return Object.values(attempts).flatMap((attempt) => (hasEnded(attempt) ? [] : `${kind} ${attempt.task}`))
 }
 
 function datanodeOf(
@@ -200,5 +211,6 @@ function datanodeOf(
     used,
     disk,
     room: disk === undefined ? undefined : Math.floor((disk - used) / block_bytes) - arriving.length,
+    tasks: isUp ? [...running('map', state.maps), ...running('reduce', state.reduces)] : [],
   }
 }

@@ -1,9 +1,14 @@
 import type { Address } from '../../../../engine/kernel/role.ts'
+import type { Operation } from '../../../../engine/kernel/world.ts'
 import { formatHdfsFailure } from '../../../../protocols/mapreduce/hdfs/failures.ts'
 import type { NamenodeState, User } from '../../../../protocols/mapreduce/hdfs/state.ts'
 import { CLIENT } from '../../../../protocols/mapreduce/state.ts'
 import { toText } from '../../../../protocols/mapreduce/text.ts'
 import type { Cluster } from '../../../../protocols/mapreduce/world.ts'
+import { CLIENT_WORDS } from '../../words.ts'
+
+/** A record starts with its name, such as "rec 2". */
+const RECORD_NAME_LENGTH = 7
 
 /** What somebody does with a file, or did last. */
 export interface Use {
@@ -22,17 +27,29 @@ export interface Use {
  * Of everything that users asked for, what was asked last: operations are numbered as they begin. What was done to a file
  * that is gone is over.
  */
-export function lastUse({ client, workers, namenode }: Cluster): Use | undefined {
+export function lastUse({ client, workers, namenode }: Cluster, operations: readonly Operation[]): Use | undefined {
   const users: [Address, User][] = [
     [CLIENT, client],
     ...workers.map(({ name, state }): [Address, User] => [name, state]),
   ]
   const uses = users.flatMap(([user, asked]) => usesOf(user, asked, namenode))
+  const deletions = operations.flatMap(finishedDeletion)
+  if (uses.length + deletions.length === 0 && client.input.length > 0 && client.phase !== 'writing')
+    return { user: CLIENT, words: CLIENT_WORDS[client.phase], detail: '', file: '', isOver: false, text: undefined }
   // The input of a job is no operation of its own.
   if (uses.length === 0 && client.write)
     return usesOf(CLIENT, { writes: { input: client.write } }, namenode)[0]?.use
   const isThere = ({ use }: (typeof uses)[number]) => !use.isOver || Object.hasOwn(namenode.files, use.file)
-  return uses.filter(isThere).sort((a, b) => b.number - a.number)[0]?.use
+  return [...uses.filter(isThere), ...deletions].sort((a, b) => b.number - a.number)[0]?.use
+}
+
+/** A client forgets a deletion once it has ended, so only the list of operations has it. */
+function finishedDeletion({ id, node, description, result, returned_us }: Operation): { number: number; use: Use }[] {
+  const { do: action, file } = description as { do: string; file: string }
+  if (action !== 'delete' || returned_us === undefined) return []
+  const { why } = result as { why?: string | null }
+  const words = `${why ? 'cannot delete' : 'has deleted'} ${file}`
+  return [{ number: id, use: { user: node, words, detail: why ?? '', file, isOver: true, text: undefined } }]
 }
 
 function usesOf(
@@ -88,7 +105,7 @@ function usesOf(
         words: `${verb(phase, 'appends to', 'has appended to', 'cannot append to')} ${file}`,
         detail: why
           ? formatHdfsFailure(why)
-          : `${data.length} bytes${offset === null ? '' : ` at offset ${offset}`}`,
+          : `“${data.slice(0, RECORD_NAME_LENGTH).trim()}”, ${data.length} bytes${offset === null ? '' : ` at offset ${offset}`}`,
         text: undefined,
       }),
     ),

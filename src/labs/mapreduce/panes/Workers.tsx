@@ -3,68 +3,24 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import type { Opened } from '../../../store/opened.ts'
-import { useSession } from '../../../store/session.ts'
 import { useView } from '../../../store/view.ts'
-import shared from '../../../ui/Inspector.module.css'
-import { Inspector } from '../../../ui/Inspector.tsx'
-import { useSelectedNode } from '../../../ui/useSelectedNode.ts'
-import { ActionBar } from '../ActionBar.tsx'
-import { nodeActions } from '../nodeActions.ts'
 import { workersIn } from '../picture/picture.ts'
 import { beatLine, heartbeatsOf } from '../timeline/heartbeats.ts'
-import { nodeWords, seconds, workerWords } from '../words.ts'
-import styles from './MasterPane.module.css'
+import { seconds, workerWords } from '../words.ts'
+import styles from './Workers.module.css'
 
 /** So many heartbeats fit into a line. */
 const BEATS = 5
-const LINE_WIDTH = 120
+const LINE_WIDTH = 100
 
-/** What the master knows of its workers, and the state of the selected node. */
-export function MasterPane() {
-  const opened = useSession((session) => session.opened)
-  const selected = useSelectedNode()
-  const following = useView((view) => view.followed !== undefined)
-  if (opened === undefined) return null
+/** The task of each worker, and the heartbeats that the master has received from it. */
+export function Workers({ opened }: { opened: Opened }) {
   const world = opened.frame as World<MapReduceState>
   const { heartbeat_s } = opened.scenario.config as MapReduceConfig
-  return (
-    <div className={styles.whole} data-behind={following || undefined}>
-      <section className={`${shared.pane} ${styles.pane}`} aria-label="Master">
-        <header className={styles.head}>
-          <h2>Master</h2>
-          <span>Heartbeat every {heartbeat_s} s</span>
-        </header>
-        <Workers opened={opened} world={world} heartbeat_us={heartbeat_s * 1e6} selected={selected} />
-        <div className={shared.narrow}>
-          <ActionBar world={world} selected={selected} />
-        </div>
-      </section>
-      {selected !== undefined && world.state(selected) !== undefined && (
-        <Inspector
-          address={selected}
-          tone={world.status(selected) === 'up' ? 'plain' : 'down'}
-          words={nodeWords(world, String(selected))}
-          actions={nodeActions(String(selected), world)}
-        />
-      )}
-    </div>
-  )
-}
-
-function Workers({
-  opened,
-  world,
-  heartbeat_us,
-  selected,
-}: {
-  opened: Opened
-  world: World<MapReduceState>
-  heartbeat_us: number
-  selected: number | string | undefined
-}) {
+  const selected = useView((view) => view.selected)
   const select = useView((view) => view.select)
   const workers = useMemo(() => workersIn(world), [world])
-  const window_us = BEATS * heartbeat_us
+  const window_us = BEATS * heartbeat_s * 1e6
   return (
     // Many workers scroll; the box takes the focus so that the keyboard scrolls it, too.
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
@@ -74,7 +30,7 @@ function Workers({
           <tr>
             <th scope="col">Worker</th>
             <th scope="col">Current task</th>
-            <th scope="col">Recent heartbeats</th>
+            <th scope="col">Heartbeats, sent every {heartbeat_s} s</th>
             <th scope="col">Time since the last heartbeat</th>
           </tr>
         </thead>

@@ -5,32 +5,23 @@ import { combinerFault } from '../../../protocols/mapreduce/functions/combinerFa
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { clusterOf } from '../../../protocols/mapreduce/world.ts'
 import { editScenario } from '../../../store/editScenario.ts'
-import { useSession } from '../../../store/session.ts'
-import { useView } from '../../../store/view.ts'
-import shared from '../../../ui/Inspector.module.css'
+import type { Opened } from '../../../store/opened.ts'
 import { InLayer } from '../../../ui/inLayer.ts'
 import { jobOf } from '../picture/picture.ts'
 import { type Amount, type ShuffledBytes, shuffledBytes } from '../picture/shuffledBytes.ts'
-import styles from './BytesPane.module.css'
+import styles from './BytesShuffled.module.css'
 import { Counters } from './Counters.tsx'
 
 /** What crosses the network in the shuffle, with the combiner and without; and Hadoop's counters. */
-export function BytesPane() {
-  const opened = useSession((session) => session.opened)
-  const following = useView((view) => view.followed !== undefined)
-  if (opened === undefined) return null
+export function BytesShuffled({ opened }: { opened: Opened }) {
   const world = opened.frame as World<MapReduceState>
   const config = opened.scenario.config as MapReduceConfig
   const job = jobOf(world)
   const bytes = shuffledBytes(world, job, config.combiner)
   return (
-    <section
-      className={`${shared.pane} ${styles.pane}`}
-      aria-label="Bytes shuffled"
-      data-behind={following || undefined}
-    >
+    <>
       <header className={styles.head}>
-        <h2>Bytes shuffled</h2>
+        <span>With and without a combiner</span>
         {!use(InLayer) && <CombinerSwitch on={config.combiner} />}
       </header>
       <div className={styles.bars}>
@@ -41,7 +32,7 @@ export function BytesPane() {
         <span>{combinerFault(clusterOf(world))?.reason ?? noteOf(bytes)}</span>
         <Counters job={job} />
       </p>
-    </section>
+    </>
   )
 }
 

@@ -1,0 +1,42 @@
+/** The columns that hold boxes. The shuffle lies between the partitions and the reducers. */
+export type Column = 'split' | 'map' | 'partition' | 'reduce' | 'output'
+
+export const COLUMNS: readonly Column[] = ['split', 'map', 'partition', 'reduce', 'output']
+
+/** The relative width of each column, and of the gap after it. */
+export type Widths = Readonly<Record<Column, { readonly width: number; readonly gap: number }>>
+
+/** The kind of data in a job: words and counts, a list of pairs, or the results of custom functions. */
+export type Content = 'words' | 'pairs' | 'custom'
+
+/** Every table for a wide stage adds up to this width, at which 13 px text fits. */
+export const BASE_WIDTH = 784
+
+function widths(
+  [split, map, partition, reduce, output]: readonly [number, number, number, number, number],
+  shuffle: number,
+  gap = 10,
+): Widths {
+  return {
+    split: { width: split, gap },
+    map: { width: map, gap },
+    partition: { width: partition, gap: shuffle },
+    reduce: { width: reduce, gap },
+    output: { width: output, gap: 0 },
+  }
+}
+
+/** For a stage that is too small to show the pairs that map emits. */
+export const COMPACT_WIDTHS = widths([130, 124, 200, 220, 120], 84, 20)
+
+const WIDTHS: Readonly<Record<Content, Widths>> = {
+  words: widths([84, 194, 182, 156, 78], 60),
+  pairs: widths([80, 150, 162, 200, 78], 84),
+  custom: widths([108, 156, 136, 172, 126], 56),
+}
+
+/** A split is wider when it names the workers that store it. */
+const WORDS_WITH_NODES = widths([106, 190, 164, 156, 78], 60)
+
+export const widthsFor = (content: Content, hasNodes: boolean): Widths =>
+  content === 'words' && hasNodes ? WORDS_WITH_NODES : WIDTHS[content]

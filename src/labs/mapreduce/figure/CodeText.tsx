@@ -1,0 +1,40 @@
+import type { ReactNode } from 'react'
+import type { Pair } from '../../../protocols/mapreduce/state.ts'
+import { kerningOf } from '../drawing/flow.ts'
+import ink from './ink.module.css'
+
+/** Monospaced text with narrow punctuation. `children` may color the same characters as `text`. */
+export function CodeText({
+  text,
+  x,
+  y,
+  size,
+  className,
+  children = text,
+}: {
+  text: string
+  x: number
+  y: number
+  size: number
+  className: string | undefined
+  children?: ReactNode
+}) {
+  return (
+    <text className={className} x={x} y={y} dx={kerningOf(text, size)} fontSize={size}>
+      {children}
+    </text>
+  )
+}
+
+/** The characters of `formatPair`, with the key and the value in their own colors. */
+export function PairSpans({ pair: [key, value] }: { pair: Pair }) {
+  return (
+    <>
+      {'("'}
+      <tspan className={ink.data}>{key}</tspan>
+      {'", '}
+      <tspan className={ink.count}>{value}</tspan>
+      {')'}
+    </>
+  )
+}

@@ -1,0 +1,92 @@
+import { useMemo, useState } from 'react'
+import type { World } from '../../../engine/kernel/world.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import { focusOf } from '../../../scene/focus.ts'
+import type { Opened } from '../../../store/opened.ts'
+import { useSession } from '../../../store/session.ts'
+import { useView } from '../../../store/view.ts'
+import shared from '../../../ui/Inspector.module.css'
+import { Inspector } from '../../../ui/Inspector.tsx'
+import { ActionBar } from '../ActionBar.tsx'
+import { nodeActions } from '../nodeActions.ts'
+import { detailsOf } from '../picture/details.ts'
+import { type Phase, phaseOf } from '../picture/phase.ts'
+import { type JobPicture, pictureOf, shapeOf, workersIn } from '../picture/picture.ts'
+import { nodeWords } from '../words.ts'
+import { BytesShuffled } from './BytesShuffled.tsx'
+import styles from './JobPane.module.css'
+import { TaskDetails } from './TaskDetails.tsx'
+import { Workers } from './Workers.tsx'
+
+type Section = 'task' | 'workers' | 'bytes'
+
+/** Reading the pairs of more tasks than this at every step is too slow. */
+const MAX_DETAILED_TASKS = 20
+
+/** The state that matters in the current phase: one task's data, the workers, or the bytes shuffled. */
+export function JobPane() {
+  const opened = useSession((session) => session.opened)
+  return opened && <Sections key={opened.scenario.title} opened={opened} />
+}
+
+function Sections({ opened }: { opened: Opened }) {
+  const selected = useView((view) => view.selected)
+  const isFollowing = useView((view) => view.followed !== undefined)
+  const [chosen, setChosen] = useState<Section>()
+  const { frame } = opened
+  const world = frame as World<MapReduceState>
+  const config = opened.scenario.config as MapReduceConfig
+  const { details, suggested } = useMemo(() => {
+    const state = frame as World<MapReduceState>
+    const { maps, reducers } = shapeOf(state, config)
+    const picture = pictureOf(frame, focusOf(frame), config, maps + reducers <= MAX_DETAILED_TASKS)
+    const phase = phaseOf(picture, frame.last)
+    return { details: detailsOf(picture, phase, frame.last), suggested: sectionFor(phase, picture, state) }
+  }, [frame, config])
+  const section = chosen ?? suggested
+  const titles: readonly (readonly [Section, string])[] = [
+    ['task', details.title],
+    ['workers', 'Workers'],
+    ['bytes', 'Bytes shuffled'],
+  ]
+  return (
+    <div className={styles.whole} data-behind={isFollowing || undefined}>
+      <section className={`${shared.pane} ${styles.pane}`} aria-label="Job">
+        <div className={styles.sections} role="group" aria-label="Details to show">
+          {titles.map(([id, title]) => (
+            <button key={id} type="button" aria-pressed={id === section} onClick={() => setChosen(id)}>
+              {title}
+            </button>
+          ))}
+        </div>
+        {section === 'task' && <TaskDetails details={details} />}
+        {section === 'workers' && <Workers opened={opened} />}
+        {section === 'bytes' && <BytesShuffled opened={opened} />}
+        <div className={shared.narrow}>
+          <ActionBar world={world} selected={selected} />
+        </div>
+      </section>
+      {selected !== undefined && world.state(selected) !== undefined && (
+        <Inspector
+          address={selected}
+          tone={world.status(selected) === 'up' ? 'plain' : 'down'}
+          words={nodeWords(world, String(selected))}
+          actions={nodeActions(String(selected), world)}
+        />
+      )}
+    </div>
+  )
+}
+
+function sectionFor(phase: Phase, { maps, reduces }: JobPicture, world: World<MapReduceState>): Section {
+  if (phase === 'output') return 'bytes'
+  const hasTroubledWorker = workersIn(world).some((worker) => {
+    const state = world.state(worker)
+    return world.status(worker) !== 'up' || (state?.role === 'worker' && state.slow > 1)
+  })
+  const isMapping = maps.some(({ standing }) => standing !== 'done')
+  const isDelayed = isMapping || [...maps, ...reduces].some(({ down }) => down)
+  if (hasTroubledWorker && isDelayed && phase !== 'input') return 'workers'
+  return phase === 'combine' && !isMapping ? 'bytes' : 'task'
+}

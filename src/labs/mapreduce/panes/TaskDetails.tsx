@@ -1,0 +1,21 @@
+import type { Details } from '../picture/details.ts'
+import styles from './TaskDetails.module.css'
+
+/** The input splits, the output of one map task, or the input of one reducer. */
+export function TaskDetails({ details: { note, rows } }: { details: Details }) {
+  return (
+    <>
+      <p className={styles.note}>{note}</p>
+      <dl className={styles.rows} data-task-details>
+        {rows.map(({ name, text, isData }) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd className={isData ? styles.data : undefined} title={text}>
+              {text}
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </>
+  )
+}

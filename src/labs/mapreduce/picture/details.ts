@@ -1,0 +1,95 @@
+import type { Step } from '../../../engine/record/step.ts'
+import { formatPair } from '../../../protocols/mapreduce/words.ts'
+import { counted } from '../words.ts'
+import type { MapPicture, PartitionPicture } from './maps.ts'
+import type { Phase } from './phase.ts'
+import type { JobPicture } from './picture.ts'
+import type { ReducePicture } from './reduces.ts'
+import { whereText } from './splits.ts'
+
+interface DetailRow {
+  readonly name: string
+  readonly text: string
+  readonly isData?: boolean
+}
+
+/** A short table about the current phase. */
+export interface Details {
+  readonly title: string
+  readonly note: string
+  readonly rows: readonly DetailRow[]
+}
+
+const MAX_ROWS = 5
+const MAX_LISTED_PAIRS = 3
+
+/** The input splits before the job starts, then the task that the last step is about. */
+export function detailsOf(picture: JobPicture, phase: Phase, last: Step<unknown> | undefined): Details {
+  const { splits, maps, reduces } = picture
+  const isMapping = phase === 'map' || phase === 'combine'
+  const map = isMapping ? taskOfStep(maps, last) : undefined
+  const reduce = isMapping || phase === 'input' ? undefined : taskOfStep(reduces, last)
+  if (map !== undefined) return mapDetails(map, picture)
+  if (reduce !== undefined) return reduceDetails(reduce, maps)
+  return {
+    title: 'Input splits',
+    note: 'Each split is the input of one map task.',
+    rows: shortened(splits, (split) => ({
+      name: `Split ${split.index}`,
+      text: `${counted(split.length, 'byte')}, ${whereText(split)}`,
+    })),
+  }
+}
+
+/** The task on the worker that received or sent the step's message, preferring an unfinished one. */
+function taskOfStep<T extends MapPicture | ReducePicture>(
+  tasks: readonly T[],
+  last: Step<unknown> | undefined,
+): T | undefined {
+  const isFetch = last?.notes.some(({ line }) => line === 'fetch.return')
+  const workers = isFetch ? [last?.from] : [last?.node, last?.from]
+  const involved = workers.flatMap((address) => tasks.filter(({ worker }) => worker === address))
+  const isUnfinished = ({ standing }: T) => standing !== 'done'
+  return involved.find(isUnfinished) ?? involved[0] ?? tasks.find(isUnfinished) ?? tasks[0]
+}
+
+function mapDetails({ index, worker, pairs, partitions }: MapPicture, { reduces }: JobPicture): Details {
+  const emitted = pairs === undefined ? '' : ` It has emitted ${counted(pairs, 'pair')}.`
+  return {
+    title: `Map task ${index}`,
+    note: `${formatWorker(worker)}${emitted}`,
+    rows: shortened(reduces, ({ index: reducer }) => ({
+      name: `For reducer ${reducer}`,
+      ...(partitions?.[reducer] ? formatPartition(partitions[reducer]) : { text: 'not written yet' }),
+    })),
+  }
+}
+
+function reduceDetails({ index, worker, keys, pieces }: ReducePicture, maps: readonly MapPicture[]): Details {
+  return {
+    title: `Reducer ${index}`,
+    note: `${formatWorker(worker)} Keys: ${keys}.`,
+    rows: shortened(maps, (map) => {
+      const partition = map.partitions?.[index]
+      const name = `From map task ${map.index}`
+      const isHere = pieces[map.index] === 'here'
+      if (partition && (isHere || partition.records === 0)) return { name, ...formatPartition(partition) }
+      return { name, text: isHere ? 'fetched' : pieces[map.index] === 'asked' ? 'fetching' : 'not fetched yet' }
+    }),
+  }
+}
+
+const formatWorker = (worker: string | undefined) =>
+  worker === undefined ? 'Waiting for a worker.' : `Assigned to worker ${worker}.`
+
+function formatPartition({ pairs, records }: PartitionPicture): Omit<DetailRow, 'name'> {
+  if (records === 0) return { text: 'no pairs' }
+  if (records > Math.min(pairs.length, MAX_LISTED_PAIRS)) return { text: counted(records, 'pair') }
+  return { text: pairs.map(([key, value]) => formatPair(key, value)).join(' '), isData: true }
+}
+
+function shortened<T>(items: readonly T[], toRow: (item: T) => DetailRow): DetailRow[] {
+  if (items.length <= MAX_ROWS) return items.map(toRow)
+  const shown = items.slice(0, MAX_ROWS - 1)
+  return [...shown.map(toRow), { name: `… ${items.length - shown.length} more`, text: '' }]
+}

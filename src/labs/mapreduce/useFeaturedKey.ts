@@ -1,0 +1,15 @@
+import { useMemo } from 'react'
+import { plain } from '../../engine/kernel/role.ts'
+import { claimAt } from '../../store/beats.ts'
+import { usePlayer } from '../../store/player.ts'
+import { useSession } from '../../store/session.ts'
+
+/** The first key that the headline of the current key step quotes. The figure highlights it. */
+export function useFeaturedKey(): string | undefined {
+  const opened = useSession((session) => session.opened)
+  const isInKeySteps = usePlayer((player) => player.pace === 'beats')
+  return useMemo(() => {
+    const claim = opened && isInKeySteps ? claimAt(opened) : undefined
+    return claim && /"([^"]+)"/.exec(plain(claim))?.[1]
+  }, [opened, isInKeySteps])
+}
