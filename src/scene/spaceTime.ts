@@ -21,6 +21,8 @@ export interface TaskBar {
   /** The step in which it ended; Infinity where it goes on at the end of what is recorded. */
   readonly to: number
   readonly label: string
+  /** For a bar that is too short for its label, longest first. Without them, the label's first word is used. */
+  readonly shortLabels?: readonly string[]
   /** `plain` work, one of the identities, work that failed, or work that is done again. */
   readonly tone: 'plain' | 'cat-1' | 'cat-2' | 'cat-3' | 'cat-4' | 'cat-5' | 'failed' | 'again'
 }
@@ -46,8 +48,8 @@ export interface LaneSource {
     laneOf(node: Address, input: unknown): Address
     stateAt(recording: Recording<unknown>, step: number, lane: Address): LaneState
   }
-  /** The work on the lanes. A lab that has it gets a Gantt chart in the place of the messages. */
-  bars?(recording: Recording<unknown>, length: number): readonly TaskBar[]
+  /** The work on the lanes. A run that has it gets a Gantt chart in the place of the messages. */
+  bars?(recording: Recording<unknown>, length: number): readonly TaskBar[] | undefined
   /** The steps that touch a word that the user follows, in a run of this configuration. */
   touches?(recording: Recording<unknown>, length: number, config: unknown, word: string): readonly LaneTouch[]
   /** The names of the properties that mean nothing for a configuration: the track does not mark them. */

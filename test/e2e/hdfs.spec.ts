@@ -1,11 +1,13 @@
 import type { Page } from '@playwright/test'
 import { hdfsPictureOf } from '../../src/labs/mapreduce/hdfs/picture/picture.ts'
 import { sentenceOf } from '../../src/labs/mapreduce/hdfs/picture/reasons.ts'
+import { common } from './locators/common.ts'
 import { actions, hdfs, job } from './locators/mapreduce.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { pick, seek, stepOnLine } from './support/mapreduce.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { lastStep } from './support/ring.ts'
+import { clickMoreAction } from './support/stageMenus.ts'
 
 // Without motion, each step is drawn in its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -24,18 +26,17 @@ test('a file is written and read back', { tag: '@quick' }, async ({ page }) => {
 test('the picker opens HDFS scenarios; lost replicas are queued, and each target is explained', async ({
   page,
 }) => {
-  await open(page, '#/mapreduce/mapreduce-word-count/0')
+  await open(page, '#/mapreduce/mapreduce-hdfs-write/0')
   for (const name of ['mapreduce-hdfs-read', 'mapreduce-hdfs-cluster', 'mapreduce-hdfs-silent']) {
     const title = await pick(page, name)
     await expect(job.scenarioPicker(page)).toContainText(title)
-    const model = await modelOf(name)
     await page.keyboard.press('End')
-    await expectNarration(page, model, model.lastStep)
+    await expect(common.summary(page)).toBeVisible()
   }
   await expect(page.locator('[data-rack]')).toHaveCount(3)
 
   const model = await modelOf('mapreduce-hdfs-silent')
-  await seek(page, model.stepOf('markDead(w1, w3)'))
+  await open(page, `#/mapreduce/mapreduce-hdfs-silent/${model.stepOf('markDead(w1, w3)')}`)
   await expect(page.locator('[data-lacking]').first()).toContainText(/blk_1.*w4.*w5/)
   await expect(job.node(page, 'w1')).toContainText('9 s')
   const block = hdfs.blockPane(page)
@@ -66,7 +67,7 @@ async function expectEveryAction(page: Page) {
   await expect(job.node(page, 'client')).toContainText(new RegExp(use.words.replaceAll(' ', ' ?')))
 
   const end = await lastStep(page)
-  await hdfs.rebalance(page).click()
+  await clickMoreAction(page, hdfs.rebalance(page))
   const balanced = appended.withActions({ do: 'rebalance', at_step: end })
   await expectNarration(page, balanced, balanced.stepOf('nothingToBalance()'))
 

@@ -10,19 +10,20 @@ import { formatFailure } from '../../src/protocols/mapreduce/failures.ts'
 import { functionsOf, READY_JOBS } from '../../src/protocols/mapreduce/functions/readyJobs.ts'
 import { settingsOf } from '../../src/protocols/mapreduce/settings.ts'
 import { common } from './locators/common.ts'
-import { actions, job, result } from './locators/mapreduce.ts'
-import { expect, open, ready, test } from './support/fixtures.ts'
-import { expectOutput, seek, stepOnLine } from './support/mapreduce.ts'
+import { job, jobActions, result } from './locators/mapreduce.ts'
+import { expect, open, openAsUser, ready, test } from './support/fixtures.ts'
+import { changeSettings } from './support/header.ts'
+import { expectOutput, openFunctions, seek, stepOnLine } from './support/mapreduce.ts'
 import { expectNarration, modelOf, type RunModel } from './support/model.ts'
 import { expectStep, frameOf, pressTo } from './support/ring.ts'
+import { setViewOption } from './support/stageMenus.ts'
 
 // Without motion, each step is drawn in its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const WORD_COUNT = '#/mapreduce/mapreduce-word-count'
-// The boxes show the first pairs, and count the rest.
-const FIRST_OUTPUT = 'a4any1be4+3'
-const SECOND_OUTPUT = 'let2name1not1+2'
+const FIRST_OUTPUT = 'a4any1be4by1is2it2'
+const SECOND_OUTPUT = 'let2name1not1or1other1'
 
 const expectHolds = (page: Page, name: string) =>
   expect(page.locator(`[data-property="${name}"]`)).toHaveAttribute('data-holds', 'true')
@@ -46,12 +47,12 @@ test('R6: the word count goes from the stored input to its result', { tag: '@qui
   await expect(page.locator('[data-partition="1 1"]')).toHaveCount(0)
   await page.locator('main').press('ArrowRight')
   await expectNarration(page, model, written)
-  await expect(page.locator('[data-partition="1 1"]')).toHaveText('not1or1')
+  await expect(page.locator('[data-partition="1 1"]')).toHaveText('("not", 1)("or", 1)')
   await seek(
     page,
     model.findStep(({ input }) => input?.kind === 'piece' && input.map === 3 && input.reducer === 'r2.0'),
   )
-  await expect(job.task(page, 'r2').locator('[data-word="rose"] [data-fresh]')).toHaveText('+ 1')
+  await expect(job.task(page, 'r2').locator('[data-word="rose"][data-fresh]')).toHaveText('"rose"→ [1, 3]')
   await seek(page, model.lastStep)
   await expectOutput(page, 0, FIRST_OUTPUT)
   await expectOutput(page, 1, SECOND_OUTPUT)
@@ -60,6 +61,26 @@ test('R6: the word count goes from the stored input to its result', { tag: '@qui
     await expectHolds(page, name)
   await job.showResult(page).click()
   await expect(result.word(page, 'rose')).toHaveAccessibleName(/ 4$/)
+})
+
+test('five key presses show key → [values] at every reducer, also in presenter mode', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await openAsUser(page, WORD_COUNT)
+  await expect(job.split(page, 3)).toHaveAttribute('data-stored', 'true')
+  for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowRight')
+  const groups = page.locator('[data-task^="r"] [data-word]')
+  const thirteenGroups = Array(13).fill(/^"\w+"→ \[\d(, \d)?\]$/)
+  await expect(groups).toHaveText(thirteenGroups)
+  await page.keyboard.press('p')
+  await expect(job.textMenu(page)).toBeHidden()
+  await expect(groups).toHaveText(thirteenGroups)
+
+  await test.step('the summary’s suggestion runs the job without the combiner', async () => {
+    await page.keyboard.press('p')
+    await page.keyboard.press('End')
+    await job.turnOffCombiner(page).click()
+    await expect(page.locator('[data-word="rose"]')).toContainText('[1, 1, 1, 1]')
+  })
 })
 
 test('a frame is the same however it is reached: forward, back, and by scrubbing', async ({ page }) => {
@@ -115,7 +136,7 @@ test('a student follows "rose" from the text to the output', async ({ page }) =>
   await expect(job.nextStepWithWord(pane)).toBeDisabled()
   await expect(stage('output')).toHaveAttribute('data-now', 'true')
   await expect(page.locator('[data-thread="output"]')).toHaveCount(1)
-  await expect(job.task(page, 'r2').locator('[data-word="rose"]')).toHaveText('rose[1, 3] → 4')
+  await expect(job.task(page, 'r2').locator('[data-word="rose"]')).toHaveText('"rose"→ [1, 3] → 4')
 
   await test.step('another word by its button, by the keyboard, and in the table; Escape ends', async () => {
     await pane.getByRole('button', { name: 'be 4' }).click()
@@ -123,7 +144,7 @@ test('a student follows "rose" from the text to the output', async ({ page }) =>
     await job.wordField(pane).fill('nam')
     await page.keyboard.press('Enter')
     await expectStage('name', 'output')
-    await common.tableViewToggle(page).check()
+    await setViewOption(page, common.tableViewToggle(page))
     await job.pairInTable(page.locator('[data-row="m2"]'), 'let', 2).click()
     await expectStage('let', 'combine')
     await job.wordField(pane).fill('tulip')
@@ -136,13 +157,13 @@ test('a student follows "rose" from the text to the output', async ({ page }) =>
 
 test('a failed worker and a slow worker', async ({ page }) => {
   await test.step('R4: w3 fails, its map runs again elsewhere, and a link restores that frame', async () => {
-    const model = await modelOf('mapreduce-worker-fails')
+    const model = await modelOf('mapreduce-worker-crash')
     const crashed = model.findStep(({ kind }) => kind === 'crash')
     const noticed = model.stepOf('workerFailed(w3)')
-    await open(page, `#/mapreduce/mapreduce-worker-fails/${crashed}`)
+    await open(page, `#/mapreduce/mapreduce-worker-crash/${crashed}`)
     await expectWorkerStatus(page, model, crashed, 'w3')
     await expect(job.node(page, 'w3')).toHaveAttribute('data-standing', 'down')
-    await open(page, `#/mapreduce/mapreduce-worker-fails/${noticed}`)
+    await open(page, `#/mapreduce/mapreduce-worker-crash/${noticed}`)
     await expectWorkerStatus(page, model, noticed, 'w3')
     await expect(job.task(page, 'm2')).toContainText(/w3 ✕.*w4/)
     await expect(page.locator('[data-bar][data-tone="again"]')).toHaveCount(1)
@@ -152,7 +173,7 @@ test('a failed worker and a slow worker', async ({ page }) => {
     await expectStep(page, noticed)
     expect(await frameOf(page)).toBe(frame)
     await page.keyboard.press('End')
-    await expectOutput(page, 0, 'a3be4is4it2')
+    await expectOutput(page, 0, FIRST_OUTPUT)
   })
 
   await test.step('a backup runs beside the slow map, and wins', async () => {
@@ -183,12 +204,14 @@ test('a finished job shows its bytes, counters and table, and the combiner can b
   await expect(counter('REDUCE_SHUFFLE_BYTES')).toHaveText('226')
   await page.keyboard.press('Escape')
 
-  await common.tableViewToggle(page).check()
-  await expect(page.locator('[data-row="m2"]')).toContainText('r0: ("be", 2), ("it", 2); r1: ("let", 2); r2:')
+  await setViewOption(page, common.tableViewToggle(page))
+  await expect(page.locator('[data-row="m2"]')).toContainText(
+    /0: \("be", 2\), \("it", 2\);.* 1: \("let", 2\);/,
+  )
   await expect(page.locator('[data-row="r1"]')).toContainText(
     '("let", 2), ("name", 1), ("not", 1), ("or", 1), ("other", 1)',
   )
-  await common.tableViewToggle(page).uncheck()
+  await setViewOption(page, common.tableViewToggle(page), false)
 
   await job.combinerSwitch(page).click()
   await page.keyboard.press('End')
@@ -200,7 +223,7 @@ test('a finished job shows its bytes, counters and table, and the combiner can b
   await test.step('R1: a reducer shows the values of a key and their sum', async () => {
     await open(page, '#/mapreduce/mapreduce-pairs/0')
     await page.keyboard.press('End')
-    await expect(page.locator('[data-word="c"]')).toHaveText('c2, 3, 6, 819')
+    await expect(page.locator('[data-word="c"]')).toHaveText('"c"→ [2, 3, 6, 8] → 19')
   })
 })
 
@@ -236,7 +259,7 @@ test('manual actions: a crash, a dropped message, and the action forms', async (
       { do: 'read', client: 'client', file: 'line1', offset: 0, length: 16, at_step: 137 },
       { do: 'crash', node: 'w2', at_step: 138 },
     )
-    for (const [i, form] of [actions.slowDown, actions.read, actions.crash].entries()) {
+    for (const [i, form] of [jobActions.slowDown, jobActions.read, jobActions.crash].entries()) {
       await form.perform(page)
       await expectNarration(page, branch, 137 + i)
     }
@@ -248,7 +271,7 @@ test('manual actions: a crash, a dropped message, and the action forms', async (
 test('texts and sizes: a typed text, a file, reducers, mappers and workers', async ({ page }) => {
   await test.step('another text starts at its first step, other parameters of the job keep the step', async () => {
     await open(page, `${WORD_COUNT}/150`)
-    await job.moreReducers(page).click()
+    await changeSettings(page, () => job.moreReducers(page).click())
     await expect(page.locator('[data-output]')).toHaveCount(4)
     await expectStep(page, 150)
     await job.textMenu(page).click()
@@ -270,11 +293,12 @@ test('texts and sizes: a typed text, a file, reducers, mappers and workers', asy
     await expectOutput(page, 3, 'zebra2')
   })
 
-  await test.step('mappers and workers are set in the header', async () => {
+  await test.step('mappers and workers are set in Settings', async () => {
     await open(page, '#/mapreduce/mapreduce-text-file/0')
-    await job.fewerMappers(page).click()
+    await changeSettings(page, () => job.fewerMappers(page).click())
     await expect(page.locator('[data-split]')).toHaveCount(7)
-    await job.moreWorkers(page).click()
+    await changeSettings(page, () => job.moreWorkers(page).click())
+    await job.workersSection(page).click()
     await expect(page.locator('[data-worker]')).toHaveCount(7)
   })
 
@@ -302,7 +326,7 @@ test('a user’s functions run in the sandbox', { tag: '@quick' }, async ({ page
   )
   const [{ says }] = simulate(protocol, { ...scenario, config: { ...scenario.config, job: means } }).stuck
   await open(page, '#/mapreduce/mapreduce-pairs-combined')
-  await job.functionsMenu(page).click()
+  await openFunctions(page)
   await job.templateField(page).selectOption('means')
   await job.runFunctions(page).click()
   await expect(job.runFunctions(page)).toBeHidden()
@@ -317,7 +341,7 @@ test('a function that fetches is refused; an endless function is stopped, also w
 }) => {
   const stuck = page.locator('[data-stuck]')
   const runMap = async (source: string) => {
-    await job.functionsMenu(page).click()
+    await openFunctions(page)
     await job.mapField(page).fill(source)
     await job.runFunctions(page).click()
     await expect(job.runFunctions(page)).toBeHidden()
@@ -358,8 +382,10 @@ test.describe('on a phone', () => {
     await job.jobMenu(page).click()
     await expect(job.moreReplicas(page)).toBeInViewport({ ratio: 1 })
     await page.keyboard.press('Escape')
-    await job.functionsMenu(page).click()
+    await common.phoneTab(page, 'Master').click()
+    await openFunctions(page)
     await expect(job.runFunctions(page)).toBeInViewport()
+    await page.keyboard.press('Escape')
     await page.keyboard.press('Escape')
     await job.textMenu(page).click()
     await job.textField(page).fill('one two two')

@@ -1,8 +1,9 @@
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { common } from './locators/common.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, open, openAsUser, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 import { pressTo } from './support/ring.ts'
+import { setViewOption } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -11,14 +12,12 @@ test('built-in jobs: the execution overview, an index, a search, and a combiner 
 }) => {
   await test.step('R6: the six key steps of the execution overview', async () => {
     const { keySteps } = await modelOf('mapreduce-overview')
-    await open(page, '#/mapreduce/mapreduce-overview')
-    await page.keyboard.press('b')
+    await openAsUser(page, '#/mapreduce/mapreduce-overview')
     for (const [i, { step }] of keySteps.slice(0, 6).entries()) {
-      await pressTo(page, 'ArrowRight', step)
+      if (i > 0) await pressTo(page, 'ArrowRight', step)
       await expect(common.narration(page)).toContainText(`(${i + 1})`)
     }
     await expect(common.narration(page)).toContainText(keySteps[5].claim)
-    await page.keyboard.press('b')
   })
 
   for (const [name, output] of [
@@ -27,7 +26,7 @@ test('built-in jobs: the execution overview, an index, a search, and a combiner 
   ]) {
     await open(page, `#/mapreduce/mapreduce-${name}`)
     await page.keyboard.press('End')
-    await common.tableViewToggle(page).check()
+    await setViewOption(page, common.tableViewToggle(page))
     await expect(page.getByText(output).first()).toBeVisible()
   }
   const { protocol, scenario } = await modelOf('mapreduce-average')

@@ -12,7 +12,7 @@ const seekTime = (change) => timeText(seeking_s({ ...START, ...change }))
 test('R7: the picker opens the page; its chart takes keys and drags, and its fields are validated', async ({
   page,
 }) => {
-  await open(page, '#/mapreduce/mapreduce-hello-world')
+  await open(page, '#/mapreduce/mapreduce-hdfs-write')
   await pick(page, 'scan')
   await expect(way(page, 'seek')).toContainText(seekTime({}))
   await expect(way(page, 'scan')).toContainText(timeText(scanning_s(START)))

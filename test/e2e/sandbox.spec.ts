@@ -3,6 +3,7 @@ import { modelChecker } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
 import { job } from './locators/mapreduce.ts'
 import { expect, open, showInvariants, test } from './support/fixtures.ts'
+import { openFunctions } from './support/mapreduce.ts'
 import { labelOf, modelOf } from './support/model.ts'
 import { pressTo } from './support/ring.ts'
 
@@ -20,7 +21,7 @@ test('a job with functions can be model checked, and the page works while a slow
   })
   await modelChecker.back(page).click()
 
-  await job.functionsMenu(page).click()
+  await openFunctions(page)
   await job
     .mapField(page)
     .fill("() => { let o = {}; for (let i = 0; i < 20000; i++) o = { ...o, ['k' + i]: 1 } }")

@@ -26,7 +26,7 @@ export const CARDS: Readonly<Record<string, CardText>> = {
   },
   mapreduce: {
     description: 'Count words in parallel with map, shuffle and reduce.',
-    secondLesson: { title: 'A worker crashes', path: '/mapreduce/mapreduce-worker-fails' },
+    secondLesson: { title: 'A worker crashes', path: '/mapreduce/mapreduce-worker-crash' },
   },
   hdfs: {
     description: 'Replicate the blocks of a file so that it survives failures.',

@@ -406,7 +406,7 @@ const lecture2: Lecture = {
     {
       rows: ['R4'],
       question: 'Which tasks must run again when a worker crashes?',
-      place: at('mapreduce', 'mapreduce-worker-fails'),
+      place: at('mapreduce', 'mapreduce-worker-crash'),
     },
     {
       rows: ['R5'],

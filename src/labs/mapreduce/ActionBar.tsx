@@ -51,38 +51,43 @@ export function ActionBar({
       </div>
     )
   const faults = first !== undefined && (
-        <>
-          <ActionForm
-            {...control('crash')}
-            label="Crash a worker"
-            fields={[{ name: 'node', label: 'Worker', kind: 'choice', options: live, initial: first }]}
-            onSubmit={({ node }) => perform({ do: 'crash', node: node as string })}
-          />
-          <ActionForm
-            {...control('slow')}
-            label="Slow down a worker"
-            fields={[
-              { name: 'node', label: 'Worker', kind: 'choice', options: live, initial: first },
-              {
-                name: 'factor',
-                label: 'Slowdown factor',
-                kind: 'integer',
-                min: 1,
-                max: 100,
-                initial: String(SLOWER),
-              },
-            ]}
-            onSubmit={({ node, factor }) =>
-              perform({ do: 'slow', node: node as string, factor: Number(factor) })
-            }
-          />
-        </>
-      )
+    <>
+      <ActionForm
+        {...control('crash')}
+        label="Crash a worker"
+        fields={[{ name: 'node', label: 'Worker', kind: 'choice', options: live, initial: first }]}
+        onSubmit={({ node }) => perform({ do: 'crash', node: node as string })}
+      />
+      <ActionForm
+        {...control('slow')}
+        label="Slow down a worker"
+        fields={[
+          { name: 'node', label: 'Worker', kind: 'choice', options: live, initial: first },
+          {
+            name: 'factor',
+            label: 'Slowdown factor',
+            kind: 'integer',
+            min: 1,
+            max: 100,
+            initial: String(SLOWER),
+          },
+        ]}
+        onSubmit={({ node, factor }) => perform({ do: 'slow', node: node as string, factor: Number(factor) })}
+      />
+    </>
+  )
   // A challenge is solved by injecting faults, and its text cannot be edited.
   const isChallenge = scenario?.goal !== undefined
   return (
     <div className={styles.bar}>
-      {isChallenge ? faults : hasJob && (<><TextMenu /><WordMenu /></>)}
+      {isChallenge
+        ? faults
+        : hasJob && (
+            <>
+              <TextMenu />
+              <WordMenu />
+            </>
+          )}
       {canSubmit && (
         <Button onClick={() => perform({ do: 'submit' })}>
           <Play size={15} aria-hidden="true" />
@@ -100,37 +105,37 @@ export function ActionBar({
         </Button>
       )}
       <MoreActions>
-{isChallenge ? <WordMenu /> : faults}
-      {files.length > 0 && (
-        <ActionForm
-          {...control('read')}
-          label="Read a file"
-          fields={[
-            { name: 'file', label: 'File', kind: 'choice', options: files, initial: files[0] as string },
-            {
-              name: 'offset',
-              label: 'Offset (bytes)',
-              kind: 'integer',
-              min: 0,
-              max: 20_000_000,
-              initial: '0',
-            },
-            {
-              name: 'length',
-              label: 'Length (bytes)',
-              kind: 'integer',
-              min: 1,
-              max: 20_000_000,
-              initial: '16',
-            },
-          ]}
-          onSubmit={({ file, offset, length }) =>
-            perform({ do: 'read', client: CLIENT, file, offset: Number(offset), length: Number(length) })
-          }
-        />
-      )}
-{hasJob && <FunctionsMenu />}
-</MoreActions>
+        {isChallenge ? <WordMenu /> : faults}
+        {files.length > 0 && (
+          <ActionForm
+            {...control('read')}
+            label="Read a file"
+            fields={[
+              { name: 'file', label: 'File', kind: 'choice', options: files, initial: files[0] as string },
+              {
+                name: 'offset',
+                label: 'Offset (bytes)',
+                kind: 'integer',
+                min: 0,
+                max: 20_000_000,
+                initial: '0',
+              },
+              {
+                name: 'length',
+                label: 'Length (bytes)',
+                kind: 'integer',
+                min: 1,
+                max: 20_000_000,
+                initial: '16',
+              },
+            ]}
+            onSubmit={({ file, offset, length }) =>
+              perform({ do: 'read', client: CLIENT, file, offset: Number(offset), length: Number(length) })
+            }
+          />
+        )}
+        {hasJob && <FunctionsMenu />}
+      </MoreActions>
       <LayerMenu layers={layers} />
     </div>
   )

@@ -65,9 +65,12 @@ export function JobStage() {
     return job?.reduces.map(({ winner }) => winner?.report.inputGroups ?? 0)
   }, [recording, length])
   const content = config && contentOf(config)
+  const hasBackups = config?.speculative
   const layout = useMemo(
-    () => size && layOut(size, zoom, { maps, reducers, keys, content }, part, { presenting, hasNodes }),
-    [size, zoom, maps, reducers, keys, content, part, presenting, hasNodes],
+    () =>
+      size &&
+      layOut(size, zoom, { maps, reducers, keys, content, hasBackups }, part, { presenting, hasNodes }),
+    [size, zoom, maps, reducers, keys, content, hasBackups, part, presenting, hasNodes],
   )
   const picture = useMemo(
     () =>

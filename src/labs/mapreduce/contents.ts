@@ -8,7 +8,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
   scenarios: [
     { name: 'mapreduce-word-count', title: 'Word count' },
     {
-      name: 'mapreduce-worker-fails',
+      name: 'mapreduce-worker-crash',
       title: 'Re-execution after a worker crash',
       keywords: 'word count w3 fails fault tolerance re-execution heartbeat crash',
     },
@@ -68,6 +68,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'Early fetching and the barrier',
       keywords: 'HDFS a whole text slowstart',
     },
+    { name: 'mapreduce-worker-fails', title: 'A worker crash, with another text' },
     {
       name: 'mapreduce-challenge-backup',
       title: 'Make a backup task finish first',

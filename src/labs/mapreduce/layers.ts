@@ -18,7 +18,10 @@ const TABLE: StageLayer = { name: 'table', label: 'Table view', on: false }
 const CLUSTER_SCENARIO = 'mapreduce-hdfs-cluster'
 
 /** The entries of the View menu. They depend on the figure that is shown: a job's columns, or the machines. */
-export function useStageLayers(): { readonly layers: readonly StageLayer[]; readonly showsMachines: boolean } {
+export function useStageLayers(): {
+  readonly layers: readonly StageLayer[]
+  readonly showsMachines: boolean
+} {
   const scenario = useSession((session) => session.opened?.scenario)
   const builtIn = useSession((session) => session.opened?.source.builtIn)
   const isInKeySteps = usePlayer((player) => player.pace === 'beats')

@@ -2,7 +2,6 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { CodePane } from '../../ui/CodePane.tsx'
 import type { LabViews } from '../lab.ts'
 import { glossary } from './glossary.ts'
 import { BlockPane } from './hdfs/BlockPane.tsx'
@@ -12,6 +11,7 @@ import { MapReduceParameters } from './MapReduceParameters.tsx'
 import { MapReduceStage } from './MapReduceStage.tsx'
 import { scenarioOfDroppedText } from './ownText.ts'
 import { JobChecks } from './panes/JobChecks.tsx'
+import { JobCode } from './panes/JobCode.tsx'
 import { JobPane } from './panes/JobPane.tsx'
 import { WordPane } from './panes/WordPane.tsx'
 import { mapReduceSigns } from './signs.tsx'
@@ -28,7 +28,7 @@ export const mapReduceViews: LabViews = {
   Parameters: MapReduceParameters,
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    { id: 'Code', label: 'Code', Content: CodePane, kind: 'code' },
+    { id: 'Code', label: 'Code', Content: JobCode, kind: 'code' },
     { id: 'Word', label: 'Word', Content: WordPane, kind: 'state', isFor: hasJob },
     { id: 'Master', label: 'Job', Content: JobPane, kind: 'state', isFor: hasJob },
     {

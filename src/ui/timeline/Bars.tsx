@@ -59,12 +59,13 @@ function Bar({ bar, when }: { bar: BarMark; when: 'past' | 'future' }) {
   )
 }
 
-function Label({ bar: { x1, x2, y, height, label } }: { bar: BarMark }) {
+function Label({ bar: { x1, x2, y, height, label, shortLabels } }: { bar: BarMark }) {
   const width = x2 - x1
   if (width < LABEL_FROM || height < 9) return null
   const fits = Math.floor((width - 6) / CHARACTER)
   // The first word is the task; what happened to it comes after.
-  const text = label.length <= fits ? label : (label.split(/[ ,]/)[0] ?? '')
+  const labels = [label, ...(shortLabels ?? label.split(/[ ,]/, 1))]
+  const text = labels.find(({ length }) => length <= fits) ?? labels.at(-1) ?? ''
   if (text.length > fits + 1) return null
   return (
     <text className={styles.label} x={x1 + 5} y={y + height / 2}>

@@ -66,12 +66,14 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
     () => plotRows({ height, overview: long, hint, scrubberOnly: phone, touch }),
     [height, long, hint, phone, touch],
   )
+  const bars = useMemo(() => lab.bars?.(recording, told), [lab, recording, told])
+  const isGantt = bars !== undefined
   const layout = useMemo(
     () =>
       phone
         ? EMPTY
         : withoutMessages(
-            lab.bars !== undefined,
+            isGantt,
             layOutSpaceTime(
               recording,
               { recorded, recordingOn },
@@ -81,9 +83,8 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
               lab,
             ),
           ),
-    [phone, recording, recorded, recordingOn, shown.addresses, axis, window, rows.lanes, lab],
+    [phone, recording, recorded, recordingOn, shown.addresses, axis, window, rows.lanes, lab, isGantt],
   )
-  const bars = useMemo(() => lab.bars?.(recording, told), [lab, recording, told])
   const gantt = useMemo(
     () => bars && layOutBars(bars, shown.addresses, axis, rows.lanes, lastOnAxis),
     [bars, shown.addresses, axis, rows.lanes, lastOnAxis],

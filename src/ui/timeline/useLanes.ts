@@ -27,8 +27,8 @@ export function useLanes(
   const lanes = useMemo(() => lab.lanes(recording, known), [lab, recording, known])
   // On a Gantt chart a node that only reports, or stores, has an empty lane. One that is down has a mark.
   const telling = useMemo(() => {
-    if (lab.bars === undefined) return undefined
-    const atWork = lab.bars(recording, known).map(({ address }) => address)
+    const atWork = lab.bars?.(recording, known)?.map(({ address }) => address)
+    if (atWork === undefined) return undefined
     return new Set([
       ...atWork,
       ...lanes.filter((address) => recording.statusAt(address, known) === 'crashed'),

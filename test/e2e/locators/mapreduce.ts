@@ -1,14 +1,15 @@
 // The controls and marks of the MapReduce lab, with HDFS and the result and scan pages.
-import { button, byRole, type Scope } from './common.ts'
+import { button, byRole, common, type Scope } from './common.ts'
 
 /** An action that asks for its arguments in a form. */
-export function actionForm(name: string) {
+export function actionForm(name: string, isInMoreActions = false) {
   const form = byRole('form', name)
   return {
     opener: (scope: Scope) => button(name)(scope).first(),
     field: (scope: Scope, field: string) => form(scope).locator(`[name="${field}"]`),
     /** Opens the form, enters the values by field name, and submits it. */
     async perform(scope: Scope, values: Record<string, string> = {}) {
+      if (isInMoreActions) await common.moreActions(scope).first().click()
       await this.opener(scope).click()
       for (const [field, value] of Object.entries(values)) {
         const control = this.field(scope, field)
@@ -21,13 +22,18 @@ export function actionForm(name: string) {
 }
 
 export const actions = {
-  write: actionForm('Write'),
-  read: actionForm('Read'),
-  append: actionForm('Append'),
-  delete: actionForm('Delete'),
-  crash: actionForm('Crash'),
-  recover: actionForm('Recover'),
-  slowDown: actionForm('Slow down'),
+  write: actionForm('Write a file'),
+  read: actionForm('Read a file'),
+  append: actionForm('Append a record', true),
+  delete: actionForm('Delete a file', true),
+  crash: actionForm('Crash a datanode'),
+  recover: actionForm('Recover a datanode', true),
+}
+
+export const jobActions = {
+  read: actionForm('Read a file', true),
+  crash: actionForm('Crash a worker', true),
+  slowDown: actionForm('Slow down a worker', true),
 }
 
 export const job = {
@@ -38,20 +44,22 @@ export const job = {
   scenarioPicker: (scope: Scope) => scope.getByTitle('Scenarios'),
   scenarioItem: (scope: Scope, title: string) => scope.getByRole('menuitemradio', { name: title }),
   submit: button('Run the job'),
-  showResult: button('Result'),
+  showResult: button('Show the result'),
+  workersSection: button('Workers'),
+  turnOffCombiner: button('Turn off the combiner'),
   counters: button('Counters'),
   combinerSwitch: byRole('switch', /Combiner/),
   moreReducers: button('increase Reducers'),
   fewerMappers: button('decrease Mappers'),
   moreWorkers: button('increase Workers'),
-  jobMenu: button('Job…'),
+  jobMenu: button('Job settings…'),
   moreReplicas: button('increase Replicas per block'),
-  textMenu: button('Text…'),
+  textMenu: button('Edit the text'),
   textField: (scope: Scope) => scope.getByLabel('Text to count'),
   textFileField: (scope: Scope) => scope.getByLabel('Or open a text file'),
   wordModeField: (scope: Scope) => scope.getByLabel('Case and punctuation'),
   runText: button('Run on this text'),
-  functionsMenu: (scope: Scope) => button('Functions…')(scope).locator('visible=true'),
+  functionsMenu: button('Edit the functions'),
   templateField: (scope: Scope) => scope.getByLabel('Start from an example'),
   mapField: (scope: Scope) => scope.getByRole('textbox', { name: 'map' }),
   runFunctions: button('Run these functions'),

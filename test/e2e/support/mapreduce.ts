@@ -5,6 +5,9 @@ import { job } from '../locators/mapreduce.ts'
 import { expect } from './fixtures.ts'
 import type { RunModel } from './model.ts'
 import { expectStep, lastStep } from './ring.ts'
+import { clickMoreAction } from './stageMenus.ts'
+
+export const openFunctions = (page: Page) => clickMoreAction(page, job.functionsMenu(page))
 
 /** Moves the step slider, once the whole run is recorded. */
 export async function seek(page: Page, step: number) {
@@ -30,5 +33,5 @@ export async function pick(page: Page, name: string): Promise<string> {
 
 /** Expects the words of an output file in the figure, each followed by its count. */
 export async function expectOutput(page: Page, index: number, pairs: string) {
-  await expect(job.output(page, index)).toHaveText(new RegExp(`${index}\\W*${pairs.replace('+', '\\+')}$`))
+  await expect(job.output(page, index)).toHaveText(new RegExp(`${index}\\W*${pairs}$`))
 }

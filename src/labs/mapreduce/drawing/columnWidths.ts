@@ -31,7 +31,7 @@ export const COMPACT_WIDTHS = widths([130, 124, 200, 220, 120], 84, 20)
 
 const WIDTHS: Readonly<Record<Content, Widths>> = {
   words: widths([84, 194, 182, 156, 78], 60),
-  pairs: widths([80, 150, 162, 200, 78], 84),
+  pairs: widths([64, 186, 162, 184, 74], 84),
   custom: widths([108, 156, 136, 172, 126], 56),
 }
 

@@ -57,11 +57,7 @@ export function boxOf(place: Place, around: Surroundings): Box {
     case 'replica':
       return around.replica(place.split, place.worker) ?? around.chips.get(place.worker) ?? fallback
     case 'partition':
-      return (
-        around.partition(place.map, place.reducer) ??
-        around.tile('map', place.map) ??
-        fallback
-      )
+      return around.partition(place.map, place.reducer) ?? around.tile('map', place.map) ?? fallback
     case 'reduce':
     case 'output':
       return boxIn(layout, place.at, place.index) ?? around.tile('reduce', place.index) ?? fallback

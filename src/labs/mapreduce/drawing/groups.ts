@@ -9,7 +9,7 @@ export interface Groups {
   readonly valuesAt: number
 }
 
-const GAP = 0.6
+const GAP = 0.8
 /** Long lists may take this share of a line from long keys. */
 const MAX_LIST_SHARE = 0.6
 

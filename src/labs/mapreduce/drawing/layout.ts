@@ -1,5 +1,13 @@
 import type { Size } from '../../../ui/useSize.ts'
-import { BASE_WIDTH, COLUMNS, COMPACT_WIDTHS, type Column, type Content, type Widths, widthsFor } from './columnWidths.ts'
+import {
+  BASE_WIDTH,
+  COLUMNS,
+  COMPACT_WIDTHS,
+  type Column,
+  type Content,
+  type Widths,
+  widthsFor,
+} from './columnWidths.ts'
 
 /** A rectangle of the drawing, in pixels from its top left corner. */
 export interface Box {
@@ -67,6 +75,8 @@ export interface JobShape {
   /** The number of keys that each reducer has at the end of the run, if known. */
   readonly keys?: readonly number[] | undefined
   readonly content?: Content
+  /** Whether space is kept under the reducers for a backup task. */
+  readonly hasBackups?: boolean
 }
 
 /** A smaller stage or row, before zoom, has no space for the pairs that map emits. */
@@ -124,9 +134,12 @@ export function layOut(
   const stripEnd = strip.y + lines * chip + (lines - 1) * 5
   // A message between two nodes fits between the nodes and the headings.
   const corridorY = stripEnd + 16 * zoom
-  const headings = { y: hasNodes ? stripEnd + 31 * zoom : strip.y, height: Math.max(20, (low ? 24 : 28) * zoom) }
+  const headings = {
+    y: hasNodes ? stripEnd + 31 * zoom : strip.y,
+    height: Math.max(20, (low ? 24 : 28) * zoom),
+  }
   const top = headings.y + headings.height + (low ? 6 : 9) * zoom
-  const bottom = size.height - roomBelow(size, phone, presenting, zoom)
+  const bottom = size.height - roomBelow(size, phone, presenting, zoom, shape.hasBackups ?? true)
   const shown = narrow ? PARTS[part] : (['split', 'output'] as const)
   // On a projection the code follows at once.
   const right = size.width - margin - (presenting && !narrow ? BEFORE_CODE : 0)
@@ -208,9 +221,15 @@ function weighted(rows: JobLayout['rows'], keys: readonly number[], least: numbe
 const lowest = ({ width }: Size) => (width < ONE_LINE ? LOWEST.upright : LOWEST.wide)
 
 /** What stands under the columns: a backup, and beside it the actions; on a projection there are none. */
-function roomBelow(size: Size, phone: boolean, presenting: boolean, zoom: number): number {
+function roomBelow(
+  size: Size,
+  phone: boolean,
+  presenting: boolean,
+  zoom: number,
+  hasBackups: boolean,
+): number {
   const { height } = size
-  if (height < lowest(size) && (phone || presenting)) return 8
+  if ((height < lowest(size) || !hasBackups) && (phone || presenting)) return 8
   if (phone) return 40
   return presenting ? 44 * zoom : height < LOW ? 62 : 64
 }

@@ -52,7 +52,11 @@ export function partitionRows({ index, partitions = [] }: MapPicture, layout: Jo
 }
 
 /** The row of one partition, or the whole box if the partition has no row. */
-export function partitionRow(map: MapPicture | undefined, reducer: number, layout: JobLayout): Box | undefined {
+export function partitionRow(
+  map: MapPicture | undefined,
+  reducer: number,
+  layout: JobLayout,
+): Box | undefined {
   if (map === undefined) return undefined
   return (
     partitionRows(map, layout).find((row) => row.reducer === reducer) ?? boxIn(layout, 'partition', map.index)

@@ -72,82 +72,90 @@ function Columns({ drawing }: { drawing: JobDrawing }) {
   const isOnThread = (map: number, reducer: number) =>
     reducer === thread?.reducer && thread.marks.some(({ name }) => name === `shuffle ${map}`)
   return (
-    <Followed value={followed}><Featured value={followed === undefined ? featured : undefined}>
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: the rail has the words as buttons, and a field that finds one */}
-      <g
-        className={thread && styles.following}
-        onClick={(event) => {
-          const word = (event.target as Element).closest<SVGElement>('[data-key]')?.dataset.key
-          if (word === undefined) return
-          event.stopPropagation()
-          follow(word === followed ? undefined : word)
-        }}
-      >
-        <g className={look('shuffle')}>
-          <Shuffle
-            marks={thread ? shuffle.filter(({ map, reducer }) => !isOnThread(map, reducer)) : shuffle}
-            zoom={layout.zoom}
-          />
-        </g>
-        {picture.splits.map((split) => {
-          const name = `split ${split.index}`
-          const box = boxIn(layout, 'split', split.index)
-          if (box === undefined) return null
-          return (
-            <g key={split.index} className={look(name)}>
-              <SplitBox
-                split={split}
-                map={picture.shape.map}
-                box={box}
-                layout={layout}
-                active={active.has(name)}
-              />
-            </g>
-          )
-        })}
-        {picture.maps.map((map) => {
-          const name = `map ${map.index}`
-          const box = boxIn(layout, 'map', map.index)
-          const partition = boxIn(layout, 'partition', map.index)
-          if (box === undefined || partition === undefined || writing.has(map.index)) return null
-          return (
-            <g key={map.index}>
-              <g className={look(name)}>
-                <MapBox map={map} box={box} layout={layout} active={active.has(name)} />
-              </g>
-              <g className={look(`partition ${map.index}`)}>
-                <PartitionBox map={map} box={partition} layout={layout} active={active} reducers={reducers} />
-              </g>
-            </g>
-          )
-        })}
-        <Replicas marks={replicas} layout={layout} look={(split) => look(`split ${split}`)} />
-        {picture.reduces.map((reduce) => {
-          const box = boxIn(layout, 'reduce', reduce.index)
-          const output = boxIn(layout, 'output', reduce.index)
-          const file = picture.outputs[reduce.index]
-          if (box === undefined || output === undefined || file === undefined) return null
-          const name = `reduce ${reduce.index}`
-          return (
-            <g key={reduce.index}>
-              <g className={look(name)}>
-                <ReduceBox reduce={reduce} box={box} layout={layout} active={active.has(name)} />
-              </g>
-              <g className={look(`output ${reduce.index}`)}>
-                <OutputBox
-                  output={file}
-                  box={output}
+    <Followed value={followed}>
+      <Featured value={followed === undefined ? featured : undefined}>
+        {/* biome-ignore lint/a11y/noStaticElementInteractions: the rail has the words as buttons, and a field that finds one */}
+        <g
+          className={thread && styles.following}
+          onClick={(event) => {
+            const word = (event.target as Element).closest<SVGElement>('[data-key]')?.dataset.key
+            if (word === undefined) return
+            event.stopPropagation()
+            follow(word === followed ? undefined : word)
+          }}
+        >
+          <g className={look('shuffle')}>
+            <Shuffle
+              marks={thread ? shuffle.filter(({ map, reducer }) => !isOnThread(map, reducer)) : shuffle}
+              zoom={layout.zoom}
+            />
+          </g>
+          {picture.splits.map((split) => {
+            const name = `split ${split.index}`
+            const box = boxIn(layout, 'split', split.index)
+            if (box === undefined) return null
+            return (
+              <g key={split.index} className={look(name)}>
+                <SplitBox
+                  split={split}
+                  map={picture.shape.map}
+                  box={box}
                   layout={layout}
-                  active={active.has(`output ${reduce.index}`)}
+                  active={active.has(name)}
                 />
               </g>
-            </g>
-          )
-        })}
-        <Backups reduces={picture.reduces} layout={layout} active={active} />
-        {thread && <ThreadLines thread={thread} />}
-      </g>
-    </Featured></Followed>
+            )
+          })}
+          {picture.maps.map((map) => {
+            const name = `map ${map.index}`
+            const box = boxIn(layout, 'map', map.index)
+            const partition = boxIn(layout, 'partition', map.index)
+            if (box === undefined || partition === undefined || writing.has(map.index)) return null
+            return (
+              <g key={map.index}>
+                <g className={look(name)}>
+                  <MapBox map={map} box={box} layout={layout} active={active.has(name)} />
+                </g>
+                <g className={look(`partition ${map.index}`)}>
+                  <PartitionBox
+                    map={map}
+                    box={partition}
+                    layout={layout}
+                    active={active}
+                    reducers={reducers}
+                  />
+                </g>
+              </g>
+            )
+          })}
+          <Replicas marks={replicas} layout={layout} look={(split) => look(`split ${split}`)} />
+          {picture.reduces.map((reduce) => {
+            const box = boxIn(layout, 'reduce', reduce.index)
+            const output = boxIn(layout, 'output', reduce.index)
+            const file = picture.outputs[reduce.index]
+            if (box === undefined || output === undefined || file === undefined) return null
+            const name = `reduce ${reduce.index}`
+            return (
+              <g key={reduce.index}>
+                <g className={look(name)}>
+                  <ReduceBox reduce={reduce} box={box} layout={layout} active={active.has(name)} />
+                </g>
+                <g className={look(`output ${reduce.index}`)}>
+                  <OutputBox
+                    output={file}
+                    box={output}
+                    layout={layout}
+                    active={active.has(`output ${reduce.index}`)}
+                  />
+                </g>
+              </g>
+            )
+          })}
+          <Backups reduces={picture.reduces} layout={layout} active={active} />
+          {thread && <ThreadLines thread={thread} />}
+        </g>
+      </Featured>
+    </Followed>
   )
 }
 

@@ -1,3 +1,4 @@
+import { textWidth } from '../../../scene/fitText.ts'
 import { cutUi, uiFits } from '../drawing/fit.ts'
 import type { Box, JobLayout } from '../drawing/layout.ts'
 import { headOf, padOf, wordsOfMap } from '../drawing/words.ts'
@@ -65,7 +66,9 @@ export function MapBox({
         rx={Math.min(14 * zoom, box.height / 4)}
       />
       <text x={box.x + pad} y={first} fontSize={idSize}>
-        <tspan className={look === styles.pale ? ink.faint : ink.strong}>{fits ? fullName : `Map ${map.index}`}</tspan>
+        <tspan className={look === styles.pale ? ink.faint : ink.strong}>
+          {fits ? fullName : `Map ${map.index}`}
+        </tspan>
         {inline && (
           <tspan className={ink.plain} dx={5} fontSize={letters.text}>
             {worker}
@@ -112,6 +115,8 @@ function WideBox({
   const [pad, head] = [padOf(box, layout), headOf(box, layout)]
   const [first, second] = lines
   const isPale = standing === 'planned' || standing === 'waiting'
+  const title = `Map task ${index} ${first?.text} ${second?.text}`
+  const hasSpace = textWidth(title, letters.text) * 0.92 <= box.width - 2 * pad
   return (
     <g
       className={`${styles.task} ${look}`}
@@ -128,7 +133,7 @@ function WideBox({
           </tspan>
         )}
       </text>
-      {second && (
+      {second && hasSpace && (
         <text
           className={ink[second.tone]}
           x={box.x + box.width - pad}
@@ -141,7 +146,13 @@ function WideBox({
       )}
       <Words words={wordsOfMap(map, layout)} tone={ink.data ?? ''} size={letters.mono} />
       {lineOf !== undefined && (
-        <Lines text={`Map task ${lineOf} reads this text.`} box={box} from={head} pad={pad} letters={letters} />
+        <Lines
+          text={`Map task ${lineOf} reads this text.`}
+          box={box}
+          from={head}
+          pad={pad}
+          letters={letters}
+        />
       )}
       <Arrow
         from={box.x + box.width}

@@ -61,7 +61,10 @@ function Pairs({ output, layout }: { output: OutputPicture; layout: JobLayout })
   return (
     <>
       {rows.map(({ row: [word, count], x, y, width }) => {
-        const number = cut(String(count), Math.max(monoFits(width * 0.6, mono), monoFits(width, mono) - word.length - 1))
+        const number = cut(
+          String(count),
+          Math.max(monoFits(width * 0.6, mono), monoFits(width, mono) - word.length - 1),
+        )
         return (
           <Followable key={word} keys={[word]} lit={litRow({ x, y, width }, mono)}>
             <text className={ink.data} x={x} y={y} fontSize={mono}>

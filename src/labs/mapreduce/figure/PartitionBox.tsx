@@ -59,7 +59,12 @@ function Rows({ map, layout, active }: { map: MapPicture; layout: JobLayout; act
         {active.has(`partition ${map.index} ${reducer}`) && (
           <rect className={styles.activeRow} x={x + 3} y={y} width={width - 6} height={height} rx={4} />
         )}
-        <Swatch reducer={reducer} x={x + (indentOf(layout) - side) / 2} y={y + (height / lines - side) / 2} side={side} />
+        <Swatch
+          reducer={reducer}
+          x={x + (indentOf(layout) - side) / 2}
+          y={y + (height / lines - side) / 2}
+          side={side}
+        />
         <Words words={wordsOfPartition(partition, row, layout, followed)} tone={ink.data ?? ''} size={mono} />
       </g>
     )

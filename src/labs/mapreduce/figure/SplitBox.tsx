@@ -30,7 +30,8 @@ export function SplitBox({
   const words = wordsOfSplit(split, map, layout)
   const foot = box.y + box.height - letters.text * 0.6
   const hasLocation = layout.hasNodes || !stored
-  const hasFoot = hasLocation && foot - (words.at(-1)?.y ?? head) >= letters.text * 1.2 && box.height >= 7 * letters.text
+  const hasFoot =
+    hasLocation && foot - (words.at(-1)?.y ?? head) >= letters.text * 1.2 && box.height >= 7 * letters.text
   const isInTitle = hasLocation && !hasFoot
   const numberWidth = isInTitle ? String(index).length * letters.text * 0.62 + 12 * zoom : 0
   const location = cutUi(whereText(split), box.width - pad - numberWidth, letters.text)
@@ -45,7 +46,10 @@ export function SplitBox({
       <text x={box.x + pad} y={head} fontSize={letters.text}>
         <tspan className={stored ? ink.strong : ink.faint}>{isInTitle ? index : `Split ${index}`}</tspan>
         {hasLocation && (
-          <tspan className={stored ? ink.plain : ink.faint} {...(hasFoot ? { x: box.x + pad, y: foot } : { dx: 5 })}>
+          <tspan
+            className={stored ? ink.plain : ink.faint}
+            {...(hasFoot ? { x: box.x + pad, y: foot } : { dx: 5 })}
+          >
             {location}
           </tspan>
         )}

@@ -16,7 +16,8 @@ export const Titles = memo(function Titles({
   return (
     <g fontSize={titleSize(layout)}>
       {titles.map(({ name, x, width, band, tense }, i) => {
-        const end = i === titles.length - 1 ? `h${tip}v${height}` : `l${tip} ${height / 2}l${-tip} ${height / 2}`
+        const end =
+          i === titles.length - 1 ? `h${tip}v${height}` : `l${tip} ${height / 2}l${-tip} ${height / 2}`
         const notch = i === 0 ? '' : `l${tip} ${-height / 2}`
         return (
           <g key={name} className={`${styles.title} ${styles[tense]}`} data-phase={tense}>

@@ -53,7 +53,9 @@ export function Followable({
       data-key={keys[0]}
       data-lit={isLit || undefined}
     >
-      {(isLit || isFeatured) && <rect className={isLit ? ink.lit : ink.featured} {...lit} rx={Math.min(5, lit.height / 4)} />}
+      {(isLit || isFeatured) && (
+        <rect className={isLit ? ink.lit : ink.featured} {...lit} rx={Math.min(5, lit.height / 4)} />
+      )}
       {children}
     </g>
   )

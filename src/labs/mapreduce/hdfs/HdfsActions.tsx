@@ -11,9 +11,9 @@ import { InLayer } from '../../../ui/inLayer.ts'
 import { LayerMenu } from '../../../ui/LayerSwitches.tsx'
 import { MoreActions } from '../../../ui/MoreActions.tsx'
 import { useOneOpen } from '../../../ui/useOneOpen.ts'
-import { workersIn } from '../picture/picture.ts'
 import styles from '../ActionBar.module.css'
 import { useStageLayers } from '../layers.ts'
+import { workersIn } from '../picture/picture.ts'
 
 /** What users can ask of the file system, and what can happen to its datanodes. */
 export function HdfsActions({
@@ -50,8 +50,8 @@ export function HdfsActions({
   const canRebalance = objections({ do: 'rebalance' }, world).length === 0
   if (use(InLayer)) return <LayerMenu layers={layers} />
   return (
-<div className={styles.row}>
-<ActionForm
+    <div className={styles.row}>
+      <ActionForm
         {...control('write')}
         label="Write a file"
         fields={[
@@ -61,58 +61,67 @@ export function HdfsActions({
         ]}
         onSubmit={({ client, file, bytes }) => perform({ do: 'write', client, file, bytes: Number(bytes) })}
       />
-{files.length > 0 && (<ActionForm
-            {...control('read')}
-            label="Read a file"
-            fields={[
-              who,
-              file,
-              { name: 'offset', label: 'Offset', kind: 'integer', min: 0, max: 80_000_000, initial: '0' },
-              { name: 'length', label: 'Bytes', kind: 'integer', min: 1, max: 80_000_000, initial: '32' },
-            ]}
-            onSubmit={({ client, file, offset, length }) =>
-              perform({ do: 'read', client, file, offset: Number(offset), length: Number(length) })
-            }
-          />
-)}
-{up.length > 0 && (<ActionForm
+      {files.length > 0 && (
+        <ActionForm
+          {...control('read')}
+          label="Read a file"
+          fields={[
+            who,
+            file,
+            { name: 'offset', label: 'Offset', kind: 'integer', min: 0, max: 80_000_000, initial: '0' },
+            { name: 'length', label: 'Bytes', kind: 'integer', min: 1, max: 80_000_000, initial: '32' },
+          ]}
+          onSubmit={({ client, file, offset, length }) =>
+            perform({ do: 'read', client, file, offset: Number(offset), length: Number(length) })
+          }
+        />
+      )}
+      {up.length > 0 && (
+        <ActionForm
           {...control('crash')}
           label="Crash a datanode"
           fields={[{ name: 'node', label: 'Datanode', kind: 'choice', options: up, initial: initial(up) }]}
           onSubmit={({ node }) => perform({ do: 'crash', node: node as string })}
         />
-)}
-{(files.length > 0 || down.length > 0) && (<MoreActions>
-{files.length > 0 && (<><ActionForm
-            {...control('append')}
-            label="Append a record"
-            fields={[
-              who,
-              file,
-              { name: 'bytes', label: 'Bytes', kind: 'integer', min: 1, max: 8_000_000, initial: '16' },
-            ]}
-            onSubmit={({ client, file, bytes }) =>
-              perform({ do: 'append', client, file, bytes: Number(bytes) })
-            }
-          />
-<ActionForm
-            {...control('delete')}
-            label="Delete a file"
-            fields={[who, file]}
-            onSubmit={({ client, file }) => perform({ do: 'delete', client, file })}
-          />
-{canRebalance && <Button onClick={() => perform({ do: 'rebalance' })}>Rebalance</Button>}</>)}
-{down.length > 0 && (<ActionForm
-            {...control('recover')}
-            label="Recover a datanode"
-            fields={[
-              { name: 'node', label: 'Datanode', kind: 'choice', options: down, initial: initial(down) },
-            ]}
-            onSubmit={({ node }) => perform({ do: 'recover', node: node as string })}
-          />
-)}
-</MoreActions>)}
-<LayerMenu layers={layers} />
+      )}
+      {(files.length > 0 || down.length > 0) && (
+        <MoreActions>
+          {files.length > 0 && (
+            <>
+              <ActionForm
+                {...control('append')}
+                label="Append a record"
+                fields={[
+                  who,
+                  file,
+                  { name: 'bytes', label: 'Bytes', kind: 'integer', min: 1, max: 8_000_000, initial: '16' },
+                ]}
+                onSubmit={({ client, file, bytes }) =>
+                  perform({ do: 'append', client, file, bytes: Number(bytes) })
+                }
+              />
+              <ActionForm
+                {...control('delete')}
+                label="Delete a file"
+                fields={[who, file]}
+                onSubmit={({ client, file }) => perform({ do: 'delete', client, file })}
+              />
+              {canRebalance && <Button onClick={() => perform({ do: 'rebalance' })}>Rebalance</Button>}
+            </>
+          )}
+          {down.length > 0 && (
+            <ActionForm
+              {...control('recover')}
+              label="Recover a datanode"
+              fields={[
+                { name: 'node', label: 'Datanode', kind: 'choice', options: down, initial: initial(down) },
+              ]}
+              onSubmit={({ node }) => perform({ do: 'recover', node: node as string })}
+            />
+          )}
+        </MoreActions>
+      )}
+      <LayerMenu layers={layers} />
     </div>
   )
 }

@@ -74,7 +74,10 @@ function reduceDetails({ index, worker, keys, pieces }: ReducePicture, maps: rea
       const name = `From map task ${map.index}`
       const isHere = pieces[map.index] === 'here'
       if (partition && (isHere || partition.records === 0)) return { name, ...formatPartition(partition) }
-      return { name, text: isHere ? 'fetched' : pieces[map.index] === 'asked' ? 'fetching' : 'not fetched yet' }
+      return {
+        name,
+        text: isHere ? 'fetched' : pieces[map.index] === 'asked' ? 'fetching' : 'not fetched yet',
+      }
     }),
   }
 }

@@ -56,11 +56,11 @@ describe('the layout', () => {
     }
   }
 
-  test('draws words and pairs for 4 x 3, counts for 8 x 6, and tiles beyond', () => {
+  test('draws words and pairs for 4 x 3, counts of pairs for 8 x 6, and tiles beyond', () => {
     const size = SIZES[0]
     const at = (maps: number, reducers: number) => layOut(size, 1, { maps, reducers }, 'map')
     expect(at(4, 3)).toMatchObject({ scale: 'boxes', detailed: { maps: true, reduces: true } })
-    expect(at(8, 6)).toMatchObject({ scale: 'boxes', detailed: { maps: false, reduces: false } })
+    expect(at(8, 6)).toMatchObject({ scale: 'boxes', detailed: { maps: false, reduces: true } })
     expect(at(0, 3).scale).toBe('boxes')
     expect(at(40, 3).scale).toBe('tiles')
     expect(at(4, 40).scale).toBe('tiles')
@@ -70,7 +70,7 @@ describe('the layout', () => {
     for (const size of SIZES) {
       for (const zoom of [0.72, 1, 1.45]) {
         const { letters } = layOut(size, zoom, { maps: 4, reducers: 3 }, 'map')
-        expect(Math.min(letters.text, letters.mono, letters.id)).toBeGreaterThanOrEqual(13)
+        expect(Math.min(letters.text, letters.mono)).toBeGreaterThanOrEqual(13)
       }
     }
   })
@@ -78,7 +78,8 @@ describe('the layout', () => {
   test('alone on a projection no word is smaller than 1/40 of its height, and maps show their pairs', () => {
     for (const zoom of [2.08, 1.387]) {
       const size = { width: 900 * zoom, height: 372 * zoom }
-      const at = (maps: number, reducers: number) => layOut(size, zoom, { maps, reducers }, 'map', true)
+      const at = (maps: number, reducers: number) =>
+        layOut(size, zoom, { maps, reducers }, 'map', { presenting: true })
       expect(at(4, 3).withPairs).toBe(true)
       for (const { letters } of [at(4, 3), at(5, 2), at(8, 3), at(40, 3)])
         expect(Math.min(...Object.values(letters))).toBeGreaterThanOrEqual(13 * zoom)
@@ -128,7 +129,9 @@ describe('the nodes on top', () => {
   }
 
   test('a small figure keeps its words at 13 px, and has boxes for them', () => {
-    const layout = layOut({ width: 480, height: 240 }, 0.72, { maps: 4, reducers: 3 }, 'map', true)
+    const layout = layOut({ width: 480, height: 240 }, 0.72, { maps: 4, reducers: 3 }, 'map', {
+      presenting: true,
+    })
     for (const { label = '', width } of placeChips(layout, services, names(6))) {
       expect(width).toBeGreaterThan(label.length * 7.4)
     }
@@ -276,15 +279,15 @@ describe('what travels between the nodes and the columns', () => {
   test('while the input is written, its copies stand under no phase of the job', () => {
     const [writing, done] = [30, wordCount.recording.length].map((cursor) => drawingAt(wordCount, cursor))
     const { split, map, reduce, output } = writing.layout.columns
-    expect(writing.titles.map(({ x }) => x)).toEqual([split.x, map.x, reduce.x, output.x])
+    expect(writing.titles.map(({ band }) => band.x)).toEqual([split.x, map.x, reduce.x, output.x])
     expect(done.titles).toHaveLength(6)
     expect(done.titles[1].name).not.toBe(writing.titles[1].name)
     expect(
       [writing, done].map(({ titles }) => titles.map(({ name }) => name).join(' | ')),
     ).toMatchInlineSnapshot(`
       [
-        "Input splits | Replicas | Reduce | Output",
-        "Input splits | Map | Partition | Shuffle | Reduce | Output",
+        "Input | Replicas | Reduce | Output",
+        "Input | Map | Partition | Shuffle | Reduce | Output",
       ]
     `)
   })
@@ -292,7 +295,7 @@ describe('what travels between the nodes and the columns', () => {
   test('a projection leaves room between the last column and the code', () => {
     const size = { width: 1229, height: 900 }
     const end = (presenting: boolean) => {
-      const { output } = layOut(size, 1.45, { maps: 4, reducers: 3 }, 'map', presenting).columns
+      const { output } = layOut(size, 1.45, { maps: 4, reducers: 3 }, 'map', { presenting }).columns
       return output.x + output.width
     }
     expect(end(false) - end(true)).toBeCloseTo(32)

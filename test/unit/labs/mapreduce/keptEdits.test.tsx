@@ -34,6 +34,8 @@ test('the text menu keeps functions and disabled lines, and keeps typed text whi
   render(<TextMenu />)
   const trigger = screen.getByRole('button')
   await userEvent.click(trigger)
+  expect(screen.getByRole<HTMLTextAreaElement>('textbox').value).toContain('The rose looks fair')
+  await userEvent.clear(screen.getByRole('textbox'))
   await userEvent.type(screen.getByRole('textbox'), 'a b')
   await userEvent.keyboard('{Escape}')
   expect(screen.queryByRole('textbox')).toBeNull()

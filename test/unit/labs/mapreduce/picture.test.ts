@@ -5,6 +5,7 @@ import { whereText } from '../../../../src/labs/mapreduce/picture/splits.ts'
 import { workerWords } from '../../../../src/labs/mapreduce/words.ts'
 import { lettersOf } from '../../../../src/protocols/mapreduce/partition.ts'
 import { MASTER } from '../../../../src/protocols/mapreduce/state.ts'
+import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalOf, markOf, pictureAt, run, runOf } from './support.ts'
 
@@ -244,12 +245,12 @@ describe('bytes shuffled', () => {
 
 describe('what a worker does', () => {
   const at = ({ recording }, cursor: number, worker: string) => workerWords(recording.frame(cursor), worker)
-  const tasksIn = ({ text }) => text.match(/\b[mr]\d+/g) ?? []
+  const tasksIn = ({ text }) => numbersIn(text)
 
   test('names the attempts that run, else the last one that is done', () => {
     const crash = markOf(failing, 'w3 crashes')
     const workers = [at(failing, 0, 'w1'), at(failing, crash, 'w1'), at(failing, crash, 'w2')]
-    expect(workers.map(tasksIn)).toEqual([[], ['m0'], ['m1']])
+    expect(workers.map(tasksIn)).toEqual([[], [0], [1]])
     expect(workers.map(({ text }) => text)).toMatchInlineSnapshot(`
       [
         "idle",
@@ -277,7 +278,7 @@ describe('what a worker does', () => {
   test('tells a backup from the attempt that it is for, and a slow worker', () => {
     const backup = arrivalOf(slow, 'assignMap', ({ attempt }) => attempt === 1)
     const workers = [at(slow, backup, 'w5'), at(slow, backup, 'w4')]
-    expect(workers.map(tasksIn)).toEqual([['m3'], ['m3']])
+    expect(workers.map(tasksIn)).toEqual([[3], [3]])
     expect(workers.map(({ text }) => text)).toMatchInlineSnapshot(`
       [
         "m3 backup reading",

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { checkScenario } from '../../../../src/engine/scenario/parse.ts'
 import { documentOf, type Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { cut, fitValues, pairLines, wrap } from '../../../../src/labs/mapreduce/drawing/fit.ts'
+import { cut, fitValues, wrap } from '../../../../src/labs/mapreduce/drawing/fit.ts'
 import { firstPart, scenarioOfDroppedText, scenarioOfText } from '../../../../src/labs/mapreduce/ownText.ts'
 import { plannedSplits } from '../../../../src/labs/mapreduce/picture/splits.ts'
 import {
@@ -200,17 +200,5 @@ describe('texts on the figure', () => {
     expect(fitValues([2, 3, 6, 8], 10)).toBe('2, 3, 6, 8')
     expect(fitValues([2, 3, 6, 8], 8)).toBe('2, 3 …')
     expect(fitValues([12, 3], 3)).toBe('…')
-  })
-
-  test('pairs that do not fit are counted', () => {
-    const pairs = [
-      ['a', 3],
-      ['is', 2],
-      ['rose', 3],
-    ] as const
-    expect(pairLines(pairs, 3, 40, 1)).toEqual({ lines: [pairs], more: 0 })
-    expect(pairLines(pairs, 3, 13, 1)).toEqual({ lines: [pairs.slice(0, 2)], more: 1 })
-    expect(pairLines(pairs, 3, 9, 2)).toEqual({ lines: [pairs.slice(0, 2), pairs.slice(2)], more: 0 })
-    expect(pairLines(pairs, 9, 4, 1)).toEqual({ lines: [], more: 9 })
   })
 })

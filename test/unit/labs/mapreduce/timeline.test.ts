@@ -17,7 +17,7 @@ describe('the bars of the timeline', () => {
   })
 
   test('a bar reaches from the step in which its worker begins to the one in which it ends', () => {
-    const m1 = all(wordCount).find(({ label }) => label === 'm1')
+    const m1 = all(wordCount).find(({ id }) => id.includes('m1'))
     expect(m1).toMatchObject({ address: 'w2', tone: 'plain' })
     expect(m1?.from).toBe(arrivalOf(wordCount, 'assignMap', ({ task }) => task === 1))
     const ended = stepWhere(
@@ -28,8 +28,8 @@ describe('the bars of the timeline', () => {
   })
 
   test('reduces have the identity of their partition', () => {
-    const reduces = all(wordCount).filter(({ label }) => label.startsWith('r'))
-    expect(reduces.map(({ label, tone }) => [label, tone])).toEqual([
+    const reduces = all(wordCount).filter(({ id }) => id.includes(' r'))
+    expect(reduces.map(({ shortLabels, tone }) => [shortLabels.at(-1), tone])).toEqual([
       ['r0', 'cat-1'],
       ['r1', 'cat-2'],
       ['r2', 'cat-3'],
@@ -37,29 +37,29 @@ describe('the bars of the timeline', () => {
   })
 
   test('a map that runs again says so', () => {
-    const again = all(failing).filter(({ label }) => label.includes('m2'))
+    const again = all(failing).filter(({ id }) => id.includes('m2'))
     expect(again.map(({ address, tone }) => [address, tone])).toEqual([
       ['w3', 'plain'],
       ['w4', 'again'],
     ])
     expect(again.map(({ label }) => label)).toMatchInlineSnapshot(`
       [
-        "m2",
-        "m2 rerun",
+        "Map task 2",
+        "Map task 2 rerun",
       ]
     `)
   })
 
   test('a backup and a slow worker say so; who is stopped ends there', () => {
-    const m3 = all(slow).filter(({ label }) => label.includes('m3'))
+    const m3 = all(slow).filter(({ id }) => id.includes('m3'))
     expect(m3.map(({ address, tone }) => [address, tone])).toEqual([
       ['w4', 'plain'],
       ['w5', 'again'],
     ])
     expect(m3.map(({ label }) => label)).toMatchInlineSnapshot(`
       [
-        "m3, slow",
-        "m3 backup",
+        "Map task 3, slow",
+        "Map task 3 backup",
       ]
     `)
     expect(m3[0]?.to).toBe(arrivalOf(slow, 'kill'))
@@ -71,7 +71,7 @@ describe('the bars of the timeline', () => {
       ...scenario,
       actions: [...scenario.actions, { do: 'crash', node: 'w1', at_ms: 2000, mark: 'w1 crashes' }],
     })
-    const m0 = all(crashed).filter(({ label }) => label.includes('m0'))
+    const m0 = all(crashed).filter(({ id }) => id.includes('m0'))
     expect(m0[0]).toMatchObject({ address: 'w1', tone: 'failed', to: markOf(crashed, 'w1 crashes') })
     expect(m0[1]).toMatchObject({ tone: 'again' })
   })

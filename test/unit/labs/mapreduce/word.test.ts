@@ -98,7 +98,7 @@ describe('the steps that touch a word', () => {
   test('a map that ran again counts once', () => {
     const journey = journeyIn(runOf('mapreduce-worker-fails'), 'let')
     expect(countsOf(journey).map).toBe(2)
-    expect(textsOf(journey)[1]).toMatchInlineSnapshot(`"2 pairs emitted: two in m2"`)
+    expect(textsOf(journey)[1]).toMatchInlineSnapshot(`"2 pairs emitted: two in task 2"`)
   })
 })
 
@@ -116,7 +116,7 @@ describe('the way of a word in numbers', () => {
     expect(textsOf(journey)).toMatchInlineSnapshot(`
       [
         "4 times in the text: splits 0 and 3",
-        "4 pairs emitted: three in m0, one in m3",
+        "4 pairs emitted: three in task 0, one in task 3",
         "2 combined pairs: 3 and 1",
         "2 pairs shuffled: 16 B, down from 32 B",
         "1 line in the output: file 2: ("rose", 4)",
@@ -130,7 +130,7 @@ describe('the way of a word in numbers', () => {
     expect(numbersIn(journey[3].places)).toEqual([32])
     expect(textsOf(journey).slice(2, 4)).toMatchInlineSnapshot(`
       [
-        "4 pairs on local disks: three in m0, one in m3",
+        "4 pairs on local disks: three in task 0, one in task 3",
         "4 pairs shuffled: 32 B",
       ]
     `)
@@ -174,7 +174,12 @@ describe('the thread on the figure', () => {
     const { splits, maps } = pictureAt(wordCount, wordCount.recording.length)
     const lines = (words: readonly { y: number }[]) => [...new Set(words.map(({ y }) => y))]
     const pairs = wordsOfMap(maps[0], layout)
-    expect(pairs.map(({ text }) => text).slice(0, 4)).toEqual(['(a, 1)', '(rose, 1)', '(is, 1)', '(a, 1)'])
+    expect(pairs.map(({ text }) => text).slice(0, 4)).toEqual([
+      '("a", 1)',
+      '("rose", 1)',
+      '("is", 1)',
+      '("a", 1)',
+    ])
     expect(lines(pairs)).toEqual(lines(wordsOfSplit(splits[0], 'words', layout)))
   })
 })
@@ -202,9 +207,12 @@ test.each([
 })
 
 test('a projection shows what map emits, in letters that can be read from afar', () => {
-  const layout = layOut({ width: 1846, height: 781 }, 1.45, { maps: 4, reducers: 3 }, 'map', true)
+  const layout = layOut({ width: 1846, height: 781 }, 1.45, { maps: 4, reducers: 3 }, 'map', {
+    presenting: true,
+    hasNodes: false,
+  })
   const { maps } = pictureAt(wordCount, wordCount.recording.length)
-  expect(layout.letters.words).toBeGreaterThanOrEqual(27)
+  expect(layout.letters.mono).toBeGreaterThanOrEqual(27)
   expect(wordsOfMap(maps[0], layout).map(({ text }) => text)).toHaveLength(8)
 })
 

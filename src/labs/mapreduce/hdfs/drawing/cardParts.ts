@@ -54,7 +54,10 @@ export function cardParts(card: Box, longest: string, zoom: number, layers: Laye
     : 2 * Math.min(19 * zoom, card.height * 0.3, Math.max(13, card.width * 0.14))
   const letter = Math.max(13, Math.min(16 * zoom, height * 0.45))
   const width = Math.min(
-    Math.max(hasRole ? ROLE_WIDTH * Math.max(1, zoom) : height, textWidth(longest, letter) + (isTiny ? 2 : 10) * zoom),
+    Math.max(
+      hasRole ? ROLE_WIDTH * Math.max(1, zoom) : height,
+      textWidth(longest, letter) + (isTiny ? 2 : 10) * zoom,
+    ),
     0.6 * card.width,
   )
   const head = isNarrow ? height + 8 * zoom : 0

@@ -28,6 +28,7 @@ const SHEETS = [
   { width: 46, height: 30, gap: 5, label: (block: BlockId) => block },
   { width: 26, height: 28, gap: 4, label: (block: BlockId) => block.replace(/^blk_/, '') },
   { width: 17, height: 24, gap: 3, label: (block: BlockId) => block.replace(/^blk_/, '') },
+  { width: 15, height: 17, gap: 2, label: (block: BlockId) => block.replace(/^blk_/, '') },
   { width: 11, height: 12, gap: 3, label: () => undefined },
 ] as const
 

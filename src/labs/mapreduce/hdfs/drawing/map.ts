@@ -167,7 +167,7 @@ function inColumns(
     Math.max(4, Math.ceil(files.length / 2)),
     Math.floor((area.height + gap) / (height + gap)),
   )
-  if (files.length < 4 || lines < 1 || files.some(({ blocks }) => blocks.length > 1)) return undefined
+  if (files.length < 3 || lines < 1 || files.some(({ blocks }) => blocks.length > 1)) return undefined
   const widest = (names: readonly string[], size: number) =>
     Math.max(0, ...names.map((name) => textWidth(name, size)))
   const datanodes = files.flatMap(({ blocks }) => blocks[0]?.places.map(({ datanode }) => datanode) ?? [])

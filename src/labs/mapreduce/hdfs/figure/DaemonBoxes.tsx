@@ -3,7 +3,17 @@ import type { Daemons } from '../drawing/cardParts.ts'
 import styles from './figure.module.css'
 
 /** The daemons of a slave over its file system. */
-export function DaemonBoxes({ daemons, tasks, size, zoom }: { daemons: Daemons; tasks: readonly string[]; size: number; zoom: number }) {
+export function DaemonBoxes({
+  daemons,
+  tasks,
+  size,
+  zoom,
+}: {
+  daemons: Daemons
+  tasks: readonly string[]
+  size: number
+  zoom: number
+}) {
   const { tasktracker, datanode, files, isNamed, label } = daemons
   const tracker = isNamed ? 'tasktracker' : 'TT'
   const isBusy = tasks.length > 0

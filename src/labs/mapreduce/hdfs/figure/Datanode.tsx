@@ -23,7 +23,12 @@ export function Datanode({ mark, drawing }: { mark: DatanodeMark; drawing: HdfsD
       <rect className={styles.frame} x={x} y={y} width={width} height={height} rx={9 * zoom} />
       {!mark.isTiny && <rect className={styles.id} {...id} rx={mark.hasRole ? 8 * zoom : id.height / 2} />}
       {mark.hasRole && (
-        <text className={styles.fill} x={id.x + id.width / 2} y={id.y + id.height * 0.4} fontSize={letters.small}>
+        <text
+          className={styles.fill}
+          x={id.x + id.width / 2}
+          y={id.y + id.height * 0.4}
+          fontSize={letters.small}
+        >
           datanode
         </text>
       )}
@@ -41,7 +46,9 @@ export function Datanode({ mark, drawing }: { mark: DatanodeMark; drawing: HdfsD
           {Math.round((100 * picture.used) / picture.disk)}%
         </text>
       )}
-      {mark.daemons && <DaemonBoxes daemons={mark.daemons} tasks={picture.tasks} size={letters.small} zoom={zoom} />}
+      {mark.daemons && (
+        <DaemonBoxes daemons={mark.daemons} tasks={picture.tasks} size={letters.small} zoom={zoom} />
+      )}
       {free.map((box, i) => (
         <Sheet key={i} box={box} look="free" />
       ))}

@@ -58,12 +58,10 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boo
 /** Smaller blocks than this are a stand-in for real ones. */
 const MIN_REALISTIC_BLOCK_BYTES = 2 ** 20
 
-function subtitleOf({ layers, picture, layout }: HdfsDrawing): string {
+function subtitleOf({ layers, picture }: HdfsDrawing): string {
   if (layers.daemons) return 'and jobtracker (master), on one machine'
   if (picture.blockBytes >= MIN_REALISTIC_BLOCK_BYTES) return 'files and block locations'
-  return layout.map.width > 420 * layout.zoom
-    ? `Blocks of ${picture.blockBytes} bytes stand in for blocks of 64 MB`
-    : `${picture.blockBytes} bytes stand in for 64 MB`
+  return `Here ${picture.blockBytes} bytes stand in for 64 MB`
 }
 
 function FileRow({ mark, drawing }: { mark: MapFile; drawing: HdfsDrawing }) {

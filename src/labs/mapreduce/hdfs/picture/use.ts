@@ -27,7 +27,10 @@ export interface Use {
  * Of everything that users asked for, what was asked last: operations are numbered as they begin. What was done to a file
  * that is gone is over.
  */
-export function lastUse({ client, workers, namenode }: Cluster, operations: readonly Operation[]): Use | undefined {
+export function lastUse(
+  { client, workers, namenode }: Cluster,
+  operations: readonly Operation[],
+): Use | undefined {
   const users: [Address, User][] = [
     [CLIENT, client],
     ...workers.map(({ name, state }): [Address, User] => [name, state]),
@@ -35,7 +38,14 @@ export function lastUse({ client, workers, namenode }: Cluster, operations: read
   const uses = users.flatMap(([user, asked]) => usesOf(user, asked, namenode))
   const deletions = operations.flatMap(finishedDeletion)
   if (uses.length + deletions.length === 0 && client.input.length > 0 && client.phase !== 'writing')
-    return { user: CLIENT, words: CLIENT_WORDS[client.phase], detail: '', file: '', isOver: false, text: undefined }
+    return {
+      user: CLIENT,
+      words: CLIENT_WORDS[client.phase],
+      detail: '',
+      file: '',
+      isOver: false,
+      text: undefined,
+    }
   // The input of a job is no operation of its own.
   if (uses.length === 0 && client.write)
     return usesOf(CLIENT, { writes: { input: client.write } }, namenode)[0]?.use
@@ -44,7 +54,13 @@ export function lastUse({ client, workers, namenode }: Cluster, operations: read
 }
 
 /** A client forgets a deletion once it has ended, so only the list of operations has it. */
-function finishedDeletion({ id, node, description, result, returned_us }: Operation): { number: number; use: Use }[] {
+function finishedDeletion({
+  id,
+  node,
+  description,
+  result,
+  returned_us,
+}: Operation): { number: number; use: Use }[] {
   const { do: action, file } = description as { do: string; file: string }
   if (action !== 'delete' || returned_us === undefined) return []
   const { why } = result as { why?: string | null }

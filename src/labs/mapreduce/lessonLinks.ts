@@ -1,0 +1,25 @@
+import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
+import { editScenario } from '../../store/editScenario.ts'
+import type { Destination, Suggestion } from '../lesson.ts'
+
+const pathOf = (name: string) => `/mapreduce/mapreduce-${name}`
+
+/** @param name the name of a built-in scenario, without the lab's prefix. */
+export const scenarioLink = (name: string, title: string): Destination => ({ title, path: pathOf(name) })
+
+export const tryScenario = (question: string, label: string, name: string): Suggestion => ({
+  question,
+  label,
+  path: pathOf(name),
+})
+
+/** The button of a suggestion that runs the scenario again with other settings, and shows the end of that run. */
+export function changeConfig(label: string, setting: string, change: Partial<MapReduceConfig>) {
+  const run = () =>
+    editScenario(
+      setting,
+      (old) => ({ ...old, config: { ...(old.config as MapReduceConfig), ...change } }),
+      Number.POSITIVE_INFINITY,
+    )
+  return { label, run }
+}

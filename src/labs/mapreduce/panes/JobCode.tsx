@@ -1,0 +1,19 @@
+import { usePlayer } from '../../../store/player.ts'
+import { useSession } from '../../../store/session.ts'
+import { Listing } from '../../../ui/Listing.tsx'
+import { useNodeTone } from '../../../ui/useNodeTone.ts'
+
+/** The lines that run the user's combine and reduce. The same step goes on to write their output. */
+const FUNCTION_LINES: readonly (string | undefined)[] = ['map.combine', 'reduce.emit']
+
+/** The pseudocode. In key steps it stops at the line of combine or reduce, which the headline is about. */
+export function JobCode() {
+  const opened = useSession((session) => session.opened)
+  const isInKeySteps = usePlayer((player) => player.pace === 'beats')
+  const toneOf = useNodeTone()
+  if (opened === undefined) return null
+  const { last } = opened.frame
+  const end = isInKeySteps && last ? last.notes.findIndex(({ line }) => FUNCTION_LINES.includes(line)) : -1
+  const done = last && end >= 0 ? { ...last, notes: last.notes.slice(0, end + 1) } : last
+  return <Listing done={done} listing={opened.listing} toneOf={toneOf} />
+}
