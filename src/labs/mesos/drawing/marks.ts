@@ -49,6 +49,8 @@ export interface MesosMarks {
   readonly shareTable: ShareTable | undefined
   /** Who decides where tasks run. */
   readonly scheduling: string
+  /** The same without its prefix, for a narrow box. */
+  readonly shortScheduling: string
   /** The one that leads. */
   readonly master: {
     readonly name: string
@@ -77,6 +79,8 @@ export function mesosMarks(
   const inFocus = new Set<Address>(focus.nodes)
   const tickets = ticketMarks(frame, layout)
   const rows = shareRows(master, focus, identities)
+  const shortScheduling =
+    master.scheduler === undefined ? allocators[master.allocator].title : WORDS[master.scheduler.kind].inText
   return {
     frameworks: [...layout.frameworks].map(([name, box]) => {
       const state = world.state(name) as FrameworkState
@@ -95,10 +99,8 @@ export function mesosMarks(
     rows: withPicked(rows, layout.rows),
     moreRows: Math.max(0, rows.length - layout.rows),
     shareTable: layout.shareTable && shareTable(master, identities),
-    scheduling:
-      master.scheduler === undefined
-        ? `Allocation module: ${allocators[master.allocator].title}`
-        : WORDS[master.scheduler.kind].inText,
+    scheduling: master.scheduler === undefined ? `Allocation module: ${shortScheduling}` : shortScheduling,
+    shortScheduling,
     master: {
       name: leader,
       active: inFocus.has(leader),

@@ -70,12 +70,11 @@ export function ExecutorTags({
   return shown.map((executor, i) => {
     const x = center.x + (i - shown.length / 2) * pitch
     const box = { x, y: center.y, width: pitch - 3 * zoom, height: 19 * zoom }
-    const labels = [`${executor.letters} executor`, `${executor.letters} exec.`]
-    const label = labels.find((text) => textWidth(text, size) <= box.width - 8 * zoom)
+    const label = `${executor.letters} executor`
     return (
       <Executor key={executor.framework} executor={executor} box={box} zoom={zoom}>
         <text className={styles.executorName} x={x + 9 * zoom} y={box.y + 14 * zoom} fontSize={size}>
-          {label ?? executor.letters}
+          {textWidth(label, size) <= box.width - 8 * zoom ? label : executor.letters}
         </text>
       </Executor>
     )

@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { fitText } from '../../../scene/fitText.ts'
+import { fitText, textWidth } from '../../../scene/fitText.ts'
 import type { StageLayout } from '../drawing/layout.ts'
 import type { MesosMarks, ShareRow } from '../drawing/marks.ts'
 import { fillOf } from '../identity.ts'
@@ -20,6 +20,11 @@ export const MasterBox = memo(function MasterBox({
   const pad = (narrow ? 10 : 18) * zoom
   const head = box.y + (narrow ? 17 : 24) * zoom
   const step = (box.height - (narrow ? 32 : 46) * zoom) / Math.max(1, layout.rows)
+  const title = `M${name.slice(1)}`
+  const captionRoom = box.width - 2 * pad - textWidth(title, 14.5 * zoom)
+  const isShortCaptionShown =
+    marks.moreRows === 0 && textWidth(marks.shortScheduling, 13.5 * zoom) < captionRoom
+  const caption = box.width > 330 * zoom ? marks.scheduling : isShortCaptionShown && marks.shortScheduling
   return (
     <g className={styles.box} data-node={name} data-standing={down ? 'down' : 'member'}>
       <rect className={frameClass(down ? 'down' : 'member', active, selected)} {...box} rx={8 * zoom} />
@@ -31,11 +36,11 @@ export const MasterBox = memo(function MasterBox({
         dy="0.34em"
         fontSize={(narrow ? 14.5 : 16) * zoom}
       >
-        {`M${name.slice(1)}`}
+        {title}
       </text>
-      {box.width > 330 * zoom && (
+      {caption && (
         <text className={styles.kind} x={box.x + box.width - pad} y={head} dy="0.34em" fontSize={13.5 * zoom}>
-          {marks.scheduling}
+          {caption}
         </text>
       )}
       {marks.rows.map((row, i) => (

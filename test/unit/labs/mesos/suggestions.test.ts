@@ -1,0 +1,44 @@
+import { expect, test, vi } from 'vitest'
+import { useDraft } from '../../../../src/labs/mesos/answer/draft.ts'
+import { lessons } from '../../../../src/labs/mesos/lessons.ts'
+import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
+import { useSession } from '../../../../src/store/session.ts'
+import { publicScenario } from '../../../support/scenarios.ts'
+
+const opened = () => useSession.getState().opened
+const recordingEnds = () => vi.waitFor(() => expect(opened().recordingOn).toBe(false), { timeout: 20_000 })
+
+/** Presses the summary's button at the end of a scenario, and returns the result of the run that follows. */
+async function trySuggestion(name: string) {
+  await useSession.getState().open(publicScenario(name), { builtIn: name }, { cursor: 100_000 })
+  await recordingEnds()
+  lessons.byScenario[name].suggestion.run()
+  await recordingEnds()
+  return mesos.result(opened().recording.frame(opened().length))
+}
+
+test('strict priority shows its outcome at once', async () => {
+  const { shares } = await trySuggestion('mesos-drf-contended')
+  expect(shares.B.dominant).toBe(3 / 9)
+  expect(opened().cursor).toBe(opened().length)
+})
+
+test('without waiting, Hadoop runs its first task away from its input', async () => {
+  const { tasks } = await trySuggestion('mesos-blue-file')
+  expect(tasks[2]).toMatchObject({ framework: 'Hadoop', agent: 'S1', local: false })
+})
+
+test.each([
+  ['mesos-jobs-and-tasks', 'crash', 8],
+  ['mesos-three-masters', 'failMaster', 4],
+  ['mesos-gpus', 'submit', 8],
+])('%s opens a branch with %s, in which all %i tasks finish', async (name, verb, count) => {
+  const { tasks } = await trySuggestion(name)
+  expect(opened().tree.branch(opened().branch).origin.action.do).toBe(verb)
+  expect(tasks.map(({ state }) => state)).toEqual(Array(count).fill('finished'))
+})
+
+test('a waiting offer opens the answer sheet', async () => {
+  await trySuggestion('mesos-place-tasks')
+  expect(useDraft.getState().draft.framework).toBe('Hadoop')
+})
