@@ -184,6 +184,8 @@ test('DRF reaches equal dominant shares in five key presses, and strict priority
   await expect(ui.usageCharts(page)).toHaveCount(2)
   await page.keyboard.press('End')
   await ui.useStrictPriority(page).click()
+  await expect(page).toHaveURL(/mesos-drf-priority\/\d/)
+  await page.keyboard.press('End')
   await expect(ui.dominantShares(page)).toContainText(percent(16 / 18))
 })
 

@@ -15,7 +15,12 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     {
       name: 'mesos-drf-contended',
       title: 'Dominant resource fairness (DRF)',
-      keywords: 'dominant shares 9 CPU 18 GB strict priority',
+      keywords: 'dominant shares 9 CPU 18 GB',
+    },
+    {
+      name: 'mesos-drf-priority',
+      title: 'Strict priority instead of DRF',
+      keywords: 'unfair starvation allocation module',
     },
     {
       name: 'mesos-blue-file',

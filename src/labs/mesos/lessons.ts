@@ -1,6 +1,6 @@
 import type { Destination, Lessons, Suggestion } from '../lesson.ts'
 import { withAgents } from './sizes.ts'
-import { answerOpenOffer, performAtKeyStep, rerunWith, showOutcomeWith } from './suggestions.ts'
+import { answerOpenOffer, performAtKeyStep, rerunWith } from './suggestions.ts'
 
 const scenario = (title: string, name: string): Destination => ({ title, path: `/mesos/${name}` })
 
@@ -33,8 +33,19 @@ export const lessons: Lessons = {
       suggestion: {
         question: 'How many tasks does B get if the master always serves A first?',
         label: 'Use strict priority',
-        run: () =>
-          showOutcomeWith('the allocation module', (config) => ({ ...config, allocator: 'priority' })),
+        path: '/mesos/mesos-drf-priority',
+      },
+      next: LOCALITY,
+    },
+    'mesos-drf-priority': {
+      subject: 'Strict priority',
+      source: 'Mesos paper, NSDI 2011',
+      summary:
+        'The allocation module decides how the cluster is shared. With strict priority, B gets only what A cannot use: one task, where DRF gives it two.',
+      suggestion: {
+        question: 'How does DRF share the same agent between the same frameworks?',
+        label: 'Run with DRF',
+        path: DRF.path,
       },
       next: LOCALITY,
     },

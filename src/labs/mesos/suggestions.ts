@@ -10,21 +10,14 @@ import { beginAnswer } from './answer/draft.ts'
 import { editConfig } from './editConfig.ts'
 import { openAnswers } from './picture/answers.ts'
 
-type ConfigChange = (config: MesosConfig) => MesosConfig
-
 function keySteps() {
   const { opened } = useSession.getState()
   return opened === undefined ? [] : beatsOf(opened)
 }
 
 /** Changes the configuration and returns to the first key step. */
-export function rerunWith(what: string, change: ConfigChange): void {
+export function rerunWith(what: string, change: (config: MesosConfig) => MesosConfig): void {
   editConfig(what, change, keySteps()[0]?.step ?? 0)
-}
-
-/** Changes the configuration and shows the end of the new run. */
-export function showOutcomeWith(what: string, change: ConfigChange): void {
-  editConfig(what, change, Number.MAX_SAFE_INTEGER)
 }
 
 /** Returns to the key step whose position is `at`, and performs the action there. */

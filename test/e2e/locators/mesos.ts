@@ -17,7 +17,7 @@ export const mesos = {
   showCharts: button('Show usage charts'),
   usageCharts: byRole('img', /At this step:/),
   dominantShares: (scope: Scope) => scope.locator('svg [data-dominant-shares]'),
-  useStrictPriority: button('Use strict priority'),
+  useStrictPriority: (scope: Scope) => scope.getByText('Use strict priority'),
   row: (scope: Scope, name: string) => scope.locator(`[data-row="${name}"]`),
   cell: (scope: Scope, row: string, field: string) =>
     scope.locator(`[data-row="${row}"] [data-field="${field}"]`),

@@ -52,7 +52,7 @@ export function ExecutorBoxes({
   )
 }
 
-/** The same as a centered row of small boxes with letters, for an agent with no room beside its bars. */
+/** The same as a centered row of small boxes with letters, for an agent with no space beside its bars. */
 export function ExecutorTags({
   executors,
   center,

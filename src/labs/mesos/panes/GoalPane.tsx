@@ -29,7 +29,7 @@ export function GoalPane() {
   const canPlaceTasks = openAnswers(world).some(
     (open) => open.framework === framework && open.waiting.length > 0,
   )
-  // Judged at the answer: later, finished tasks free the resources that the answer took from others.
+  // Checked at the step of the answer: later, finished tasks free the resources that the answer took from others.
   const answerStep = canPlaceTasks ? undefined : lastAnswerStep(opened, framework)
   const judged = answerStep === undefined ? world : (opened.recording.frame(answerStep) as World<MesosState>)
   const parts = checkGoal(judged, framework, (answer && draft?.places) ?? {})

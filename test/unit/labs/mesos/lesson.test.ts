@@ -29,6 +29,10 @@ describe('contended DRF (Ghodsi et al., NSDI 2011, section 4.1)', () => {
     expect([shares.A.dominant, shares.B.dominant]).toEqual(dominant)
   })
 
+  test('the strict priority scenario differs only in its allocation module', () => {
+    expect(publicScenario('mesos-drf-priority').config).toEqual({ ...scenario.config, allocator: 'priority' })
+  })
+
   test('the stage shows equal dominant shares from the sixth key step to the end', () => {
     const recording = publicRun(name)
     const tables = [...keyStepsOf(name, recording), recording.length].map(

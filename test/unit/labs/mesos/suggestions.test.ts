@@ -5,6 +5,9 @@ import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
 import { useSession } from '../../../../src/store/session.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
+// Going to a step ends the animation, which Node does not have.
+vi.stubGlobal('cancelAnimationFrame', () => {})
+
 const opened = () => useSession.getState().opened
 const recordingEnds = () => vi.waitFor(() => expect(opened().recordingOn).toBe(false), { timeout: 20_000 })
 
@@ -16,12 +19,6 @@ async function trySuggestion(name: string) {
   await recordingEnds()
   return mesos.result(opened().recording.frame(opened().length))
 }
-
-test('strict priority shows its outcome at once', async () => {
-  const { shares } = await trySuggestion('mesos-drf-contended')
-  expect(shares.B.dominant).toBe(3 / 9)
-  expect(opened().cursor).toBe(opened().length)
-})
 
 test('without waiting, Hadoop runs its first task away from its input', async () => {
   const { tasks } = await trySuggestion('mesos-blue-file')
