@@ -54,6 +54,12 @@ export class Causes {
     }
   }
 
+  /** The command that sent the step's message, even if `trigger` skips that command as routine. */
+  sendingCommand(step: AnyStep): AnyStep | undefined {
+    const cause = step.kind === 'message' ? this.#recording.step(step.causedBy ?? 0) : undefined
+    return cause?.kind === 'command' ? cause : undefined
+  }
+
   /** The latest first. An answer that routine gave, as memory does to a thread, brings its own writers along. */
   writers(step: AnyStep): Writer[] {
     const sender = step.kind === 'message' ? this.#recording.step(step.causedBy ?? 0) : undefined

@@ -13,7 +13,7 @@ export function directCause(
 ): Sentence {
   if (step === undefined)
     return ['This is the state before the run starts. Step forward to see the first event and its cause.']
-  const cause = causes.obstacle(step) ?? causes.trigger(step)
+  const cause = causes.obstacle(step) ?? causes.trigger(step) ?? causes.sendingCommand(step)
   if (cause !== undefined)
     return [
       step.kind === 'timer' ? 'A timer fired. It was set earlier: ' : 'Earlier: ',
