@@ -80,6 +80,10 @@ export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
   const Around = asksWhy || asksFutures ? Whole : Fragment
   const isAlone = panes.length === 0
   const zoom = pageZoom * (isAlone ? ALONE : presenting && (asksFutures || asksWhy) ? BESIDE_ORDERS : 1)
+  const hasIntro =
+    opened.cursor === 0 && !predicting && !asksWhy && !asksFutures && views.intro?.isFor(opened)
+  const Intro = hasIntro ? views.intro?.Screen : undefined
+  const topicLine = <TopicLine opened={opened} lessons={views.lessons} />
   return (
     <LaneSourceContext value={views}>
       <ViewsContext value={views}>
@@ -102,30 +106,34 @@ export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
           </p>
           {children}
           <FigureDefs />
-          <section className={styles.stage} aria-label="Figure" data-stage>
-            <div className={styles.voice}>
-              <div className={styles.topic}>
-                <TopicLine opened={opened} lessons={views.lessons} />
-                {!presenting && <WhyButton label="Why this step?" />}
+          {Intro ? (
+            <Intro topicLine={topicLine} />
+          ) : (
+            <section className={styles.stage} aria-label="Figure" data-stage>
+              <div className={styles.voice}>
+                <div className={styles.topic}>
+                  {topicLine}
+                  {!presenting && <WhyButton label="Why this step?" />}
+                </div>
+                <div className={styles.sentence}>
+                  <Voice opened={opened} />
+                </div>
+                {said === undefined && !(presenting && byBeats) && (
+                  <Stuck opened={opened} views={views} presenting={presenting} />
+                )}
               </div>
-              <div className={styles.sentence}>
-                <Voice opened={opened} />
+              <div
+                className={styles.figure}
+                ref={figure}
+                data-figure={isAlone ? 'alone' : ''}
+                style={{ '--zoom': zoom } as CSSProperties}
+              >
+                <FigureZoom value={zoom}>
+                  <views.Stage />
+                </FigureZoom>
               </div>
-              {said === undefined && !(presenting && byBeats) && (
-                <Stuck opened={opened} views={views} presenting={presenting} />
-              )}
-            </div>
-            <div
-              className={styles.figure}
-              ref={figure}
-              data-figure={isAlone ? 'alone' : ''}
-              style={{ '--zoom': zoom } as CSSProperties}
-            >
-              <FigureZoom value={zoom}>
-                <views.Stage />
-              </FigureZoom>
-            </div>
-          </section>
+            </section>
+          )}
           {summaryPlace instanceof HTMLElement && createPortal(<SummaryCard />, summaryPlace)}
           {isAsking && (
             <LazyPredict
@@ -135,14 +143,16 @@ export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
               loadQuestions={views.loadQuestions}
             />
           )}
-          {!isAlone && (presenting || !isAsking) && (
+          {!Intro && !isAlone && (presenting || !isAsking) && (
             <Around>
               <Rail panes={panes} presenting={presenting} QuickSettings={views.QuickSettings} />
             </Around>
           )}
-          <div className={styles.timeline} data-part="timeline">
-            {presenting ? <PresenterBar /> : <Timeline lab={views} />}
-          </div>
+          {(presenting || !Intro) && (
+            <div className={styles.timeline} data-part="timeline">
+              {presenting ? <PresenterBar /> : <Timeline lab={views} />}
+            </div>
+          )}
           <Pointing opened={opened} />
         </main>
       </ViewsContext>

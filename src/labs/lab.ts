@@ -143,6 +143,11 @@ export interface LabViews extends Explaining, LaneSource {
   }
   /** A way out of a stuck run that changes its settings. It replaces the remedy that the protocol offers. */
   readonly remedy?: (opened: Opened) => LabRemedy | undefined
+  /** A screen that replaces the stage, the sidebar and the timeline at step 0 of some runs. */
+  readonly intro?: {
+    isFor(opened: Opened): boolean
+    readonly Screen: ComponentType<{ readonly topicLine: ReactNode }>
+  }
   /** What the lab asks of who predicts, before the questions that every trace answers. */
   readonly loadQuestions?: () => Promise<{ askers: readonly Asker[] }>
   /** What violates a property, as a clause: for a lab whose figure does not show it. It stands under the sentence. */

@@ -1,3 +1,5 @@
+import type { Opened } from '../store/opened.ts'
+
 /** A link to a scenario or page. */
 export interface Destination {
   readonly title: string
@@ -27,6 +29,8 @@ export interface Lesson {
 export interface Lessons {
   /** By the name of a built-in scenario. */
   readonly byScenario: Readonly<Record<string, Lesson>>
+  /** The lesson of an edited scenario, if the lab knows that it is true of that run. */
+  readonly forEdited?: (opened: Opened) => Lesson | undefined
   /** For the user's own scenarios, edited scenarios and branches. */
   readonly fallback: Pick<Lesson, 'suggestion' | 'next'>
 }

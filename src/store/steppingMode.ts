@@ -77,6 +77,10 @@ export function goToLessonStart(replaced?: Opened): Promise<void> {
   )
 }
 
+/** Calls `then` as soon as the open run has been recorded. */
+export const whenRecorded = (then: (opened: Opened) => void): Promise<void> =>
+  when((opened) => !opened.recordingOn, then)
+
 /** Shows the run that was just opened in its default mode, from the start of its lesson. */
 export function openLesson(): Promise<void> {
   const { opened } = useSession.getState()

@@ -1,12 +1,14 @@
 import type { Page } from '@playwright/test'
+import { plain } from '../../src/engine/kernel/role.ts'
 import { faultSentences } from '../../src/engine/scenario/fault.ts'
 import { missText } from '../../src/labs/quorum/picture/chances.ts'
 import { shownOf } from '../../src/labs/quorum/picture/shown.ts'
 import { missedBy, staleText } from '../../src/labs/quorum/picture/staleness.ts'
+import { formatHeadline } from '../../src/labs/quorum/sliders/text.ts'
 import { askingFaults } from '../../src/protocols/quorum/asking.ts'
 import { common } from './locators/common.ts'
-import { historyPane, quorum } from './locators/quorum.ts'
-import { expect, open, present, ready, showState, test } from './support/fixtures.ts'
+import { historyPane, quorum, sliderScreen } from './locators/quorum.ts'
+import { expect, open, openAsUser, present, ready, showState, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { asTable, expectStep, frameOf, pressTo } from './support/ring.ts'
 
@@ -16,6 +18,32 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 async function goToEnd(page: Page) {
   await common.stepSlider(page).press('End')
 }
+
+test('from the home page, three actions lead to a stale read and its reason', async ({ page }) => {
+  await openAsUser(page, '#/')
+  await page.locator('main a[href^="#/quorum"]').first().click()
+  await expect(sliderScreen.figure(page)).toHaveAttribute('data-worst-case', 'fresh')
+  await sliderScreen.slider(page, 'R').click({ position: { x: 10, y: 24 } })
+  await expect(sliderScreen.figure(page)).toHaveAttribute('data-worst-case', 'stale')
+  await expect(common.narration(page)).toHaveText(plain(formatHeadline({ n: 3, w: 2, r: 1 })))
+  await expect(sliderScreen.chance(page)).toHaveText('33%')
+  await expect(sliderScreen.rule(page, 'overlap')).toHaveAttribute('data-holds', 'false')
+  await expect(sliderScreen.rule(page, 'majority')).toHaveAttribute('data-holds', 'true')
+  await sliderScreen.watch(page).click()
+  await expect(page.locator('[data-trouble="stale"]')).toBeVisible({ timeout: 30_000 })
+  await expect(quorum.node(page, 'N3')).toHaveAttribute('data-value', 'v1')
+
+  await test.step('back on the sliders, the arrow keys move a clicked slider and the table', async () => {
+    await sliderScreen.back(page).click()
+    await sliderScreen.slider(page, 'N').click()
+    await page.keyboard.press('End')
+    await expect(quorum.sizesCell(page, 12, 12)).toBeInViewport({ ratio: 1 })
+    await quorum.sizesGrid(page).press('ArrowDown')
+    await expect(sliderScreen.slider(page, 'W')).toHaveValue('3')
+    await page.reload()
+    await expect(sliderScreen.slider(page, 'N')).toHaveValue('12')
+  })
+})
 
 test('CS162 slides 4 and 5: a put succeeds although N3 refuses, and a get returns its value', {
   tag: '@quick',
@@ -71,6 +99,7 @@ test('a stale get, the table of sizes, and the N slider', async ({ page }) => {
 
   await test.step('a cell of the table sets W and R, and a smaller N lowers them', async () => {
     await open(page, '#/quorum/quorum-put-at-3-get-at-3')
+    await quorum.oddsTab(page).click()
     await expect(quorum.sizesCell(page, 2, 3)).toHaveAccessibleName(/10%/)
     await quorum.sizesCell(page, 2, 3).click()
     await expect(quorum.guarantee(page)).toContainText('2 + 3 ≤ 5')
@@ -133,7 +162,7 @@ test('manual actions: an invalid get, a crash, a refusal, and a new scenario', a
     await expect(quorum.clientField(form)).toHaveValue('reader')
     await expect(form.getByRole('checkbox')).toHaveCount(4)
     await form.getByRole('checkbox', { name: 'N2' }).check()
-    await quorum.get(form).click()
+    await quorum.submit(form).click()
     const invalid = { do: 'get', client: 'reader', key: 'K14', from: ['N2'] }
     await expect(page.getByText(faultSentences(askingFaults(invalid, scenario.config))[0])).toBeVisible()
     await expect(form).toBeVisible()
@@ -158,14 +187,14 @@ test('manual actions: an invalid get, a crash, a refusal, and a new scenario', a
     await expect(quorum.scenarioMenu(page, (await modelOf('quorum-new')).scenario.title)).toBeVisible()
     await quorum.put(page).click()
     await quorum.valueField(page).fill('mine')
-    await quorum.put(quorum.putForm(page)).click()
+    await quorum.submit(quorum.putForm(page)).click()
     await page.keyboard.press('End')
     await expect(quorum.node(page, 'N2')).toHaveAttribute('data-value', 'mine')
     await quorum.get(page).click()
     await expect(quorum.clientField(page)).toHaveValue('reader')
     await page.getByRole('checkbox', { name: 'N2' }).check()
     await page.getByRole('checkbox', { name: 'N3' }).check()
-    await quorum.get(quorum.getForm(page)).click()
+    await quorum.submit(quorum.getForm(page)).click()
     await page.keyboard.press('End')
     await expect(common.narration(page)).toContainText('mine')
     await expect(quorum.node(page, 'reader')).toHaveAttribute('data-outcome', 'mine')

@@ -118,10 +118,10 @@ test('pairs and sizes by keyboard and pointer, lost replicas, links, and layout'
   await test.step('a cell of the table sets W and R, and a radio button selects the metric', async () => {
     await expect(quorum.sizesCell(page, 2, 2)).toHaveText('30%')
     await expect(quorum.wSlider(page)).toHaveValue('2')
-    await quorum.sizesCell(page, 2, 2).press('ArrowDown')
+    await quorum.sizesGrid(page).press('ArrowDown')
     await page.keyboard.press('ArrowRight')
-    await expect(quorum.sizesCell(page, 3, 3)).toBeFocused()
-    await expect(quorum.sizesCell(page, 3, 3)).toHaveAttribute('aria-pressed', 'true')
+    await expect(quorum.sizesGrid(page)).toBeFocused()
+    await expect(quorum.sizesCell(page, 3, 3)).toHaveAttribute('aria-selected', 'true')
     await expect(quorum.wSlider(page)).toHaveValue('3')
     await expect(metric(page, 'putAvailable')).toContainText('99.999015%')
     await metric(page, 'getTolerates').getByRole('radio').check()

@@ -23,7 +23,7 @@ test('a violated invariant opens the history at the step that is not linearizabl
   const violatedAt = model.stepOf('getOk()')
   const operations = operationsOf(model.recording, 'x')
   await open(page, '#/quorum/quorum-new-then-old/3')
-  await expect(quorum.oddsTab(page)).toHaveAttribute('aria-pressed', 'true')
+  await expect(historyTab(page)).toHaveAttribute('aria-pressed', 'false')
   await showInvariants(page)
   await quorum.invariant(page, 'Linearizable').click()
   await expectStep(page, violatedAt)

@@ -21,7 +21,7 @@ export function SummaryCard() {
   const opened = useSession((session) => session.opened)
   const views = use(ViewsContext)
   if (opened === undefined || views === undefined) return null
-  const lesson = unchangedLesson(opened, views)
+  const lesson = unchangedLesson(opened, views) ?? views.lessons?.forEdited?.(opened)
   const { suggestion, next } = lesson ?? views.lessons?.fallback ?? {}
   return (
     <section className={styles.card} aria-label="Summary" data-summary>

@@ -50,7 +50,8 @@ export function ActionBar() {
     <div className={styles.bar}>
       <ActionForm
         {...control('put')}
-        label="Put"
+        label="Write a value"
+        submitLabel={() => 'Write'}
         fields={[
           { name: 'client', label: 'Client', kind: 'text', initial: writer },
           ...sides,
@@ -61,7 +62,8 @@ export function ActionBar() {
       />
       <ActionForm
         {...control('get')}
-        label="Get"
+        label="Read a key"
+        submitLabel={() => 'Read'}
         fields={[
           { name: 'client', label: 'Client', kind: 'text', initial: reader },
           ...sides,

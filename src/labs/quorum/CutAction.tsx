@@ -39,7 +39,8 @@ export function CutAction({
         onOpenChange(on)
         arm(on)
       }}
-      label="Partition"
+      label="Partition the network"
+      submitLabel={() => 'Partition'}
       fields={[
         {
           name: 'side',

@@ -7,7 +7,6 @@ import { isEmbedded } from '../../store/embedded.ts'
 import { useSession } from '../../store/session.ts'
 import { OnSide } from '../../store/versus/side.ts'
 import { useView } from '../../store/view.ts'
-import { CodePane } from '../../ui/CodePane.tsx'
 import { Figure } from '../../ui/Figure.tsx'
 import { useFigureZoom } from '../../ui/figureZoom.ts'
 import { InLayer } from '../../ui/inLayer.ts'
@@ -31,6 +30,7 @@ import { nodeActions } from './nodeActions.ts'
 import { castOf, firstKey } from './picture/cast.ts'
 import { shownOf } from './picture/shown.ts'
 import { troubleAt } from './picture/trouble.ts'
+import { QuorumCode } from './QuorumCode.tsx'
 import styles from './QuorumStage.module.css'
 import { QuorumTable } from './QuorumTable.tsx'
 import { cut } from './words.ts'
@@ -229,7 +229,7 @@ export function QuorumStage() {
       )}
       {!presenting && (
         <div className={styles.code}>
-          <CodePane />
+          <QuorumCode />
         </div>
       )}
       {!projection && !fills && trees === undefined && answers}

@@ -2,18 +2,21 @@ import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { placementOf } from '../../protocols/quorum/placement.ts'
 
-/** The greatest N that the slider offers, unless the scenario has more. */
-export const USUAL_MOST = 7
+/** The largest N that a slider offers, unless the scenario has more nodes. The W by R table is complete up to it. */
+export const MAX_SLIDER_N = 12
 
-/** More rows and columns than these do not fit in a table of W and R. */
-const MOST_SHOWN = 7
-
-/** The sizes 1..n, or as many as fit with the chosen one in the middle. */
-export function sizesAround(chosen: number, n: number): number[] {
-  const count = Math.min(n, MOST_SHOWN)
-  const first = Math.max(1, Math.min(chosen - Math.floor(MOST_SHOWN / 2), n - count + 1))
+/** The sizes 1 to n, or `maxCount` of them with the chosen one in the middle. */
+export function sizesAround(chosen: number, n: number, maxCount: number): number[] {
+  const count = Math.min(n, maxCount)
+  const first = Math.max(1, Math.min(chosen - Math.floor(maxCount / 2), n - count + 1))
   return Array.from({ length: count }, (_, i) => first + i)
 }
+
+/** The sizes that an edit sets, such as "W and R". Undo names the edit by them. */
+export const formatSizeNames = (change: object): string =>
+  Object.keys(change)
+    .map((name) => name.toUpperCase())
+    .join(' and ')
 
 /** A scenario with other quorums, or with a leader that waits for others. */
 export function withQuorums(

@@ -43,20 +43,6 @@ export function missProbability(n: number, w: number, r: number): number {
   return choose(n - w, r) / choose(n, r)
 }
 
-/** One choice of W and R for a given N. */
-export interface QuorumChoice {
-  readonly w: number
-  readonly r: number
-  /** The chance that a get misses the last put. */
-  readonly probability: number
-}
-
-/** Every choice of W (rows) and R (columns), from 1 to n. */
-export function quorumTable(n: number): readonly (readonly QuorumChoice[])[] {
-  const sizes = Array.from({ length: n }, (_, i) => i + 1)
-  return sizes.map((w) => sizes.map((r) => ({ w, r, probability: missProbability(n, w, r) })))
-}
-
 /** How many replicas may be down while an operation that waits for `need` of n replies still returns. */
 export function survives(n: number, need: number): number {
   return n - need

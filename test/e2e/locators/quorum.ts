@@ -19,7 +19,9 @@ export const quorum = {
   nSlider: byRole('slider', 'N, replicas'),
   wSlider: byRole('slider', 'W, write quorum'),
   rSlider: byRole('slider', 'R, read quorum'),
-  sizesCell: (scope: Scope, w: number, r: number) => button(new RegExp(`^W = ${w}, R = ${r}: `))(scope),
+  sizesCell: (scope: Scope, w: number, r: number) =>
+    byRole('gridcell', new RegExp(`^W = ${w}, R = ${r}: `))(scope),
+  sizesGrid: byRole('grid', /for each W and R/),
   odds: byRole('region', 'Chance of a stale read'),
   showOddsCommand: 'Show Staleness',
   experimentLink: byRole('link', 'Open in Experiments'),
@@ -33,12 +35,13 @@ export const quorum = {
   historyTab: button('History'),
   codeTab: button('Code'),
 
-  put: button('Put'),
-  putForm: byRole('form', 'Put'),
-  get: button('Get'),
-  getForm: byRole('form', 'Get'),
-  partition: button('Partition'),
-  partitionForm: byRole('form', 'Partition'),
+  put: button('Write a value'),
+  putForm: byRole('form', 'Write a value'),
+  get: button('Read a key'),
+  getForm: byRole('form', 'Read a key'),
+  partition: button('Partition the network'),
+  partitionForm: byRole('form', 'Partition the network'),
+  submit: (form: Scope) => form.locator('button[type="submit"]'),
   heal: button('Heal the network'),
   recover: button('Recover'),
   refuseWrite: button('Refuse next write'),
@@ -47,6 +50,16 @@ export const quorum = {
   sideField: (scope: Scope) => scope.getByLabel('Side for a new client'),
   wipeItem: menuItem(/^Erase disk/),
   compareItem: (scope: Scope, peer: string) => menuItem(new RegExp(`^Compare with ${peer}`))(scope),
+}
+
+export const sliderScreen = {
+  slider: (scope: Scope, letter: 'N' | 'W' | 'R') =>
+    byRole('slider', new RegExp(`^${letter}, replicas `))(scope),
+  figure: (scope: Scope) => scope.locator('[data-worst-case]'),
+  rule: (scope: Scope, id: 'overlap' | 'majority') => scope.locator(`[data-rule="${id}"]`),
+  chance: (scope: Scope) => scope.locator('[data-stale-chance] b'),
+  watch: button('Watch it happen'),
+  back: button('Back to the overview'),
 }
 
 export const historyPane = {

@@ -1,9 +1,12 @@
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { survives } from '../../../protocols/quorum/subsets.ts'
+import { counted } from '../../../protocols/quorum/words.ts'
 import { useSession } from '../../../store/session.ts'
+import { editSizes } from '../editSizes.ts'
 import { missText } from '../picture/chances.ts'
 import { whyNoChances } from '../picture/promise.ts'
 import { Plots } from '../plots/Plots.tsx'
-import { HeatTable } from './HeatTable.tsx'
+import { StalenessGrid } from '../StalenessGrid.tsx'
 import styles from './OddsPane.module.css'
 
 /** What every choice of W and R would make of the gets. */
@@ -22,8 +25,11 @@ export function OddsPane() {
       {why === undefined ? (
         <>
           <div className={styles.table}>
-            <HeatTable n={n} w={w} r={r} />
+            <StalenessGrid sizes={config} onChoose={editSizes} />
             <p className={styles.caption}>{missText(n, w, r)}</p>
+            <p className={styles.caption}>
+              Writes tolerate {counted(survives(n, w), 'failure')}, and reads tolerate {survives(n, r)}.
+            </p>
             <p className={`${styles.caption} ${styles.more}`}>Scroll down for latency and freshness charts</p>
           </div>
           <Plots config={config} network={scenario.network} />

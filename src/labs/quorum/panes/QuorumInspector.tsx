@@ -14,6 +14,7 @@ import { type Copy, isSameCopy, versionsIn } from '../../../protocols/quorum/ver
 import { counted, progress } from '../../../protocols/quorum/words.ts'
 import { changeOf, type Focus, focusOf } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
+import { useView } from '../../../store/view.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import pane from '../../../ui/Inspector.module.css'
 import { EmptyInspector, Field, Inspector } from '../../../ui/Inspector.tsx'
@@ -31,6 +32,8 @@ import { answerText, cut, outcomeText, versionText } from '../words.ts'
 export function QuorumInspector() {
   const opened = useSession((session) => session.opened)
   const name = useSelectedNode() as Name | undefined
+  // The inspector also follows the current event. Its buttons appear only for a node that the user has selected.
+  const isChosen = useView((view) => view.selected !== undefined)
   if (opened === undefined) return null
   const { frame } = opened
   const state = name === undefined ? undefined : (frame.state(name) as QuorumState | undefined)
@@ -44,7 +47,7 @@ export function QuorumInspector() {
       address={name}
       tone={frame.status(name) === 'up' ? 'plain' : 'down'}
       title={state.role === 'replica' ? 'Replica' : 'Client'}
-      actions={nodeActions(name, frame, config).slice(0, BUTTONS)}
+      actions={isChosen ? nodeActions(name, frame, config).slice(0, BUTTONS) : []}
       narrow={
         <>
           <ActionBar />

@@ -23,8 +23,7 @@ export function verdictText(n: number, w: number, r: number, conditions: readonl
   const shared = w + r - n
   if (shared > 0 && conditions.length > 0)
     return `W + R > N: reads see the latest write if ${LIST.format(conditions)}.`
-  if (shared > 0)
-    return `W + R > N: read and write quorums overlap in at least ${counted(shared, 'replica')}.`
+  if (shared > 0) return `W + R > N: the quorums overlap in at least ${counted(shared, 'replica')}.`
   return 'W + R ≤ N: overlap is not guaranteed, so a read can be stale.'
 }
 

@@ -129,8 +129,8 @@ describe('words about the sizes', () => {
     expect(verdictText(9, 8, 8)).toContain('7')
     expect([verdictText(5, 3, 3), verdictText(5, 5, 5), verdictText(5, 2, 3)]).toMatchInlineSnapshot(`
       [
-        "W + R > N: read and write quorums overlap in at least 1 replica.",
-        "W + R > N: read and write quorums overlap in at least 5 replicas.",
+        "W + R > N: the quorums overlap in at least 1 replica.",
+        "W + R > N: the quorums overlap in at least 5 replicas.",
         "W + R ≤ N: overlap is not guaranteed, so a read can be stale.",
       ]
     `)

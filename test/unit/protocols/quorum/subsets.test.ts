@@ -6,7 +6,6 @@ import {
   membersOf,
   missAfterLosses,
   missProbability,
-  quorumTable,
   setMatrix,
   subsetsOf,
   survives,
@@ -14,7 +13,9 @@ import {
 } from '../../../../src/protocols/quorum/subsets.ts'
 
 const percent = (n: number) =>
-  quorumTable(n).map((row) => row.map(({ probability }) => Math.round(100 * probability)))
+  Array.from({ length: n }, (_, w) =>
+    Array.from({ length: n }, (_, r) => Math.round(100 * missProbability(n, w + 1, r + 1))),
+  )
 
 describe('write sets against read sets', () => {
   test('C(n, k) is exact for n ≤ 50, and right to 12 digits for n = 500', () => {
@@ -63,7 +64,7 @@ describe('write sets against read sets', () => {
   })
 
   test('W = 2, R = 3 of N = 5: one of the ten read sets misses each of the ten write sets', () => {
-    expect(quorumTable(5)[1]?.[2]).toEqual({ w: 2, r: 3, probability: 0.1 })
+    expect(missProbability(5, 2, 3)).toBe(0.1)
     expect(countPairs(5, 2, 3)).toEqual({ pairs: 100, apart: 10 })
   })
 

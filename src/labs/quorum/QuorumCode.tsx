@@ -1,0 +1,11 @@
+import { useSession } from '../../store/session.ts'
+import { CodePane } from '../../ui/CodePane.tsx'
+import type { Standing } from '../../ui/Listing.tsx'
+
+const NO_RUNNING_LINE: Standing = new Map()
+
+/** The pseudocode of the current step. Before the first step, it is the whole listing, which begins with put(). */
+export function QuorumCode() {
+  const isAtStart = useSession((session) => session.opened?.cursor === 0)
+  return isAtStart ? <CodePane standing={NO_RUNNING_LINE} /> : <CodePane />
+}

@@ -1,0 +1,56 @@
+import type { CSSProperties, KeyboardEvent } from 'react'
+import { MAX_SLIDER_N } from '../sizes.ts'
+import styles from './LargeSlider.module.css'
+
+const OWN_KEYS = /^(Arrow|Home$|End$)/
+
+/** After a click, the page would use these keys to step through the run. Here they always move the slider. */
+function keepKeys(event: KeyboardEvent): void {
+  if (OWN_KEYS.test(event.key)) event.stopPropagation()
+}
+
+/** A slider from 1 to `max`. All large sliders share one scale, so that W and R line up with N. */
+export function LargeSlider({
+  letter,
+  meaning,
+  value,
+  max,
+  onChange,
+}: {
+  letter: string
+  meaning: string
+  value: number
+  max: number
+  onChange(value: number): void
+}) {
+  const position = (at: number) => (at - 1) / (MAX_SLIDER_N - 1)
+  return (
+    <label className={styles.slider}>
+      <b>{letter}</b>
+      <span className={styles.meaning}>{meaning}</span>
+      <span
+        className={styles.scale}
+        style={{ '--max': position(max), '--value': position(value) } as CSSProperties}
+      >
+        <input
+          type="range"
+          min={1}
+          max={max}
+          value={value}
+          aria-label={`${letter}, ${meaning}`}
+          onChange={(event) => onChange(Number(event.target.value))}
+          onKeyDown={keepKeys}
+          data-own-keys
+        />
+        <span className={styles.track} aria-hidden="true">
+          {Array.from({ length: max }, (_, i) => (
+            <i key={i} style={{ left: `${100 * position(i + 1)}%` }} data-filled={i < value || undefined}>
+              {i + 1 !== value && <small>{i + 1}</small>}
+            </i>
+          ))}
+          <span className={styles.thumb}>{value}</span>
+        </span>
+      </span>
+    </label>
+  )
+}

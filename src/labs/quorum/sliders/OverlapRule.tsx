@@ -1,0 +1,49 @@
+import styles from './OverlapRule.module.css'
+import { RuleVerdict } from './RuleVerdict.tsx'
+import { formatOpposite } from './text.ts'
+import { oppositeSizes, type QuorumSizes, worstCase } from './worstCase.ts'
+
+/** The rule W + R > N, and a sketch of the nearest sizes with the opposite outcome. */
+export function OverlapRule({ sizes }: { sizes: QuorumSizes }) {
+  const { n, w, r } = sizes
+  const holds = !worstCase(sizes).isStale
+  return (
+    <section className={styles.rule}>
+      <div className={styles.box} data-holds={holds}>
+        <h2>First rule: W + R &gt; N</h2>
+        <RuleVerdict id="overlap" inequality={`${w} + ${r} > ${n}`} holds={holds} />
+      </div>
+      <div className={styles.opposite}>
+        <Sketch sizes={oppositeSizes(sizes)} />
+        <p>{formatOpposite(sizes)}</p>
+      </div>
+    </section>
+  )
+}
+
+const SKETCH = { maxWidth: 250, maxPitch: 32, height: 44 } as const
+
+function Sketch({ sizes }: { sizes: QuorumSizes }) {
+  const { n, w, r } = sizes
+  const { overlap } = worstCase(sizes)
+  const pitch = Math.min(SKETCH.maxPitch, SKETCH.maxWidth / n)
+  const span = (first: number, count: number) => ({ x: first * pitch + 2, width: count * pitch - 3, rx: 7 })
+  return (
+    <svg width={n * pitch + 2} height={SKETCH.height} aria-hidden="true">
+      {overlap.length > 0 && (
+        <rect className={styles.overlap} {...span(n - r, overlap.length)} y={7} height={30} />
+      )}
+      <rect {...span(0, w)} y={1} height={36} />
+      <rect {...span(n - r, r)} y={7} height={36} strokeDasharray="4 3" />
+      {Array.from({ length: n }, (_, i) => (
+        <circle
+          key={i}
+          cx={(i + 0.5) * pitch + 0.5}
+          cy={22}
+          r={pitch * 0.28}
+          data-old={i >= w || undefined}
+        />
+      ))}
+    </svg>
+  )
+}

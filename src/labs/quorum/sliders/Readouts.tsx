@@ -1,0 +1,53 @@
+import { missProbability, survives } from '../../../protocols/quorum/subsets.ts'
+import { percentText } from '../picture/chances.ts'
+import { MAX_WIDE_COLUMNS } from '../SizesGrid.tsx'
+import { StalenessGrid } from '../StalenessGrid.tsx'
+import styles from './Readouts.module.css'
+import { RuleVerdict } from './RuleVerdict.tsx'
+import { formatMajority, formatMissCount, isMajority } from './text.ts'
+import type { QuorumSizes } from './worstCase.ts'
+
+/** What follows from the chosen sizes, and the chance of a stale read for every other W and R. */
+export function Readouts({
+  sizes,
+  onChoose,
+}: {
+  sizes: QuorumSizes
+  onChoose(change: Partial<QuorumSizes>): void
+}) {
+  const { n, w, r } = sizes
+  const chance = missProbability(n, w, r)
+  return (
+    <aside className={styles.readouts} aria-label="Results for these sizes">
+      <section>
+        <h2>Chance of a stale read</h2>
+        <p className={styles.value} data-stale-chance={chance}>
+          <b className={chance > 0 ? styles.stale : undefined}>{percentText(chance)}</b>
+          <small>
+            = C({n - w}, {r}) / C({n}, {r})
+          </small>
+        </p>
+        <p className={styles.caption}>{formatMissCount(sizes)}</p>
+      </section>
+      <section>
+        <h2>Failures tolerated</h2>
+        <p className={styles.value}>
+          <b>{survives(n, w)}</b> <span>for writes</span> <b>{survives(n, r)}</b> <span>for reads</span>
+        </p>
+        <p className={styles.caption}>
+          Writes still succeed with N − W replicas down, and reads with N − R replicas down.
+        </p>
+      </section>
+      <section>
+        <h2>Second rule: W &gt; N/2</h2>
+        <RuleVerdict id="majority" inequality={`${w} > ${n / 2}`} holds={isMajority(sizes)} />
+        <p className={styles.caption}>{formatMajority(sizes)}</p>
+      </section>
+      <section className={styles.table}>
+        <h2>Chance of a stale read for each W and R{n > MAX_WIDE_COLUMNS && ', in %'}</h2>
+        <StalenessGrid sizes={sizes} onChoose={onChoose} />
+        <p className={styles.note}>Assumes that the write reached exactly W replicas.</p>
+      </section>
+    </aside>
+  )
+}

@@ -1,0 +1,200 @@
+import { type ReactNode, useId, useRef } from 'react'
+import { type Size, useSize } from '../../../ui/useSize.ts'
+import { replicaName } from '../explore/pair.ts'
+import { centerOf, layOutWorstCase, type Rect, type WorstCaseLayout } from './layout.ts'
+import { formatFigureLabel } from './text.ts'
+import styles from './WorstCaseFigure.module.css'
+import { KEY, NEW_VALUE, OLD_VALUE, type QuorumSizes, worstCase } from './worstCase.ts'
+
+/** A completed write, and the read that shares the fewest replicas with it. */
+export function WorstCaseFigure({ sizes }: { sizes: QuorumSizes }) {
+  const box = useRef<HTMLDivElement>(null)
+  const size = useSize(box)
+  return (
+    <div ref={box} className={styles.figure} data-figure="">
+      {size && <Drawing sizes={sizes} size={size} />}
+    </div>
+  )
+}
+
+function Drawing({ sizes, size }: { sizes: QuorumSizes; size: Size }) {
+  const marker = useId()
+  const { write, read, overlap, isStale, result } = worstCase(sizes)
+  const layout = layOutWorstCase(sizes, size)
+  const { writer, reader, writeQuorum, readQuorum, hasTwoLines } = layout
+  const corner = Math.min(24, layout.pitch / 4)
+  const writeEnd = writeQuorum.x + writeQuorum.width
+  // If there is space, the label stays clear of the read quorum's outline.
+  const unshared = Math.min(writeEnd, readQuorum.x) - writeQuorum.x
+  const writeLabelSpan = unshared >= MIN_LABEL_SPAN ? { ...writeQuorum, width: unshared } : writeQuorum
+  return (
+    <svg
+      {...size}
+      role="img"
+      aria-label={formatFigureLabel(sizes)}
+      data-worst-case={isStale ? 'stale' : 'fresh'}
+    >
+      <marker
+        id={marker}
+        viewBox="0 0 10 10"
+        refX="8"
+        refY="5"
+        markerWidth="6"
+        markerHeight="6"
+        orient="auto"
+      >
+        <path d="M1 1 9 5 1 9z" className={styles.arrowhead} />
+      </marker>
+      {!isStale && (
+        <rect
+          className={styles.overlap}
+          x={readQuorum.x}
+          y={readQuorum.y}
+          width={writeEnd - readQuorum.x}
+          height={writeQuorum.y + writeQuorum.height - readQuorum.y}
+          rx={corner}
+        />
+      )}
+      <rect className={styles.outline} {...writeQuorum} rx={corner} />
+      <rect className={`${styles.outline} ${styles.dashed}`} {...readQuorum} rx={corner} />
+      <g className={styles.arrows} markerEnd={`url(#${marker})`}>
+        {write.map((i) => (
+          <path key={`write ${i}`} d={`M${arrowEnds(layout, writer, write, i).join('L')}`} />
+        ))}
+        {read.map((i) => (
+          <path key={`read ${i}`} d={`M${arrowEnds(layout, reader, read, i).reverse().join('L')}`} />
+        ))}
+      </g>
+      <QuorumLabel outline={writeLabelSpan} names={['Write quorum']} size={`W = ${sizes.w}`} />
+      <QuorumLabel
+        outline={readQuorum}
+        names={['Worst-case read quorum', 'Read quorum']}
+        size={`R = ${sizes.r}`}
+      />
+      {isStale && (
+        <text
+          className={styles.noOverlap}
+          x={Math.max(44, Math.min(size.width - 44, (writeEnd + readQuorum.x) / 2))}
+          y={writeQuorum.y - 9}
+        >
+          no overlap
+        </text>
+      )}
+      {layout.centers.map((x, i) => (
+        <Replica
+          key={i}
+          index={i}
+          x={x}
+          layout={layout}
+          isNew={write.includes(i)}
+          isShared={overlap.includes(i)}
+        />
+      ))}
+      <Client box={writer} name="1. Writer" call={`put(${KEY}, ${NEW_VALUE})`} hasTwoLines={hasTwoLines}>
+        → ok
+      </Client>
+      <Client box={reader} name="2. Reader" call={`get(${KEY})`} hasTwoLines={hasTwoLines}>
+        <tspan className={isStale ? styles.stale : styles.fresh}>
+          → {result} ({isStale ? 'stale' : 'fresh'})
+        </tspan>
+      </Client>
+    </svg>
+  )
+}
+
+/** The two ends of an arrow as "x,y": first at the client, then at the edge of the replica. */
+function arrowEnds(
+  layout: WorstCaseLayout,
+  client: Rect,
+  quorum: readonly number[],
+  replica: number,
+): string[] {
+  const { centers, centerY, radius } = layout
+  const spacing = Math.min(72, (client.width - 40) / quorum.length)
+  const x = centerOf(client) + (quorum.indexOf(replica) - (quorum.length - 1) / 2) * spacing
+  const y = client.y + client.height + 3
+  const centerX = centers[replica] ?? 0
+  // A flat arrow would cross the neighboring replicas, so every arrow ends near the top of its circle.
+  const angle = Math.max(-0.6, Math.min(0.6, Math.atan2(x - centerX, centerY - y)))
+  const distance = radius + 5
+  return [`${x},${y}`, `${centerX + distance * Math.sin(angle)},${centerY - distance * Math.cos(angle)}`]
+}
+
+/** The average width of a character in the label of a quorum, in pixels. */
+const CHARACTER_WIDTH = 8.3
+/** The width of an outline that holds "Write quorum, W = 10". */
+const MIN_LABEL_SPAN = 210
+
+/** The longest label that fits on the bottom edge of an outline. */
+function QuorumLabel({ outline, names, size }: { outline: Rect; names: readonly string[]; size: string }) {
+  const fits = (text: string) => text.length * CHARACTER_WIDTH + 40 <= outline.width
+  const label = names.map((name) => `${name}, ${size}`).find(fits) ?? size
+  const width = label.length * CHARACTER_WIDTH + 12
+  const [x, y] = [centerOf(outline), outline.y + outline.height]
+  return (
+    <g className={styles.label}>
+      <rect x={x - width / 2} y={y - 11} width={width} height={22} rx={6} />
+      <text x={x} y={y + 5.5}>
+        {label}
+      </text>
+    </g>
+  )
+}
+
+function Replica({
+  index,
+  x,
+  layout: { centerY, radius, pitch },
+  isNew,
+  isShared,
+}: {
+  index: number
+  x: number
+  layout: WorstCaseLayout
+  isNew: boolean
+  isShared: boolean
+}) {
+  const age = isNew ? 'new' : 'old'
+  const note = pitch >= 190 && isShared ? 'in both quorums' : pitch >= 130 ? `${age} value` : age
+  const fontSize = Math.max(13, radius * 0.58)
+  return (
+    <g className={styles.replica} data-replica={replicaName(index)} data-age={age}>
+      <circle cx={x} cy={centerY} r={radius} />
+      <text className={styles.value} x={x} y={centerY + fontSize * 0.35} fontSize={fontSize}>
+        {isNew ? NEW_VALUE : OLD_VALUE}
+      </text>
+      <text x={x} y={centerY + radius + 23} fontSize={pitch < 50 ? 13 : 15}>
+        <tspan className={styles.name}>{pitch < 36 ? index + 1 : replicaName(index)}</tspan>
+        {pitch >= 90 && <tspan dx={6}>{note}</tspan>}
+      </text>
+    </g>
+  )
+}
+
+function Client({
+  box,
+  name,
+  call,
+  hasTwoLines,
+  children,
+}: {
+  box: Rect
+  name: string
+  call: string
+  hasTwoLines: boolean
+  children: ReactNode
+}) {
+  const x = centerOf(box)
+  return (
+    <g className={styles.client} fontSize={hasTwoLines ? 13 : 15.5}>
+      <rect {...box} rx={9} />
+      <text x={x} y={box.y + (hasTwoLines ? 19 : 26.5)}>
+        {name}
+        <tspan className={styles.call} {...(hasTwoLines ? { x, dy: 19 } : { dx: 10 })}>
+          {call}
+        </tspan>
+        <tspan dx={hasTwoLines ? 4 : 8}>{children}</tspan>
+      </text>
+    </g>
+  )
+}

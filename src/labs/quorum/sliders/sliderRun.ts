@@ -1,0 +1,43 @@
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { runsAs } from '../../../store/editedWords.ts'
+import { editScenario } from '../../../store/editScenario.ts'
+import type { Opened } from '../../../store/opened.ts'
+import { usePlayer } from '../../../store/player.ts'
+import { whenRecorded } from '../../../store/steppingMode.ts'
+import { formatSizeNames, MAX_SLIDER_N } from '../sizes.ts'
+import { SLIDER_SCENARIO, setupEndStep, sliderScenario } from './scenario.ts'
+import type { QuorumSizes } from './worstCase.ts'
+
+/** Whether the open run plays the worst case of its sizes. Any other setting or a user action makes this false. */
+export function isSliderRun({ source, scenario, branch }: Opened): boolean {
+  if ((source.builtIn ?? scenario.basedOn) !== SLIDER_SCENARIO || branch !== 0) return false
+  const config = scenario.config as QuorumConfig
+  return config.n <= MAX_SLIDER_N && runsAs(scenario, sliderScenario(config))
+}
+
+/**
+ * Replaces the open slider run with the one for other sizes. W and R are lowered to N if necessary.
+ *
+ * @param cursor the step to show. By default, the step number stays.
+ */
+export function setSliderSizes(change: Partial<QuorumSizes>, cursor?: number): void {
+  editScenario(
+    formatSizeNames(change),
+    (old) => {
+      const { n, w, r } = { ...(old.config as QuorumConfig), ...change }
+      const { config, actions, beats = [] } = sliderScenario({ n, w: Math.min(w, n), r: Math.min(r, n) })
+      return { ...old, config, actions, beats }
+    },
+    cursor,
+  )
+}
+
+/** Plays the write and the read of the open slider run, one message at a time. */
+export function watchSliderRun(): void {
+  void whenRecorded(({ scenario }) => {
+    const { setPace, seek, play } = usePlayer.getState()
+    setPace('events')
+    seek(setupEndStep((scenario.config as QuorumConfig).n))
+    play()
+  })
+}

@@ -1,0 +1,58 @@
+import { change, type Sentence, say, wrong } from '../../../engine/kernel/role.ts'
+import { choose } from '../../../protocols/quorum/subsets.ts'
+import { counted } from '../../../protocols/quorum/words.ts'
+import { namesText } from '../explore/pair.ts'
+import { oppositeSizes, type QuorumSizes, worstCase } from './worstCase.ts'
+
+export function formatHeadline(sizes: QuorumSizes): Sentence {
+  const { n, w, r } = sizes
+  const { isStale, overlap } = worstCase(sizes)
+  if (isStale) {
+    const others = n - w
+    const asked = r < others ? `${r} of the other ${others}` : `the other ${others === 1 ? 'one' : others}`
+    return say`${wrong('A read can be stale')}, because the quorums need not overlap. The write reaches ${w} of the ${n} replicas, and the read may ask only ${asked}.`
+  }
+  const asked =
+    overlap.length === 1 ? `${namesText(overlap)}, which has` : `${overlap.length} replicas that have`
+  return say`${change('A read cannot be stale')}, because the quorums always overlap. Even in the worst case, the read asks ${asked} the new value.`
+}
+
+/** The sizes that differ, such as "W = 2 and R = 1". */
+export const formatSizeChange = (from: QuorumSizes, to: QuorumSizes): string =>
+  (['n', 'w', 'r'] as const)
+    .filter((name) => to[name] !== from[name])
+    .map((name) => `${name.toUpperCase()} = ${to[name]}`)
+    .join(' and ')
+
+/** What a small change of the sizes would do. */
+export function formatOpposite(sizes: QuorumSizes): string {
+  const opposite = oppositeSizes(sizes)
+  const changes = formatSizeChange(sizes, opposite)
+  const { isStale, overlap } = worstCase(opposite)
+  return isStale
+    ? `With ${changes}, the read could miss the write. Try it on the sliders.`
+    : `With ${changes}, the quorums would overlap at replica ${namesText(overlap)}.`
+}
+
+/** The count behind the chance of a stale read: C(N − W, R) of the C(N, R) read quorums. */
+export function formatMissCount({ n, w, r }: QuorumSizes): string {
+  const [misses, all] = [choose(n - w, r), choose(n, r)]
+  if (all === 1) return 'The read asks every replica, so it cannot miss the write.'
+  if (misses === 0) return `Each of the ${all} possible read quorums includes a replica with the new value.`
+  return `If replicas are picked at random, ${misses} of the ${all} possible read quorums ${misses === 1 ? 'misses' : 'miss'} the write.`
+}
+
+/** Whether any two write quorums overlap. */
+export const isMajority = ({ n, w }: QuorumSizes): boolean => w > n / 2
+
+export const formatMajority = (sizes: QuorumSizes): string =>
+  isMajority(sizes)
+    ? 'Any two write quorums overlap, so only one side of a network partition can accept writes.'
+    : 'Two write quorums need not overlap, so both sides of a network partition may accept writes.'
+
+/** The figure for screen readers. */
+export function formatFigureLabel(sizes: QuorumSizes): string {
+  const { write, read, overlap, isStale, result } = worstCase(sizes)
+  const outcome = isStale ? 'They do not overlap' : `They overlap in ${namesText(overlap)}`
+  return `${counted(sizes.n, 'replica')}. The write quorum is ${namesText(write)}. The worst-case read quorum is ${namesText(read)}. ${outcome}, so the read returns ${result}.`
+}

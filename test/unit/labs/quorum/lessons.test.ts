@@ -1,0 +1,71 @@
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { factsOf, valueAt } from '../../../../src/engine/run/claim.ts'
+import { editSizes } from '../../../../src/labs/quorum/editSizes.ts'
+import { lessons } from '../../../../src/labs/quorum/lessons.ts'
+import { withConfig } from '../../../../src/labs/quorum/sizes.ts'
+import { isSliderRun } from '../../../../src/labs/quorum/sliders/sliderRun.ts'
+import { loadBuiltIn } from '../../../../src/store/builtIn.ts'
+import { editScenario } from '../../../../src/store/editScenario.ts'
+import { useSession } from '../../../../src/store/session.ts'
+import { publicText } from '../../../support/scenarios.ts'
+
+beforeAll(() => {
+  vi.stubGlobal('document', { baseURI: 'http://localhost/' })
+  vi.stubGlobal('cancelAnimationFrame', () => {})
+  vi.stubGlobal(
+    'fetch',
+    async (address) => new Response(publicText(String(address).replace(/^.*\/(.*)\.json$/, '$1'))),
+  )
+})
+afterAll(() => vi.unstubAllGlobals())
+
+const opened = () => useSession.getState().opened
+const recorded = () => vi.waitFor(() => expect(opened().recordingOn).toBe(false), { timeout: 60_000 })
+const fact = (path: string) => valueAt(factsOf(opened().protocol, opened().frame), path.split('.'))
+
+async function openAtEnd(name: string) {
+  const { scenario } = await loadBuiltIn(name)
+  await useSession.getState().open(scenario, { builtIn: name }, { cursor: 1000 })
+  await recorded()
+}
+
+test.each([
+  ['overlap', 'operations.7.outcome', 'stale'],
+  ['lost-copy', 'operations.1.value', '1'],
+  ['lost-copy-overlap', 'operations.3.outcome', 'NIL'],
+  ['put-k14', 'operations.0.status', 'failed'],
+  ['n3-alone-nil', 'operations.1.value', 'V14'],
+  ['put-at-3-get-at-3', 'operations.2.outcome', 'stale'],
+  ['stale-read', 'operations.2.outcome', 'fresh'],
+  ['read-repair', 'replicas.K14.N3', null],
+  ['new-then-old', 'operations.2.value', '1'],
+  ['write-back', 'operations.2.outcome', 'NIL'],
+  ['lost-update', 'operations.2.value', 'book+pen'],
+  ['siblings', 'operations.2.siblings', undefined],
+  ['sloppy', 'operations.0.status', 'unavailable'],
+  ['merkle', 'replicas.ham.N3.value', 'h'],
+  ['order-lost', 'properties.ReplicasAgree', 'holds'],
+  ['order-kept', 'replicas.x.N2.value', 'a'],
+  ['leader-kept', 'operations.2.status', 'unavailable'],
+  ['cap-stock', 'operations.2.outcome', 'stale'],
+  ['cap-views', 'operations.3.outcome', 'refused'],
+])('the suggestion after quorum-%s shows a step at which %s is %s', async (name, path, expected) => {
+  await openAtEnd(`quorum-${name}`)
+  lessons.byScenario[`quorum-${name}`].suggestion.run()
+  await recorded()
+  expect(opened().source.builtIn).toBeUndefined()
+  expect(fact(path)).toBe(expected)
+})
+
+test('a slider run stays the worst case when its sizes change, but not when a policy changes', async () => {
+  await openAtEnd('quorum-sliders')
+  editSizes({ n: 5 })
+  await recorded()
+  expect(isSliderRun(opened())).toBe(true)
+  expect(fact('operations.2.outcome')).toBe('stale')
+  editSizes({ n: 3 })
+  await recorded()
+  expect(opened().source.builtIn).toBe('quorum-sliders')
+  editScenario('the read policy', (old) => withConfig(old, { read: 'writeBack' }))
+  expect(isSliderRun(opened())).toBe(false)
+})

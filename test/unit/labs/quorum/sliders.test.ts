@@ -1,0 +1,113 @@
+import { describe, expect, test } from 'vitest'
+import { plain } from '../../../../src/engine/kernel/role.ts'
+import { claimHolds, factsOf } from '../../../../src/engine/run/claim.ts'
+import { replicaName } from '../../../../src/labs/quorum/explore/pair.ts'
+import { MAX_SLIDER_N } from '../../../../src/labs/quorum/sizes.ts'
+import { layOutWorstCase } from '../../../../src/labs/quorum/sliders/layout.ts'
+import { setupEndStep, sliderScenario } from '../../../../src/labs/quorum/sliders/scenario.ts'
+import {
+  formatHeadline,
+  formatMajority,
+  formatMissCount,
+  formatOpposite,
+  isMajority,
+} from '../../../../src/labs/quorum/sliders/text.ts'
+import { oppositeSizes, worstCase } from '../../../../src/labs/quorum/sliders/worstCase.ts'
+import { countPairs } from '../../../../src/protocols/quorum/subsets.ts'
+import { protocolOf } from '../../../../src/protocols/registry.ts'
+import { placeBeats } from '../../../../src/scene/beats.ts'
+import { publicScenario, recorded } from '../../../support/scenarios.ts'
+
+const upTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1)
+const sizesFor = (n: number) => upTo(n).flatMap((w) => upTo(n).map((r) => ({ n, w, r })))
+const ALL_SIZES = upTo(MAX_SLIDER_N).flatMap(sizesFor)
+
+function expectDrawnCases(n: number) {
+  const protocol = protocolOf('quorum')
+  for (const sizes of sizesFor(n)) {
+    const scenario = sliderScenario(sizes)
+    const recording = recorded(protocol, scenario)
+    const factsAt = (step: number) => factsOf(protocol, recording.frame(step))
+    const valuesAt = (step: number) => Object.values(factsAt(step).replicas.k14).map(({ value }) => value)
+    const { write, read, isStale, result } = worstCase(sizes)
+    const [, put, get] = factsAt(recording.length).operations
+    const keySteps = placeBeats(recording, scenario.beats, true)
+    expect({
+      sizes,
+      before: valuesAt(setupEndStep(n)),
+      after: valuesAt(recording.length),
+      put: [put.status, put.acks],
+      get: [get.outcome, get.value, get.answers.map(({ from }) => from)],
+      trueKeySteps: keySteps.filter(({ beat, step }) => claimHolds(beat, factsAt(step))).length,
+    }).toEqual({
+      sizes,
+      before: upTo(n).map(() => 'v1'),
+      after: upTo(n).map((_, i) => (write.includes(i) ? 'v2' : 'v1')),
+      put: ['ok', write.map(replicaName)],
+      get: [isStale ? 'stale' : 'fresh', result, read.map(replicaName)],
+      trueKeySteps: scenario.beats.length,
+    })
+    expect(isStale).toBe(sizes.w + sizes.r <= n)
+  }
+}
+
+describe('the engine plays the case that is drawn', () => {
+  test.each(upTo(4))('for N = %i and every W and R', expectDrawnCases)
+  test.each(upTo(MAX_SLIDER_N).slice(4))('for N = %i and every W and R', { tags: ['slow'] }, expectDrawnCases)
+})
+
+test('the built-in file is the generated scenario for N = 3, W = 2 and R = 2', () => {
+  const { config, network, actions, beats } = sliderScenario({ n: 3, w: 2, r: 2 })
+  expect(publicScenario('quorum-sliders')).toMatchObject({ config, network, actions, beats })
+})
+
+test('W > N/2 holds exactly when any two write quorums overlap', () => {
+  const sizes = upTo(7).flatMap(sizesFor)
+  expect(sizes.map(isMajority)).toEqual(sizes.map(({ n, w }) => countPairs(n, w, w).apart === 0))
+})
+
+test('the suggested sizes are valid and have the opposite outcome', () => {
+  const wrong = ALL_SIZES.filter((sizes) => {
+    const { n, w, r } = oppositeSizes(sizes)
+    const isValid = Math.min(w, r) >= 1 && Math.max(w, r) <= n
+    return !isValid || worstCase({ n, w, r }).isStale === worstCase(sizes).isStale
+  })
+  expect(wrong).toEqual([])
+})
+
+test.each([
+  { width: 902, height: 280 },
+  { width: 358, height: 226 },
+])('in $width x $height px, each outline holds its replicas and stays inside the figure', (size) => {
+  for (const sizes of ALL_SIZES) {
+    const { writer, reader, writeQuorum, readQuorum, centers } = layOutWorstCase(sizes, size)
+    const inside = ({ x, width }) =>
+      centers.flatMap((center, i) => (center > x && center < x + width ? [i] : []))
+    const { write, read } = worstCase(sizes)
+    const overflowing = [writer, reader, writeQuorum, readQuorum].filter(
+      ({ x, y, width, height }) => x < 0 || x + width > size.width || y + height > size.height,
+    )
+    expect([inside(writeQuorum), inside(readQuorum), overflowing]).toEqual([write, read, []])
+    expect(writer.x + writer.width).toBeLessThan(reader.x)
+  }
+})
+
+test('the texts follow the sizes', () => {
+  const texts = [
+    [3, 2, 2],
+    [3, 2, 1],
+    [5, 3, 2],
+    [5, 1, 2],
+    [3, 3, 3],
+    [1, 1, 1],
+  ].map(([n, w, r]) => {
+    const sizes = { n, w, r }
+    return [
+      plain(formatHeadline(sizes)),
+      formatOpposite(sizes),
+      formatMissCount(sizes),
+      formatMajority(sizes),
+    ]
+  })
+  expect(texts).toMatchSnapshot()
+})
