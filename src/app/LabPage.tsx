@@ -1,6 +1,6 @@
-import { type ComponentType, type CSSProperties, Fragment, type ReactNode, useRef } from 'react'
+import { type ComponentType, type CSSProperties, Fragment, type ReactNode, useMemo, useRef } from 'react'
 import { createPortal } from 'react-dom'
-import type { Lab, LabViews } from '../labs/lab.ts'
+import type { Lab, LabContents, LabViews } from '../labs/lab.ts'
 import { useAsked } from '../store/futures/asked.ts'
 import { usePlayer } from '../store/player.ts'
 import { useSession } from '../store/session.ts'
@@ -22,6 +22,7 @@ import { WHY } from '../ui/why/pane.ts'
 import { WhyButton } from '../ui/why/WhyThisStep.tsx'
 import { useInertWhileAwaited } from './asked.ts'
 import styles from './LabPage.module.css'
+import { LabContext } from './labContext.ts'
 import { panesOf } from './panesOf.ts'
 import rail from './Rail.module.css'
 import { Rail } from './Rail.tsx'
@@ -31,7 +32,6 @@ import { SUMMARY, useSummaryPlace } from './summary/useSummaryPlace.ts'
 import { TopicLine } from './TopicLine.tsx'
 import { useKeyStepNotice } from './useKeyStepNotice.ts'
 import { usePrint } from './usePrint.ts'
-import { ViewsContext } from './viewsContext.ts'
 
 export { challengePane } from './challengePane.ts'
 
@@ -41,7 +41,7 @@ const ALONE = 1.433
 const BESIDE_ORDERS = 1.29
 
 interface Props {
-  readonly lab: Pick<Lab, 'id' | 'title'>
+  readonly lab: Pick<Lab, 'id' | 'title'> & Partial<Pick<LabContents, 'scenarios'>>
   readonly views: LabViews
   /** Where a layer is shown: stands around the questions that are asked of the whole run. */
   readonly Whole?: ComponentType<{ children: ReactNode }>
@@ -68,6 +68,7 @@ export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
   // One layer of the stack has only a part of the milestones.
   useKeyStepNotice(isLayer ? undefined : opened)
   const summaryPlace = useSummaryPlace(isLayer ? undefined : opened)
+  const shownLab = useMemo(() => ({ views, scenarios: lab.scenarios ?? [] }), [views, lab.scenarios])
   if (opened === undefined) return <main className={styles.page} />
   const { scenario } = opened
   const labPanes = panesOf(views, scenario, presenting, pane, isLayer)
@@ -86,7 +87,7 @@ export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
   const topicLine = <TopicLine opened={opened} lessons={views.lessons} />
   return (
     <LaneSourceContext value={views}>
-      <ViewsContext value={views}>
+      <LabContext value={shownLab}>
         <main
           ref={run}
           className={`${styles.page} ${presenting ? styles.presenting : ''}`}
@@ -155,7 +156,7 @@ export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
           )}
           <Pointing opened={opened} />
         </main>
-      </ViewsContext>
+      </LabContext>
     </LaneSourceContext>
   )
 }

@@ -8,6 +8,7 @@ import { useSession } from '../store/session.ts'
 import { paceForLink } from '../store/steppingMode.ts'
 import { type Page, useView } from '../store/view.ts'
 import { LinkSync } from './LinkSync.ts'
+import { openPath, setLinkFlush } from './openPath.ts'
 
 let sync: LinkSync | undefined
 
@@ -16,19 +17,14 @@ export function useLink(labs: readonly Lab[]): void {
   useEffect(() => {
     const started = new LinkSync(labs)
     sync = started
+    setLinkFlush(() => started.flush())
     started.start()
     return () => {
       started.stop()
       sync = undefined
+      setLinkFlush(undefined)
     }
   }, [labs])
-}
-
-/** Opens a URL of the app, given without its `#`, as following a link does. */
-export function openPath(path: string): void {
-  // The history entry that is left must name the current step.
-  sync?.flush()
-  location.hash = path
 }
 
 export const openBuiltIn = (lab: string, name: string): void => openPath(`/${lab}/${name}`)

@@ -4,10 +4,10 @@ import type { Address } from '../engine/kernel/role.ts'
 import { useSession } from './session.ts'
 
 /** A menu that Try it opens for the user. Of `nodes`, the first one that the figure shows gets the menu. */
-export type MenuRequest =
-  | { readonly message: MessageId }
-  | { readonly nodes: readonly Address[] }
-  | { readonly line: string }
+export type MenuRequest = {
+  /** Tells the user what to do next. It appears at the top of the menu. */
+  readonly instruction: string
+} & ({ readonly message: MessageId } | { readonly nodes: readonly Address[] } | { readonly line: string })
 
 /** The component that owns the menu opens it and clears the request. */
 export const useMenuRequest = create<{ readonly request: MenuRequest | undefined }>()(() => ({

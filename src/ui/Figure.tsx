@@ -37,7 +37,10 @@ interface At {
 
 type Pointing = Pick<globalThis.MouseEvent, 'target' | 'clientX' | 'clientY'>
 
-type Opening = { readonly node: Address; readonly at: At } | { readonly message: MessageId; readonly at: At }
+type Opening = { readonly at: At; readonly instruction?: string } & (
+  | { readonly node: Address }
+  | { readonly message: MessageId }
+)
 
 /**
  * The stage of a lab: a drawing in two layers, what stands still and the messages that move over it, with the
@@ -133,11 +136,19 @@ export function Figure({
   const press = useLongPress(nodeAt, openNode)
   useRequestedMenu((request) => {
     if (box.current === null || 'line' in request) return false
-    if ('message' in request) openMessage(request.message, cornerOf(box.current, 'message', request.message))
-    else {
-      const node = request.nodes.find((one) => ids.includes(one)) ?? ids[0]
-      if (node !== undefined) openNode(node, cornerOf(box.current, 'node', node))
+    const { instruction } = request
+    if ('message' in request) {
+      setMenu({
+        message: request.message,
+        at: cornerOf(box.current, 'message', request.message),
+        instruction,
+      })
+      return true
     }
+    const node = request.nodes.find((one) => ids.includes(one)) ?? ids[0]
+    if (node === undefined) return false
+    select(node)
+    setMenu({ node, at: cornerOf(box.current, 'node', node), instruction })
     return true
   })
   return (
@@ -211,6 +222,7 @@ export function Figure({
         <PointMenu
           at={menu.at}
           title={menuTitle(menu.node)}
+          instruction={menu.instruction}
           items={layer?.menuOf(menu.node) ?? menuOf(menu.node)}
           onClose={() => setMenu(undefined)}
         />

@@ -10,16 +10,29 @@ export interface MenuItem {
   run(): void
 }
 
+/** The first row of a menu that Try it has opened. */
+export function MenuInstruction({ text }: { text: string | undefined }) {
+  return (
+    text && (
+      <DropdownMenu.Label className={styles.instruction} data-instruction>
+        {text}
+      </DropdownMenu.Label>
+    )
+  )
+}
+
 /** A menu at a point of the page, for a mark of a drawing. Closing gives the focus back to what had it. */
 export function PointMenu({
   at,
   title,
+  instruction,
   items,
   onClose,
 }: {
   /** In pixels of the viewport. */
   at: { readonly x: number; readonly y: number }
   title: string
+  instruction?: string | undefined
   items: readonly MenuItem[]
   onClose(): void
 }) {
@@ -36,6 +49,7 @@ export function PointMenu({
           collisionPadding={8}
           aria-label={title}
         >
+          <MenuInstruction text={instruction} />
           <DropdownMenu.Label className={styles.title}>{title}</DropdownMenu.Label>
           {items.map((item) => (
             <DropdownMenu.Item

@@ -14,12 +14,14 @@ export function MessageMenu({
   message,
   at,
   words = [],
+  instruction,
   onClose,
 }: {
   message: MessageId
   at: { x: number; y: number }
   /** Words in it that the user can follow. */
   words?: readonly string[] | undefined
+  instruction?: string | undefined
   onClose(): void
 }) {
   const opened = useSession((session) => session.opened)
@@ -32,6 +34,7 @@ export function MessageMenu({
     <PointMenu
       at={at}
       title={flying ? title : `${title} (lost)`}
+      instruction={instruction}
       onClose={onClose}
       items={[
         ...words.map((word) => ({ label: `Follow the word “${word}”`, run: () => follow(word) })),

@@ -15,18 +15,6 @@ inEachBrowser(() => {
       await expectSameScreen('timeline', app, reference, { blockSize: 24, tolerance: 18, region })
     })
 
-    await test.step('the label of the Why tab fits in the tab', async () => {
-      const tab = await app.rect(selectors.whyTab)
-      const label = await app.evaluate((selector) => {
-        const range = document.createRange()
-        range.selectNodeContents(document.querySelector(selector) as Element)
-        const { left, right } = range.getBoundingClientRect()
-        return { left, right }
-      }, selectors.whyTab)
-      expect(label.left).toBeGreaterThanOrEqual(tab.x)
-      expect(label.right).toBeLessThanOrEqual(tab.x + tab.width)
-    })
-
     await test.step('a dashed arrow has a solid head', async () => {
       const region = await reference.rect(selectors.predecessorArrow)
       await expectSameScreen('arrowhead', app, reference, { blockSize: 6, tolerance: 30, region })

@@ -7,6 +7,7 @@ import { refusal } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { parameters, scenarios } from './locators/scenarios.ts'
 import { expect, open, setHash, test } from './support/fixtures.ts'
+import { changeSettings, openSettings } from './support/header.ts'
 import { expectStep, frameOf } from './support/ring.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -188,15 +189,14 @@ test('the scenario can be changed by its parameters, and Back returns to it with
   page,
 }) => {
   const link = await linkWithBranch(page)
-  await parameters.protocolMenu(page).click()
-  await parameters.increaseSeed(page).click()
-  await page.keyboard.press('Escape')
+  await changeSettings(page, () => parameters.increaseSeed(page).click())
   await expect(common.editedBadge(page)).toBeVisible()
   await page.goBack()
   await expect.poll(() => page.evaluate(() => location.hash)).toBe(link)
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
   // Fewer bits would not hold the identifiers.
-  await expect(parameters.decreaseBits(page)).toBeDisabled()
+  await openSettings(page)
+  await expect(parameters.decreaseBits(common.settingsMenu(page))).toBeDisabled()
 })
 
 test('a link whose # was encoded leads to its place, where the server has the page for what it does not find', async ({

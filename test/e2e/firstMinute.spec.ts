@@ -90,7 +90,7 @@ test('on a phone, by touch: the tabs appear; Skip shows everything', async ({ br
   const faults = await page.evaluate(findLayoutFaults)
   expect(faults.filter((fault) => !fault.startsWith('words of'))).toEqual([])
   await tour.skip(page).tap()
-  await expect.poll(paneIds).toEqual(['Code', 'State', 'Checks', 'Settings'])
+  await expect.poll(paneIds).toEqual(['Code', 'State', 'Checks', 'TryIt', 'Settings'])
   await context.close()
 })
 

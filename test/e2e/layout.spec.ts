@@ -11,6 +11,7 @@ import { findLayoutFaults } from './support/layoutFaults.ts'
 import { otherWords } from './support/otherWords.ts'
 import { withoutPainting } from './support/painting.ts'
 import { lastStep } from './support/ring.ts'
+import { setViewOption } from './support/stageMenus.ts'
 
 // Every page at every size that it meets: nothing cut off, nothing on top of something else. One page load each.
 // `LAYOUT=all` walks through every scenario, for people who change a layout.
@@ -159,7 +160,7 @@ for (const { lab, at, steps } of otherWords) {
       found.push(...(await faultsAt(page, WORDS_AT, `step ${step}`)))
     }
     await page.setViewportSize({ width: 1440, height: 900 })
-    await common.tableViewToggle(page).check()
+    await setViewOption(page, common.tableViewToggle(page))
     found.push(...(await faultsAt(page, WORDS_AT, 'table view')))
     expect(found).toEqual([])
   })

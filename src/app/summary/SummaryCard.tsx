@@ -7,19 +7,19 @@ import { besideStop, goOn, useLecture } from '../../store/lecture.ts'
 import type { Opened } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
 import { Button } from '../../ui/Button.tsx'
-import { openPath } from '../useLink.ts'
-import { ViewsContext } from '../viewsContext.ts'
+import { LabContext } from '../labContext.ts'
+import { openPath } from '../openPath.ts'
 import styles from './SummaryCard.module.css'
 
 /** The lesson of a built-in scenario that the user has not changed. */
-export function unchangedLesson({ source, branch }: Opened, { lessons }: LabViews): Lesson | undefined {
+function unchangedLesson({ source, branch }: Opened, { lessons }: LabViews): Lesson | undefined {
   return source.builtIn === undefined || branch !== 0 ? undefined : lessons?.byScenario[source.builtIn]
 }
 
 /** The end of a run: its main idea or its outcome, one thing to try, and the next topic. */
 export function SummaryCard() {
   const opened = useSession((session) => session.opened)
-  const views = use(ViewsContext)
+  const views = use(LabContext)?.views
   if (opened === undefined || views === undefined) return null
   const lesson = unchangedLesson(opened, views) ?? views.lessons?.forEdited?.(opened)
   const { suggestion, next } = lesson ?? views.lessons?.fallback ?? {}

@@ -1,5 +1,4 @@
 import { CircleX, Columns2, Flag, ListX, type LucideIcon, MailX, Search, Split } from 'lucide-react'
-import type { BuiltIn, LabViews } from '../../labs/lab.ts'
 import { topicOf } from '../../labs/topics.ts'
 import {
   findFromCursor,
@@ -11,19 +10,16 @@ import {
 import { useCanBreak } from '../../store/explore/canBreak.ts'
 import { canAsk, useAsked } from '../../store/futures/asked.ts'
 import { requestMenu } from '../../store/menuRequest.ts'
-import { useNotices } from '../../store/notices.ts'
 import { builtInNameOf, type Opened } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { compareIn } from '../../store/versus/side.ts'
 import { useView } from '../../store/view.ts'
-import { openBuiltIn } from '../useLink.ts'
+import type { ShownLab } from '../labContext.ts'
+import { openPath } from '../openPath.ts'
 
-export interface FeatureContext {
+export interface FeatureContext extends ShownLab {
   readonly opened: Opened
-  readonly views: LabViews
-  /** The built-in scenarios of the lab. */
-  readonly scenarios: readonly BuiltIn[]
 }
 
 /** How a feature starts in this run, or why it cannot start. Undefined if the lab does not have the feature. */
@@ -40,9 +36,6 @@ export interface Feature {
 
 const seek = (step: number) => usePlayer.getState().seek(step)
 
-const instruct = (title: string, ...lines: string[]) =>
-  useNotices.getState().show({ kind: 'info', title, lines, ofPlace: true, ofStep: true, isPersistent: true })
-
 function planDrop({ opened: { recording, cursor }, views }: FeatureContext): Plan {
   if (views.tryIt?.hasNoNetwork) return undefined
   const point = findFromCursor(recording, cursor, messageToDrop)
@@ -50,11 +43,11 @@ function planDrop({ opened: { recording, cursor }, views }: FeatureContext): Pla
   return {
     start() {
       seek(point.step)
-      requestMenu({ message: point.found })
-      instruct(
-        'Choose “Drop” or “Delay” in the menu',
-        'Then step forward to see the effect. A click on any message opens this menu.',
-      )
+      requestMenu({
+        message: point.found,
+        instruction:
+          'Choose “Drop” or “Delay”, then step forward to see the effect. You can also click any other message.',
+      })
     },
   }
 }
@@ -66,11 +59,11 @@ function planCrash({ opened: { recording, cursor }, views }: FeatureContext): Pl
   return {
     start() {
       seek(step)
-      requestMenu({ nodes })
-      instruct(
-        `Choose “${views.tryIt?.crashLabel ?? 'Crash'}” in the menu`,
-        'Then step forward to see the effect. To open the menu of another node, click that node twice.',
-      )
+      const label = views.tryIt?.crashLabel ?? 'Crash'
+      requestMenu({
+        nodes,
+        instruction: `Choose “${label}”, then step forward to see the effect. For another node, click that node twice.`,
+      })
     },
   }
 }
@@ -85,11 +78,11 @@ function planDisableLine({ opened: { recording, cursor, protocol, listing } }: F
       seek(point.step)
       useView.getState().showPane('Code')
       useSidebar.getState().reveal('Code')
-      requestMenu({ line: point.found })
-      instruct(
-        'Choose “Disable this line” in the menu',
-        'Then step forward to see the effect. Each line marked ⋮ has this menu.',
-      )
+      requestMenu({
+        line: point.found,
+        instruction:
+          'Choose “Disable this line”, then step forward to see the effect. Every line marked ⋮ has this menu.',
+      })
     },
   }
 }
@@ -115,7 +108,7 @@ function planModelCheck({ opened: { recording, cursor, protocol, scenario }, vie
 function planDeliveryOrders({ opened: { recording, cursor }, views }: FeatureContext): Plan {
   if (views.tryIt?.hasNoNetwork) return undefined
   const point = findFromCursor(recording, cursor, (frame) => canAsk({ frame }) || undefined)
-  if (point === undefined) return { obstacle: 'This run never has two messages in flight at once.' }
+  if (point === undefined) return { obstacle: 'This run sends only one message at a time.' }
   return {
     start() {
       seek(point.step)
@@ -129,7 +122,7 @@ function planChallenge({ opened, scenarios }: FeatureContext): Plan {
   const challenges = scenarios.filter(({ name }) => name.startsWith(`${lab}-challenge-`))
   const topic = topicOf(lab, builtInNameOf(opened))
   const challenge = challenges.find(({ name }) => topicOf(lab, name) === topic) ?? challenges[0]
-  return challenge && { start: () => openBuiltIn(lab, challenge.name) }
+  return challenge && { start: () => openPath(`/${lab}/${challenge.name}`) }
 }
 
 export const FEATURES: readonly Feature[] = [

@@ -24,6 +24,7 @@ export const overlayViews: LabViews = {
   ],
   lessons,
   glossary,
+  tryIt: { examples: { disable: 'overlays-can-join' } },
   signs: overlaySigns,
   commands: dhtCommands('overlays', 'Repair all nodes'),
   lanes,

@@ -1,29 +1,37 @@
-import type { Causes } from '../../engine/causes/causes.ts'
 import type { Sentence } from '../../engine/kernel/role.ts'
-import { type Names, narrate } from '../../engine/record/narrate.ts'
+import { narrate } from '../../engine/record/narrate.ts'
 import type { Step } from '../../engine/record/step.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { Asking } from './story.ts'
 
-/** The short answer to "Why this step?": the earlier event that sent its message or set its timer. */
-export function directCause(
-  step: Step<unknown> | undefined,
-  causes: Causes,
-  names: Names,
-  { actions }: Pick<Scenario, 'actions'>,
-): Sentence {
+type Run = Pick<Asking, 'causes' | 'recording' | 'names'> & { readonly actions: Scenario['actions'] }
+
+/** The short answer to "Why this step?": the earlier event that led to it most directly. */
+export function directCause(step: Step<unknown> | undefined, run: Run): Sentence {
   if (step === undefined)
-    return ['This is the state before the run starts. Step forward to see the first event and its cause.']
-  const cause = causes.obstacle(step) ?? causes.trigger(step) ?? causes.sendingCommand(step)
-  if (cause !== undefined)
-    return [
-      step.kind === 'timer' ? 'A timer fired. It was set earlier: ' : 'Earlier: ',
-      ...narrate(cause, names),
-    ]
+    return ['The run has not started yet. Step forward to see the first event and its cause.']
+  const cause = causeOf(step, run)
+  if (cause !== undefined) {
+    const hasSetTimer = step.kind === 'timer' && cause.index === step.causedBy
+    return [hasSetTimer ? 'A timer fired. It was set earlier: ' : 'Earlier: ', ...narrate(cause, run.names)]
+  }
   if (step.kind === 'timer') return ['A timer fired. Timers let a node act without waiting for a message.']
   if (step.kind === 'message' || step.kind === 'lost')
-    return ['The sender sends this message in the background, without a request from another node.']
-  const isManual = step.action !== undefined && actions[step.action]?.at_step !== undefined
+    return ['No earlier event in this run affects this step.']
+  const isManual = step.action !== undefined && run.actions[step.action]?.at_step !== undefined
   return [
-    `No message caused this step. It is an action ${isManual ? 'that was added to the run' : 'of the scenario'}.`,
+    isManual
+      ? 'This step is an action that was added to the run by hand.'
+      : 'The scenario’s script starts this step. No earlier message caused it.',
   ]
+}
+
+/** The step that lost the message, sent it or set the timer. Failing that, the latest step that changed the outcome. */
+export function causeOf(step: Step<unknown>, { causes, recording }: Run): Step<unknown> | undefined {
+  const cause = causes.obstacle(step) ?? causes.trigger(step) ?? causes.sendingCommand(step)
+  if (cause !== undefined || step.kind !== 'message') return cause
+  // A background step, such as a heartbeat, is a useful answer only if it has a sentence and is no mere reply.
+  const sender = recording.step(step.causedBy ?? 0)
+  const isNarrated = sender?.kind !== 'message' && sender?.notes.some(({ says, sends }) => says ?? sends)
+  return isNarrated ? sender : causes.writers(step)[0]?.step
 }

@@ -4,6 +4,7 @@ import type { Bend } from '../../engine/scenario/bends.ts'
 import { type Form, formIn, setForm, shownScenario } from '../../store/explore/bending.ts'
 import { useSession } from '../../store/session.ts'
 import menu from '../Menu.module.css'
+import { MenuInstruction } from '../Menu.tsx'
 import { useRequestedMenu } from '../useRequestedMenu.ts'
 import styles from './LineForms.module.css'
 
@@ -18,18 +19,22 @@ export function useBend(line: string): { readonly bend: Bend; readonly form: For
 export function LineForms({ bend, form, text }: { bend: Bend; form: Form; text: string }) {
   const set = (next: Form) => setForm(bend.line, text, next)
   const forms = Object.entries(bend.instead ?? {})
-  const [isOpen, setOpen] = useState(false)
+  const [opening, setOpening] = useState<{ readonly instruction?: string }>()
   const trigger = useRef<HTMLButtonElement>(null)
   useRequestedMenu((request) => {
     // A lab can render its listing twice, for wide and for narrow screens.
     if (!('line' in request) || request.line !== bend.line || !trigger.current?.offsetParent) return false
     trigger.current.scrollIntoView({ block: 'nearest' })
-    setOpen(true)
+    setOpening(request)
     return true
   })
   return (
     <>
-      <DropdownMenu.Root modal={false} open={isOpen} onOpenChange={setOpen}>
+      <DropdownMenu.Root
+        modal={false}
+        open={opening !== undefined}
+        onOpenChange={(isOpen) => setOpening(isOpen ? {} : undefined)}
+      >
         <DropdownMenu.Trigger
           ref={trigger}
           className={styles.line}
@@ -40,6 +45,7 @@ export function LineForms({ bend, form, text }: { bend: Bend; form: Form; text: 
         </DropdownMenu.Trigger>
         <DropdownMenu.Portal>
           <DropdownMenu.Content className={menu.menu} align="start" sideOffset={2} collisionPadding={8}>
+            <MenuInstruction text={opening?.instruction} />
             <DropdownMenu.Label className={menu.title}>What if this line were different?</DropdownMenu.Label>
             {form !== 'own' && (
               <DropdownMenu.Item className={menu.item} onSelect={() => set('own')}>

@@ -27,9 +27,12 @@ function Cause({ opened: { recording, protocol, tree, branch, frame } }: { opene
     () => new Causes(recording, protocol.behaviour(scenario)),
     [recording, protocol, scenario],
   )
-  return (
-    <QuietNarration sentence={directCause(frame.last, causes, protocol, scenario)} toneOf={() => 'plain'} />
+  const step = frame.last
+  const sentence = useMemo(
+    () => directCause(step, { causes, recording, names: protocol, actions: scenario.actions }),
+    [step, causes, recording, protocol, scenario],
   )
+  return <QuietNarration sentence={sentence} toneOf={() => 'plain'} />
 }
 
 export function WhyButton({ label }: { label: string }) {

@@ -7,7 +7,6 @@ export const selectors = {
   narration: '[data-testid="narration"]',
   stage: '[data-stage]',
   timeline: '[data-part="timeline"]',
-  whyTab: '[data-asks-why]',
   command: (id: 'about-run' | 'take-along') => `[cmdk-item][data-value="${id}"]`,
   runHash: 'dialog[open] code',
   exportButton: (extension: 'png') => `[data-export="${extension}"]`,

@@ -16,7 +16,6 @@ export const scenarios = {
 }
 
 export const parameters = {
-  protocolMenu: button('Settings'),
   increaseSeed: button('increase Seed'),
   increaseBits: button('increase m'),
   decreaseBits: button('decrease m'),

@@ -5,7 +5,7 @@ import { actionForm } from './mapreduce.ts'
 export const stack = {
   linkFromTiers: (scope: Scope) => scope.getByRole('link', { name: 'Run a whole stack' }),
   figure: byRole('group', /machines as columns/),
-  moreMachines: (scope: Scope) => button('increase Machines')(scope.getByRole('banner')),
+  moreMachines: button('increase Machines'),
   get: actionForm('Read'),
   restart: actionForm('Recover'),
   crashItem: (scope: Scope, machine: string) => menuItem(new RegExp(`^Crash ${machine}`))(scope),

@@ -1,0 +1,10 @@
+import { createContext } from 'react'
+import type { BuiltIn, LabViews } from '../labs/lab.ts'
+
+export interface ShownLab {
+  readonly views: LabViews
+  readonly scenarios: readonly BuiltIn[]
+}
+
+/** The lab on screen, for the panes that all labs share. */
+export const LabContext = createContext<ShownLab | undefined>(undefined)

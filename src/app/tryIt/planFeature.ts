@@ -1,0 +1,37 @@
+import { useSession } from '../../store/session.ts'
+import { openPath } from '../openPath.ts'
+import type { Feature, FeatureContext } from './features.ts'
+
+/** An entry of the Try it tab as it appears in the current run. Without `start`, the description says why. */
+export interface Entry {
+  readonly description: string
+  readonly start?: () => void
+}
+
+/** Undefined if the lab does not have the feature. */
+export function planFeature(feature: Feature, context: FeatureContext): Entry | undefined {
+  const plan = feature.plan(context)
+  if (plan === undefined) return undefined
+  if ('start' in plan) return { description: feature.description, start: plan.start }
+  const examples: Readonly<Record<string, string>> = context.views.tryIt?.examples ?? {}
+  const example = examples[feature.id]
+  if (example === undefined) return { description: plan.obstacle }
+  return {
+    description: `${feature.description} Opens another scenario.`,
+    start: () => startInExample(feature, context, example),
+  }
+}
+
+function startInExample(feature: Feature, context: FeatureContext, example: string): void {
+  const unsubscribe = useSession.subscribe(({ opened }) => {
+    if (opened?.tree === context.opened.tree || opened?.recordingOn) return
+    unsubscribe()
+    // A run that has just opened still moves to its first key step.
+    setTimeout(() => {
+      const now = useSession.getState().opened
+      const plan = now?.source.builtIn === example ? feature.plan({ ...context, opened: now }) : undefined
+      if (plan !== undefined && 'start' in plan) plan.start()
+    })
+  })
+  openPath(`/${context.opened.scenario.lab}/${example}`)
+}

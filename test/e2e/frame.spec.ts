@@ -1,0 +1,57 @@
+import { common } from './locators/common.ts'
+import { expectNoViolations } from './support/accessibility.ts'
+import { expect, open, openAsUser, present, test } from './support/fixtures.ts'
+import { openTopic } from './support/header.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+test('Try it opens the menus of a message, a node and a line, and moves to another run if it must', async ({
+  page,
+}) => {
+  const start = async (feature: string) => {
+    await page.locator('[data-sidebar-tab="try"]').click()
+    await page.locator(`[data-try="${feature}"]`).click()
+  }
+  await open(page, '#/chord/chord-join-50/16')
+  await start('drop')
+  await expect(page.locator('[data-instruction]')).toBeVisible()
+  await common.dropItem(page).click()
+  await expect(common.branchMenu(page, 2, 2)).toBeVisible()
+  await expectNoViolations(page, 'Try it')
+
+  await open(page, '#/chord/chord-join-50/5')
+  await start('crash')
+  await common.crashItem(page).click()
+  await expect(page.locator('svg [data-standing="down"]')).toHaveCount(1)
+
+  await open(page, '#/chord/chord-join-50/3')
+  await start('disable')
+  await page.getByRole('menuitem').first().click()
+  await expect(common.pseudocode(page).locator('s')).toHaveCount(1)
+
+  await open(page, '#/chord/chord-join-50/2')
+  await start('orders')
+  await expect(page.locator('[data-pane="Futures"]')).toBeVisible()
+})
+
+test('a run ends with a summary that leads to the next topic, also in presenter mode', async ({ page }) => {
+  await openAsUser(page, '')
+  await openTopic(page, 'Mesos')
+  await expect(common.topicLine(page)).toContainText('Mesos')
+  await expect(page.locator('main')).toHaveAttribute('data-recording', 'false')
+  const summary = common.summary(page)
+  await expect(summary).toHaveCount(0)
+  await page.keyboard.press('End')
+  await expect(summary).toBeInViewport({ ratio: 1 })
+  await page.keyboard.press('q')
+  await expect(summary).toHaveCount(0)
+  await page.keyboard.press('q')
+  await present(page)
+  await page.keyboard.press('ArrowRight')
+  await expect(summary).toBeInViewport({ ratio: 0.99 })
+  await expectNoViolations(page, 'the summary in presenter mode')
+  const topic = await common.topicLine(page).textContent()
+  await summary.locator('[data-next-topic]').click()
+  await expect(common.topicLine(page)).not.toHaveText(topic)
+  await expect(summary).toHaveCount(0)
+})

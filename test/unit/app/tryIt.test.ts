@@ -1,0 +1,75 @@
+import { beforeEach, expect, test, vi } from 'vitest'
+import { listLab } from '../../../src/app/labParts.ts'
+import { FEATURES } from '../../../src/app/tryIt/features.ts'
+import { planFeature } from '../../../src/app/tryIt/planFeature.ts'
+import type { Lab } from '../../../src/labs/lab.ts'
+import { labs } from '../../../src/labs/registry.ts'
+import { canAsk, useAsked } from '../../../src/store/futures/asked.ts'
+import { useMenuRequest } from '../../../src/store/menuRequest.ts'
+import { useSession } from '../../../src/store/session.ts'
+import { publicScenario } from '../../support/scenarios.ts'
+import { opened } from './testLab.ts'
+
+// Going to a step ends the animation of the previous one.
+beforeEach(() => void vi.stubGlobal('cancelAnimationFrame', () => {}))
+
+const labNamed = (name: string) => labs.find(({ id }) => name.startsWith(`${id}-`)) as Lab
+
+/** The entries of Try it at the end of a built-in run. */
+async function entriesAtEnd(name: string) {
+  const lab = await listLab(labNamed(name))
+  await useSession
+    .getState()
+    .open(publicScenario(name), { builtIn: name }, { cursor: Number.MAX_SAFE_INTEGER })
+  const context = { opened: opened(), views: await lab.load(), scenarios: lab.scenarios }
+  return { context, entries: Object.fromEntries(FEATURES.map((one) => [one.id, planFeature(one, context)])) }
+}
+
+const request = () => useMenuRequest.getState().request
+
+test('from the end of a run, Drop goes to a step at which its message is in flight', async () => {
+  const { entries } = await entriesAtEnd('chord-join-50')
+  entries.drop.start()
+  expect(opened().frame.inFlight).toHaveLength(1)
+  expect(request()).toMatchObject({ message: opened().frame.inFlight[0].id })
+})
+
+test('Crash goes back into the run and proposes an agent, not the master', async () => {
+  const { entries } = await entriesAtEnd('mesos-two-frameworks')
+  entries.crash.start()
+  const [node] = (request() as { nodes: readonly string[] }).nodes
+  expect(opened().cursor).toBeLessThan(opened().length)
+  expect(opened().frame.state(node)).toMatchObject({ role: 'agent' })
+})
+
+test('Disable goes to a step that runs the line', async () => {
+  const { entries } = await entriesAtEnd('chord-join-50')
+  entries.disable.start()
+  expect(request()).toMatchObject({ line: 'stabilize.notify' })
+  expect(opened().cursor).toBe(10)
+})
+
+test('Try all delivery orders opens What if? at a step with several messages in flight', async () => {
+  const { entries } = await entriesAtEnd('quorum-stale-read')
+  entries.orders.start()
+  expect(canAsk(opened())).toBe(true)
+  expect(useAsked.getState().isOpen).toBe(true)
+})
+
+test('a lab without a network does not offer to drop or reorder messages', async () => {
+  const { entries } = await entriesAtEnd('threads-counter')
+  expect(Object.keys(entries).filter((id) => entries[id] === undefined)).toEqual(['drop', 'orders'])
+})
+
+test.each(labs)(
+  '$id: each entry starts in the first run, or in its example',
+  { tags: ['slow'] },
+  async (lab) => {
+    const { context, entries } = await entriesAtEnd(lab.first)
+    expect(Object.keys(entries).filter((id) => entries[id] && !entries[id].start)).toEqual([])
+    for (const [id, name] of Object.entries(context.views.tryIt?.examples ?? {})) {
+      const example = await entriesAtEnd(name)
+      expect(FEATURES.find((one) => one.id === id).plan(example.context), name).toHaveProperty('start')
+    }
+  },
+)

@@ -1,0 +1,56 @@
+import { describe, expect, test } from 'vitest'
+import { listLabs } from '../../../src/app/labParts.ts'
+import type { Lesson } from '../../../src/labs/lesson.ts'
+import { labs } from '../../../src/labs/registry.ts'
+import { publicScenario } from '../../support/scenarios.ts'
+
+const MAX_SUMMARY_LENGTH = 200
+const MAX_QUESTION_LENGTH = 110
+
+const listed = await listLabs(labs)
+const loaded = await Promise.all(listed.map(async (lab) => ({ ...lab, views: await lab.load() })))
+
+/** Whether a path names a lab, or a built-in scenario or page of a lab. */
+function resolves(path: string): boolean {
+  const [root, labId, name] = path.split('/')
+  const lab = listed.find(({ id }) => id === labId)
+  if (root !== '' || lab === undefined) return false
+  const names = [lab.blank, ...lab.scenarios.map((one) => one.name), ...lab.pages.map(({ id }) => id)]
+  return name === undefined || names.includes(name)
+}
+
+const pathsOf = ({ suggestion, next }: Pick<Lesson, 'suggestion' | 'next'>) =>
+  'path' in suggestion ? [suggestion.path, next.path] : [next.path]
+
+describe.each(loaded.filter(({ views }) => views.lessons !== undefined))(
+  '$id',
+  ({ scenarios, blank, views }) => {
+    const { byScenario, fallback } = views.lessons
+    const lessons = Object.values(byScenario)
+
+    test('each built-in scenario except a challenge has a lesson, and each lesson has a scenario', () => {
+      const names = scenarios.map(({ name }) => name)
+      const needsLesson = (name: string) => name !== blank && publicScenario(name).goal === undefined
+      expect(names.filter((name) => needsLesson(name) && !(name in byScenario))).toEqual([])
+      expect(Object.keys(byScenario).filter((name) => name !== blank && !names.includes(name))).toEqual([])
+    })
+
+    test('each suggestion and next topic leads to a scenario or page that exists', () => {
+      expect([...lessons, fallback].flatMap(pathsOf).filter((path) => !resolves(path))).toEqual([])
+    })
+
+    test('the next topic is never the same scenario', () => {
+      expect(
+        Object.keys(byScenario).filter((name) => byScenario[name].next.path.endsWith(`/${name}`)),
+      ).toEqual([])
+    })
+
+    test('summaries and questions fit the card', () => {
+      const questions = [...lessons, fallback].map(({ suggestion }) => suggestion.question)
+      expect(
+        lessons.map(({ summary }) => summary).filter(({ length }) => length > MAX_SUMMARY_LENGTH),
+      ).toEqual([])
+      expect(questions.filter(({ length }) => length > MAX_QUESTION_LENGTH)).toEqual([])
+    })
+  },
+)

@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest'
+import { Causes } from '../../../src/engine/causes/causes.ts'
+import { hiddenProperties } from '../../../src/labs/chord/hiddenProperties.ts'
+import { protocolOf } from '../../../src/protocols/registry.ts'
+import { summarizeRun } from '../../../src/scene/runSummary.ts'
+import { causeOf } from '../../../src/scene/why/directCause.ts'
+import { publicScenario, recorded } from '../../support/scenarios.ts'
+
+function runOf(name: string, extraActions: readonly { do: string }[] = []) {
+  const original = publicScenario(name)
+  const scenario = { ...original, actions: [...original.actions, ...extraActions] }
+  const names = protocolOf(scenario.lab)
+  const recording = recorded(names, scenario)
+  return {
+    names,
+    recording,
+    actions: scenario.actions,
+    causes: new Causes(recording, names.behaviour(scenario)),
+  }
+}
+
+const summaryOf = (
+  { recording, names }: ReturnType<typeof runOf>,
+  hidden: readonly string[] = hiddenProperties(publicScenario('chord-join-50').config),
+) => summarizeRun(recording, names.suite.properties, hidden)
+
+test('a run without faults and a run that recovers from a lost message violate no invariant', () => {
+  expect(summaryOf(runOf('chord-join-50'))).toMatchInlineSnapshot(
+    `"No node crashed and no message was lost. No invariant was violated."`,
+  )
+  expect(summaryOf(runOf('chord-lost-notify'))).toMatchInlineSnapshot(
+    `"In this run, 1 message was lost. No invariant was violated."`,
+  )
+})
+
+test('a crash without repair is counted and violates invariants', () => {
+  const crash = { do: 'crash', node: 20 }
+  expect(summaryOf(runOf('chord-join-50', [crash]))).toMatchInlineSnapshot(
+    `"In this run, 1 node crashed. The invariant “At least one ring exists” and 1 more were violated."`,
+  )
+})
+
+test('a violated invariant is named, unless it does not apply to the run', () => {
+  const run = runOf('quorum-stale-read')
+  const { properties } = run.names.suite
+  const namesAny = (summary: string) => properties.some(({ label }) => summary.includes(label))
+  expect(summaryOf(run)).toMatchInlineSnapshot(
+    `"No node crashed and no message was lost. The invariant “Quorums overlap” and 2 more were violated."`,
+  )
+  expect(namesAny(summaryOf(run))).toBe(true)
+  expect(
+    namesAny(
+      summaryOf(
+        run,
+        properties.map(({ name }) => name),
+      ),
+    ),
+  ).toBe(false)
+})
+
+test('the direct cause of a delivery is the step that sent the message', () => {
+  const run = runOf('chord-join-50')
+  expect(causeOf(run.recording.step(11), run).index).toBe(10)
+  expect(causeOf(run.recording.step(8), run)).toBeUndefined()
+})
+
+test('the direct cause of a thread’s step is an earlier step that it depends on', () => {
+  const run = runOf('threads-counter')
+  const last = run.recording.step(run.recording.stopBefore(run.recording.length + 1))
+  const cause = causeOf(last, run)
+  expect(cause.index).toBeLessThan(last.index)
+  expect(cause.node).not.toBe('memory')
+})
