@@ -4,7 +4,6 @@ import { OVERLAY_NAMES } from '../../protocols/overlays/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
 import { Choice } from '../../ui/Choice.tsx'
-import { ParameterBar } from '../../ui/ParameterBar.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
 import { fewestBits } from '../dht/fewestBits.ts'
 import { RunFields } from '../dht/RunFields.tsx'
@@ -25,7 +24,7 @@ const NUMBERS = {
   alpha: { label: 'α', title: 'Number of nodes that a lookup queries in parallel', min: 1, max: 8 },
 } as const
 
-/** The first one stands in the bar. */
+/** The first one leads the Settings menu. */
 const OWN: Readonly<Record<OverlayName, readonly (keyof typeof NUMBERS)[]>> = {
   can: ['dimensions'],
   pastry: ['digitBits', 'leaves'],
@@ -57,38 +56,31 @@ export function OverlayParameters() {
     />
   ))
   return (
-    <ParameterBar
-      label="Protocol"
-      title="Protocol settings: DHT, nodes and routing tables"
-      run={<RunFields latency={scenario.network.latency_ms} />}
-      protocol={
-        <>
-          <Choice
-            label="DHT"
-            options={TITLES}
-            value={config.overlay}
-            onChange={(overlay) => edit('the DHT', { overlay })}
-          />
-          <Choice
-            label="Nodes"
-            options={Object.fromEntries([...COUNTS, count].map((one) => [one, one.toLocaleString('en')]))}
-            value={String(count)}
-            onChange={(chosen) => editScenario('nodes', (old) => withNodes(old, Number(chosen)))}
-          />
-          {others}
-          <Stepper
-            label="ID bits"
-            title="Number of bits in an ID"
-            value={config.bits}
-            min={fewestBits(scenario)}
-            max={32}
-            step={hasDigits(config.overlay) ? config.digitBits : 1}
-            onChange={(bits) => edit('bits', { bits })}
-          />
-        </>
-      }
-    >
+    <>
       {first}
-    </ParameterBar>
+      <Choice
+        label="DHT"
+        options={TITLES}
+        value={config.overlay}
+        onChange={(overlay) => edit('the DHT', { overlay })}
+      />
+      <Choice
+        label="Nodes"
+        options={Object.fromEntries([...COUNTS, count].map((one) => [one, one.toLocaleString('en')]))}
+        value={String(count)}
+        onChange={(chosen) => editScenario('nodes', (old) => withNodes(old, Number(chosen)))}
+      />
+      {others}
+      <Stepper
+        label="ID bits"
+        title="Number of bits in an ID"
+        value={config.bits}
+        min={fewestBits(scenario)}
+        max={32}
+        step={hasDigits(config.overlay) ? config.digitBits : 1}
+        onChange={(bits) => edit('bits', { bits })}
+      />
+      <RunFields latency={scenario.network.latency_ms} />
+    </>
   )
 }

@@ -3,7 +3,6 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
-import { ParameterBar } from '../../ui/ParameterBar.tsx'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
 import { PolicyFields } from './PolicyFields.tsx'
@@ -63,26 +62,20 @@ export function QuorumParameters() {
   const delay = delayOf(scenario)
   const config = scenario.config as QuorumConfig
   return (
-    <ParameterBar
-      label="Policies"
-      title="Policies: replication scheme, versions, read repair, sloppy quorums and message delay"
-      protocol={<PolicyFields config={config} />}
-      run={
-        <>
-          {delay && (
-            <Stepper
-              label={delay.label}
-              title={delay.title}
-              value={delay.value}
-              min={1}
-              max={1000}
-              step={delay.value >= 20 ? 10 : 1}
-              onChange={(value) => editScenario('the delay', (old) => delay.with(old, value))}
-            />
-          )}
-          <SeedStepper />
-        </>
-      }
-    />
+    <>
+      <PolicyFields config={config} />
+      {delay && (
+        <Stepper
+          label={delay.label}
+          title={delay.title}
+          value={delay.value}
+          min={1}
+          max={1000}
+          step={delay.value >= 20 ? 10 : 1}
+          onChange={(value) => editScenario('the delay', (old) => delay.with(old, value))}
+        />
+      )}
+      <SeedStepper />
+    </>
   )
 }

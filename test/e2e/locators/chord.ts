@@ -14,7 +14,7 @@ const actionForm = (name: string) => ({
 export const dht = {
   node: (scope: Scope, id: number) => scope.locator(`svg [data-node="${id}"]`),
   property: (scope: Scope, name: string) => scope.locator(`[data-property="${name}"]`),
-  protocolButton: button(/^(Settings|Protocol)/),
+  protocolButton: button('Settings'),
   lookup: actionForm('Look up a key'),
   put: actionForm('Write a key'),
   failHalf: actionForm('Crash many nodes'),

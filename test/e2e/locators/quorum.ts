@@ -26,7 +26,7 @@ export const quorum = {
   showOddsCommand: 'Show Staleness',
   experimentLink: byRole('link', 'Open in Experiments'),
   writeRateField: byRole('textbox', /rate W/),
-  policies: button('Policies'),
+  policies: button('Settings'),
   readPolicy: byRole('combobox', 'Read repair'),
   scenarioMenu: (scope: Scope, title: string) => scope.getByRole('button', { name: title }).first(),
   originalBranch: byRole('menuitemradio', /original scenario/),

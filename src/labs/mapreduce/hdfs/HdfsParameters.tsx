@@ -1,7 +1,6 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { LIMITS, type MapReduceConfig, workersOf } from '../../../protocols/mapreduce/config.ts'
 import { editScenario } from '../../../store/editScenario.ts'
-import { ParameterBar } from '../../../ui/ParameterBar.tsx'
 import { Stepper } from '../../../ui/Stepper.tsx'
 import { fewestWorkers, withWorkers } from '../sizes.ts'
 import { inRacks, racksOf } from './racks.ts'
@@ -16,21 +15,7 @@ export function HdfsParameters({ scenario }: { scenario: Scenario }) {
   const edit = (what: string, change: (config: MapReduceConfig) => MapReduceConfig) =>
     editScenario(what, (old) => ({ ...old, config: change(old.config as MapReduceConfig) }))
   return (
-    <ParameterBar
-      label="Racks"
-      title="Set the number of racks"
-      run={null}
-      protocol={
-        <Stepper
-          label="Racks"
-          title="Number of racks"
-          value={racks}
-          min={1}
-          max={datanodes}
-          onChange={(count) => edit('racks', (old) => inRacks(old, count))}
-        />
-      }
-    >
+    <>
       <Stepper
         label="Nodes"
         title="Number of datanodes"
@@ -47,6 +32,14 @@ export function HdfsParameters({ scenario }: { scenario: Scenario }) {
         max={MOST_COPIES}
         onChange={(replication) => edit('copies', (old) => ({ ...old, replication }))}
       />
-    </ParameterBar>
+      <Stepper
+        label="Racks"
+        title="Number of racks"
+        value={racks}
+        min={1}
+        max={datanodes}
+        onChange={(count) => edit('racks', (old) => inRacks(old, count))}
+      />
+    </>
   )
 }
