@@ -7,9 +7,9 @@ import { useDialogs } from './dialogs.ts'
 import { exportScenario, pickFile } from './files.ts'
 import { STOP_PICTURE, type StopPicture } from './home/pictures.ts'
 import { newScenario } from './newScenario.ts'
+import { openPath } from './openPath.ts'
 import { MAX_THUMBNAILS, pickerSections } from './pickerSections.ts'
 import styles from './ScenarioMenu.module.css'
-import { openPath } from './useLink.ts'
 
 export interface ScenarioMenuProps {
   readonly lab: ListedLab

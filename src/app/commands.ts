@@ -11,8 +11,9 @@ import { startFirstMinute } from './firstMinute/firstMinute.ts'
 import { type Command, isOpen, keyCommands, length, opened, seek } from './keyCommands.ts'
 import { lectureCommands } from './lecture/lectureCommands.ts'
 import { newScenario } from './newScenario.ts'
+import { openPath } from './openPath.ts'
 import { stopMotion } from './openScenario.ts'
-import { copyEmbedCode, copyLink, openBuiltIn, openPage, openPath } from './useLink.ts'
+import { copyEmbedCode, copyLink, openBuiltIn, openPage } from './useLink.ts'
 import { toggleTheme } from './useTheme.ts'
 
 const otherCommands: readonly Command[] = [
