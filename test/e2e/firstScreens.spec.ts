@@ -1,0 +1,134 @@
+import type { Locator, Page } from '@playwright/test'
+import { TOPICS, type Topic } from '../../src/labs/topics.ts'
+import { home } from './locators/home.ts'
+import { findClippedPanes, keyObjectVisibility, listControls } from './support/firstScreen.ts'
+import { expect, openAsUser, ready, test } from './support/fixtures.ts'
+
+test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } })
+
+const MAX_CONTROLS = 30
+const DESKTOPS = [
+  { width: 1280, height: 720 },
+  { width: 1366, height: 768 },
+  { width: 1920, height: 1080 },
+]
+const PHONE = { width: 390, height: 844 }
+/** A figure is laid out again after its box has changed size. */
+const LAYOUT = { timeout: 3000 }
+
+/** Waits until a run has been simulated, or a page has computed what it shows. */
+async function lessonReady(page: Page) {
+  await page.locator('main[data-recording=false], main [data-computed]').waitFor()
+  await ready(page)
+}
+
+async function openTopic(page: Page, { id }: Topic) {
+  await openAsUser(page, '')
+  await home.topic(page, id).click()
+  await lessonReady(page)
+}
+
+async function resize(page: Page, size: typeof PHONE) {
+  await page.setViewportSize(size)
+  await ready(page)
+  await ready(page)
+}
+
+/** On a phone the key object may be taller than its pane, so half of it must show without scrolling. */
+async function isKeyObjectOneTapAway(page: Page): Promise<boolean> {
+  const isShown = async () => (await page.evaluate(keyObjectVisibility)).some((share) => share >= 0.5)
+  if (await isShown()) return true
+  for (const tab of await page.locator('[data-tab]:visible').all()) {
+    await tab.click()
+    await ready(page)
+    if (await isShown()) return true
+  }
+  return false
+}
+
+for (const topic of TOPICS) {
+  test(`the first screen of ${topic.id} has few controls and shows its key object`, async ({ page }) => {
+    await openTopic(page, topic)
+    const controls = await page.evaluate(listControls)
+    expect(controls.length).toBeGreaterThan(0)
+    expect.soft(controls.length, controls.join(' | ')).toBeLessThanOrEqual(MAX_CONTROLS)
+
+    for (const size of DESKTOPS) {
+      await resize(page, size)
+      const distinctShares = async () => [...new Set(await page.evaluate(keyObjectVisibility))]
+      const poll = expect.configure({ soft: true, ...LAYOUT }).poll
+      await poll(distinctShares, `visible share of the key object at ${size.width} px`).toEqual([1])
+      await poll(() => page.evaluate(findClippedPanes), `clipped panes at ${size.width} px`).toEqual([])
+    }
+
+    await resize(page, PHONE)
+    expect(await isKeyObjectOneTapAway(page), 'the key object on a phone').toBe(true)
+  })
+}
+
+test('the checks notice an extra control, and a key object that a scrolling pane clips', async ({ page }) => {
+  await openAsUser(page, '')
+  const controls = await page.evaluate(listControls)
+  expect(await page.evaluate(findClippedPanes)).toEqual([])
+  await page.evaluate(() => {
+    const pane = document.createElement('div')
+    pane.dataset.pane = 'test'
+    pane.style.cssText = 'position: fixed; top: 0; height: 100px; overflow: auto'
+    const button = pane.appendChild(document.createElement('button'))
+    button.dataset.keyObject = ''
+    button.style.cssText = 'display: block; width: 50px; height: 400px'
+    document.querySelector('main').append(pane)
+  })
+  expect(await page.evaluate(listControls)).toHaveLength(controls.length + 1)
+  expect(await page.evaluate(findClippedPanes)).toEqual(['test hides 300 px'])
+  expect(await page.evaluate(keyObjectVisibility)).toEqual([expect.closeTo(0.25, 1)])
+  await page.locator('[data-pane=test]').evaluate((pane) => pane.remove())
+})
+
+test.describe('from the home page', () => {
+  /** Clicks a link of the home page, then presses → until the goal shows. Returns the number of actions. */
+  async function countActions(page: Page, link: Locator, isReached: () => Promise<boolean>) {
+    await openAsUser(page, '')
+    await link.click()
+    await lessonReady(page)
+    let actions = 1
+    for (; actions <= 12 && !(await isReached()); actions++) {
+      const step = await page.locator('main').getAttribute('data-step')
+      await page.keyboard.press('ArrowRight')
+      await expect(page.locator('main')).not.toHaveAttribute('data-step', step)
+      await ready(page)
+    }
+    return actions
+  }
+
+  test('the whole finger table of node 80 takes at most 3 actions', async ({ page }) => {
+    await openAsUser(page, '')
+    await home.secondLesson(page, 'chord').click()
+    await lessonReady(page)
+    await page.keyboard.press('End')
+    const entries = page.locator('[data-fingers="80"]:visible [data-field=node] b')
+    await expect(entries).toHaveText(['96', '96', '96', '96', '96', '112', '20'].map((id) => new RegExp(id)))
+    expect(await page.evaluate(keyObjectVisibility)).toEqual([1])
+  })
+
+  test('a stale read with its reason takes at most 3 actions', async ({ page }) => {
+    await openAsUser(page, '')
+    await home.secondLesson(page, 'quorum').click()
+    await lessonReady(page)
+    await page.keyboard.press('End')
+    await expect(home.staleReadWithReason(page)).toBeVisible()
+  })
+
+  test('key → [values] at every reducer takes at most 8 actions', async ({ page }) => {
+    // One word of each reducer.
+    const isGrouped = async (word: string) =>
+      (await page.locator(`[data-word="${word}"]`).filter({ hasText: /→\s*\[\d/ }).count()) > 0
+    const isReached = async () => (await Promise.all(['a', 'rose', 'to'].map(isGrouped))).every(Boolean)
+    expect(await countActions(page, home.topic(page, 'mapreduce'), isReached)).toBeLessThanOrEqual(8)
+  })
+
+  test('equal dominant shares take at most 10 actions', async ({ page }) => {
+    const equalShares = page.locator('[data-dominant-shares][data-equal=true]').filter({ hasText: '67%' })
+    expect(await countActions(page, home.secondLesson(page, 'mesos'), () => equalShares.isVisible())).toBeLessThanOrEqual(10)
+  })
+})
