@@ -30,7 +30,7 @@ export const Column = memo(function Column({
   const { keyText, introduction, lessonPath, measure, distance } = READINGS[trip.name]
   const [before, after] = [distance(trip, Math.max(0, step - 1)), distance(trip, step)]
   return (
-    <section className={styles.column} aria-label={title} data-overlay={trip.name}>
+    <section className={styles.column} aria-label={title} data-overlay={trip.name} data-key-object>
       <header>
         <h2>
           <a href={`#${lessonPath}`} title={`Open the lesson on routing in ${title}`}>

@@ -54,7 +54,7 @@ export function ComparePage({ rest, keep }: PageProps) {
           <RaceTable race={race} step={step} means={means} />
         </section>
       ) : (
-        <div className={styles.columns} data-key-object>
+        <div className={styles.columns}>
           {race?.trips.map((trip, i) => (
             <Column key={trip.name} trip={trip} step={step} fail={race.field.fail} means={means?.[i]} />
           ))}
