@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { TOPICS, type Topic } from '../../src/labs/topics.ts'
 import { home } from './locators/home.ts'
+import { sliderScreen } from './locators/quorum.ts'
 import { findClippedPanes, keyObjectVisibility, listControls } from './support/firstScreen.ts'
 import { expect, openAsUser, ready, test } from './support/fixtures.ts'
 
@@ -113,22 +114,29 @@ test.describe('from the home page', () => {
 
   test('a stale read with its reason takes at most 3 actions', async ({ page }) => {
     await openAsUser(page, '')
-    await home.secondLesson(page, 'quorum').click()
+    await home.topic(page, 'quorum').click()
     await lessonReady(page)
-    await page.keyboard.press('End')
+    await expect(home.staleReadWithReason(page)).toBeHidden()
+    await sliderScreen.slider(page, 'R').fill('1')
+    await expect(page.locator('[data-worst-case=stale]')).toBeVisible()
     await expect(home.staleReadWithReason(page)).toBeVisible()
   })
 
   test('key → [values] at every reducer takes at most 8 actions', async ({ page }) => {
     // One word of each reducer.
     const isGrouped = async (word: string) =>
-      (await page.locator(`[data-word="${word}"]`).filter({ hasText: /→\s*\[\d/ }).count()) > 0
+      (await page
+        .locator(`[data-word="${word}"]`)
+        .filter({ hasText: /→\s*\[\d/ })
+        .count()) > 0
     const isReached = async () => (await Promise.all(['a', 'rose', 'to'].map(isGrouped))).every(Boolean)
     expect(await countActions(page, home.topic(page, 'mapreduce'), isReached)).toBeLessThanOrEqual(8)
   })
 
   test('equal dominant shares take at most 10 actions', async ({ page }) => {
     const equalShares = page.locator('[data-dominant-shares][data-equal=true]').filter({ hasText: '67%' })
-    expect(await countActions(page, home.secondLesson(page, 'mesos'), () => equalShares.isVisible())).toBeLessThanOrEqual(10)
+    expect(
+      await countActions(page, home.secondLesson(page, 'mesos'), () => equalShares.isVisible()),
+    ).toBeLessThanOrEqual(10)
   })
 })

@@ -9,7 +9,6 @@ import { overlayComparison as controls } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { plainNarration } from './support/model.ts'
-import { asTable } from './support/ringTable.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 
 const noRest = async () => {}
@@ -63,9 +62,9 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, among few and
     const [chordMeans] = await meansOf(halved.field, noRest)
     const percent = new RegExp(`(^|\\D)${percentRight(chordMeans)}\\s?%`)
     await expect(column('chord').locator('[data-count="right"]')).toContainText(percent)
-    await asTable(page)
+    await common.tableViewToggle(page).check()
     await expect(page.locator('[data-count="right"] td').first()).toContainText(percent)
-    await asTable(page, false)
+    await common.tableViewToggle(page).uncheck()
   })
 
   await test.step('a column opens as a run of its lab', async () => {
