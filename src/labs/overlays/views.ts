@@ -1,6 +1,5 @@
 import type { OverlayConfig } from '../../protocols/overlays/config.ts'
 import { foreignProperties } from '../../protocols/overlays/properties.ts'
-import { CodePane } from '../../ui/CodePane.tsx'
 import { dhtCommands } from '../dht/commands.ts'
 import { lanes } from '../dht/lanes.ts'
 import type { LabViews } from '../lab.ts'
@@ -9,6 +8,7 @@ import { lessons } from './lessons.ts'
 import { OverlayParameters } from './OverlayParameters.tsx'
 import { OverlayStage } from './OverlayStage.tsx'
 import { OverlayChecks } from './panes/OverlayChecks.tsx'
+import { OverlayCode } from './panes/OverlayCode.tsx'
 import { OverlayInspector } from './panes/OverlayInspector.tsx'
 import { standingOf } from './picture/standing.ts'
 import { overlaySigns } from './signs.tsx'
@@ -18,7 +18,7 @@ export const overlayViews: LabViews = {
   Stage: OverlayStage,
   Parameters: OverlayParameters,
   panes: [
-    { id: 'Code', label: 'Code', Content: CodePane, kind: 'code' },
+    { id: 'Code', label: 'Code', Content: OverlayCode, kind: 'code' },
     { id: 'State', label: 'State', Content: OverlayInspector, kind: 'state' },
     { id: 'Checks', label: 'Invariants', Content: OverlayChecks, kind: 'state', projected: true },
   ],
