@@ -77,7 +77,7 @@ test('the checks notice an extra control, and a key object that a scrolling pane
     const button = pane.appendChild(document.createElement('button'))
     button.dataset.keyObject = ''
     button.style.cssText = 'display: block; width: 50px; height: 400px'
-    document.querySelector('main').append(pane)
+    document.body.append(pane)
   })
   expect(await page.evaluate(listControls)).toHaveLength(controls.length + 1)
   expect(await page.evaluate(findClippedPanes)).toEqual(['test hides 300 px'])
