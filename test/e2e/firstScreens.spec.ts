@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { TOPICS, type Topic } from '../../src/labs/topics.ts'
 import { home } from './locators/home.ts'
+import { sliderScreen } from './locators/quorum.ts'
 import { findClippedPanes, keyObjectVisibility, listControls } from './support/firstScreen.ts'
 import { expect, openAsUser, ready, test } from './support/fixtures.ts'
 
@@ -116,7 +117,7 @@ test.describe('from the home page', () => {
     await home.topic(page, 'quorum').click()
     await lessonReady(page)
     await expect(home.staleReadWithReason(page)).toBeHidden()
-    await home.readQuorumSlider(page).fill('1')
+    await sliderScreen.slider(page, 'R').fill('1')
     await expect(page.locator('[data-worst-case=stale]')).toBeVisible()
     await expect(home.staleReadWithReason(page)).toBeVisible()
   })
