@@ -22,7 +22,7 @@ export const dht = {
   startField: (form: Scope) => form.getByLabel('Start at'),
   nameList: byRole('list', 'Names'),
   scenarioPicker: (scope: Scope) => scope.getByTitle('Scenarios', { exact: true }),
-  darkThemeButton: (scope: Scope) => button(/dark/i)(scope).first(),
+  themeItem: menuItem(/dark theme$/),
 }
 
 export const chord = {
