@@ -219,8 +219,8 @@ test.describe('by touch', () => {
     const at = await middleOf(page, 524710)
     // A timer ends the wait for the second tap, and a busy machine may take longer: none goes off from here on.
     await page.evaluate(() => void Object.assign(window, { setTimeout: () => -1 }))
-    await page.touchscreen.tap(at.x, at.y - 60)
-    await page.touchscreen.tap(at.x, at.y - 60)
+    await page.touchscreen.tap(at.x - 110, at.y - 10)
+    await page.touchscreen.tap(at.x - 110, at.y - 10)
     await expect.poll(() => zoomOf(page)).toBe(2)
     const button = await chord.zoomIn(page).boundingBox()
     expect(button?.width).toBeGreaterThanOrEqual(44)

@@ -79,7 +79,7 @@ function Stage({ opened }: { opened: Opened }) {
     fingersMatter && !layers.table && (comparison === undefined || isSearching || clicked !== undefined)
   const fingers = hasTable ? candidate : undefined
   const hasSidePanel = fingers !== undefined || (comparison !== undefined && !layers.table)
-  const plan = useStagePlan(size, config, hasSidePanel)
+  const plan = useStagePlan(size, config, hasSidePanel, frame.addresses.length)
   const layout = plan?.ring
   const side = plan?.side
 
@@ -174,7 +174,7 @@ function Stage({ opened }: { opened: Opened }) {
       plot={width < MEDIUM ? undefined : PLOT_WIDTH}
     />
   )
-  const rightOfRing = side ? width - side.bounds.right : (plan?.summary ?? 0)
+  const rightOfRing = side ? width - side.bounds.right : 0
   return (
     <Figure
       box={box}

@@ -1,9 +1,9 @@
 import type { Action } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
-import { editScenario } from '../../store/editScenario.ts'
 import { perform } from '../../store/perform.ts'
 import { usePlayer } from '../../store/player.ts'
 import type { Destination, Lessons } from '../lesson.ts'
+import { showOutcomeWithConfig } from '../showOutcome.ts'
 
 const scenario = (title: string, name: string): Destination => ({ title, path: `/chord/chord-${name}` })
 const FINGER_TABLES = scenario('Finger tables', 'fingers-80')
@@ -14,9 +14,6 @@ const play =
   () => {
     if (perform(actions)) usePlayer.getState().play()
   }
-
-const rerunWith = (what: string, change: Partial<ChordConfig>) => () =>
-  editScenario(what, (old) => ({ ...old, config: { ...(old.config as ChordConfig), ...change } }))
 
 const BREAK_THE_RING = {
   question: 'Can you break a ring that has successor lists with a single crash?',
@@ -146,7 +143,7 @@ export const chordLessons: Lessons = {
       suggestion: {
         question: 'How many lookups still succeed if each node keeps only 2 successors?',
         label: 'Use 2 successors',
-        run: rerunWith('the successor list', { successors: 2 }),
+        run: () => showOutcomeWithConfig<ChordConfig>('the successor list', { successors: 2 }),
       },
       next: scenario('Replication', 'replicas-15'),
     },
@@ -171,7 +168,7 @@ export const chordLessons: Lessons = {
         question:
           'Machine A has 72 of the 200 keys. How many does it have with 16 virtual nodes per machine?',
         label: 'Use 16 virtual nodes',
-        run: rerunWith('virtual nodes', { virtualNodes: 16 }),
+        run: () => showOutcomeWithConfig<ChordConfig>('virtual nodes', { virtualNodes: 16 }),
       },
       next: MESOS,
     },

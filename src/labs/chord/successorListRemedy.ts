@@ -3,12 +3,12 @@ import type { Action } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { Id } from '../../protocols/dht/identifiers.ts'
-import { editScenario } from '../../store/editScenario.ts'
 import type { Opened } from '../../store/opened.ts'
 import { perform } from '../../store/perform.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import type { LabRemedy } from '../lab.ts'
+import { showOutcomeWithConfig } from '../showOutcome.ts'
 import { joinedNodes } from './picture/contacts.ts'
 
 /** A larger ring takes too long to run again and repair. */
@@ -29,10 +29,7 @@ export function successorListRemedy({ frame, scenario }: Opened): LabRemedy | un
 
 function repair(successors: number): void {
   const before = useSession.getState().opened?.tree
-  editScenario('the successor list', (old) => ({
-    ...old,
-    config: { ...(old.config as ChordConfig), successors },
-  }))
+  showOutcomeWithConfig<ChordConfig>('the successor list', { successors })
   const edited = useSession.getState().opened?.tree
   if (edited === before) return
   const continueWhenRecorded = () => {
@@ -46,7 +43,6 @@ function repair(successors: number): void {
 }
 
 function stabilizeAtEnd({ recording, length, scenario }: Opened): void {
-  usePlayer.getState().seek(length)
   const actions = repairActions(recording.frame(length), scenario.config as ChordConfig)
   if (perform(actions)) usePlayer.getState().play()
 }

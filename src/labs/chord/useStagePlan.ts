@@ -2,6 +2,7 @@ import { use, useMemo } from 'react'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { Box } from '../../scene/camera.ts'
 import type { RingLayout } from '../../scene/ring.ts'
+import { isDense } from '../../scene/ringNodes.ts'
 import { OnSide } from '../../store/versus/side.ts'
 import { useView } from '../../store/view.ts'
 import { useFigureZoom } from '../../ui/figureZoom.ts'
@@ -25,10 +26,13 @@ export function useStagePlan(
   size: Size | undefined,
   { bits, virtualNodes }: ChordConfig,
   hasSidePanel: boolean,
+  nodeCount: number,
 ): StagePlan | undefined {
   const presenting = useView((view) => view.presenting)
   const pageZoom = useFigureZoom()
-  const hasSummary = use(OnSide) === undefined && use(InLayer) === undefined && !presenting
+  // A dense ring needs the width for its zoom buttons.
+  const hasSummary =
+    !isDense(nodeCount) && use(OnSide) === undefined && use(InLayer) === undefined && !presenting
   return useMemo(() => {
     if (size === undefined) return undefined
     const zoom = size.width < MEDIUM ? Math.min(PHONE_ZOOM, pageZoom) : pageZoom

@@ -1,7 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Id } from '../../protocols/dht/identifiers.ts'
-import { CodePane } from '../../ui/CodePane.tsx'
 import { dhtCommands } from '../dht/commands.ts'
 import { lanes } from '../dht/lanes.ts'
 import type { LabViews } from '../lab.ts'
@@ -11,6 +10,7 @@ import { glossary } from './glossary.ts'
 import { hiddenProperties } from './hiddenProperties.ts'
 import { chordLessons } from './lessons.ts'
 import { ChordChecks } from './panes/ChordChecks.tsx'
+import { ChordCode } from './panes/ChordCode.tsx'
 import { ChordInspector } from './panes/ChordInspector.tsx'
 import { standingsOf } from './picture/ground.ts'
 import { RingSettings } from './RingSettings.tsx'
@@ -26,7 +26,7 @@ export const chordViews: LabViews = {
   remedy: successorListRemedy,
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    { id: 'Code', label: 'Code', Content: CodePane, kind: 'code' },
+    { id: 'Code', label: 'Code', Content: ChordCode, kind: 'code' },
     { id: 'State', label: 'State', Content: ChordInspector, kind: 'state' },
     { id: 'Checks', label: 'Invariants', Content: ChordChecks, kind: 'state', projected: true },
   ],

@@ -10,6 +10,7 @@ export interface FingerLine extends FingerRange {
   readonly end: Id
   readonly before: Id | undefined
   readonly after: Id | undefined
+  readonly isStale: boolean
   readonly result: Tried | undefined
 }
 
@@ -70,16 +71,17 @@ function stripLayout(table: FingerTableModel, width: number, cellWidth: number):
 }
 
 /** Merges equal neighbors, from finger 0 onward, until at most `max` lines remain or no neighbors are equal. */
-function linesOf({ rows, search, highlight }: FingerTableModel, max: number): FingerLine[] {
+function linesOf({ rows, stale, search, highlight }: FingerTableModel, max: number): FingerLine[] {
   const isLit = (range: FingerRange) => highlight !== undefined && overlaps(range, highlight)
   const lines: FingerLine[] = []
   for (const { i, ...row } of rows) {
-    const line = { ...row, first: i, last: i, result: search?.results.get(i) }
+    const line = { ...row, first: i, last: i, isStale: stale.has(i), result: search?.results.get(i) }
     const previous = lines.at(-1)
     const isEqual =
       previous !== undefined &&
       previous.before === line.before &&
       previous.after === line.after &&
+      previous.isStale === line.isStale &&
       previous.result === line.result &&
       isLit(previous) === isLit(line)
     if (isEqual && lines.length + rows.length - i > max)

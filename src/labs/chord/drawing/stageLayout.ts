@@ -72,10 +72,10 @@ export function stageLayout(
   const left = cards + Math.max(ticks, narrow ? 56 : (width >= WIDE ? BESIDE_RING.left : 60) * zoom)
   const right = width - margin - Math.max(ticks, narrow ? 56 : BESIDE_RING.right * zoom)
   // Space for the pointers outside the ring, and for the labels of a large ring's nodes.
-  const above = narrow ? 44 : (presenting ? 58 : 48) * zoom
+  const above = narrow ? 44 : (presenting ? 58 : 44) * zoom
   const actions = narrow || presenting ? 0 : ACTIONS_HEIGHT
   const named = size > 4096 ? 14 : 0
-  const below = actions + (narrow ? 38 + named : presenting ? 52 * zoom : 40)
+  const below = actions + (narrow ? 38 + named : presenting ? 52 * zoom : 36)
   const radius = Math.max(44, Math.min(height - above - below, right - left) / 2)
   const slack = Math.max(0, height - above - below - 2 * radius)
   return {

@@ -138,6 +138,11 @@ function Entry({ line, frame, isChip }: { line: FingerLine; frame: Frame<unknown
           <span className="visually-hidden">changes to</span>{' '}
         </span>
       )}
+      {line.isStale && (
+        <span className={styles.stale} role="img" aria-label="stale" title="This finger is stale">
+          *
+        </span>
+      )}
       {after === undefined ? (
         <span className={styles.nil}>nil</span>
       ) : (

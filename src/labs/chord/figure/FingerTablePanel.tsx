@@ -21,7 +21,7 @@ const EXPLAINED = { rowHeight: 24, width: 400 } as const
 export function FingerTablePanel({
   view,
   frame,
-  panel: { width, height, scale },
+  panel: { width, height, scale, isBelowRing },
   notice,
 }: {
   view: FingerTableView
@@ -29,7 +29,7 @@ export function FingerTablePanel({
   panel: SidePanel
   notice: ReactNode
 }) {
-  const { owner, rows, search } = view.table
+  const { owner, rows, stale, search } = view.table
   const presenting = useView((state) => state.presenting)
   const isOwnPage = use(OnSide) === undefined && use(InLayer) === undefined
   const completion =
@@ -39,7 +39,8 @@ export function FingerTablePanel({
     !presenting &&
     space.width >= EXPLAINED.width &&
     HEADING_HEIGHT + rows.length * EXPLAINED.rowHeight + FOOTER_HEIGHT <= space.height
-  const hasFooter = Boolean(notice) || completion !== undefined || isExplained
+  const explainsStale = stale.size > 0 && !isBelowRing && !notice && completion === undefined
+  const hasFooter = explainsStale || Boolean(notice) || completion !== undefined || isExplained
   const layout = fingerTableLayout(view.table, {
     ...space,
     height: space.height - (hasFooter ? FOOTER_HEIGHT : 0),
@@ -49,7 +50,10 @@ export function FingerTablePanel({
     : 'Each interval is twice as long as the previous one, so a lookup can skip far ahead. Click a node to see its table.'
   return (
     <section className={styles.panel}>
-      <h2>Finger table of node {owner}</h2>
+      <h2>
+        Finger table of node {owner}
+        {stale.size > 0 && !explainsStale && ' (* stale)'}
+      </h2>
       <FingerTable view={view} layout={layout} frame={frame} />
       {notice ? (
         <div className={styles.footer}>{notice}</div>
@@ -57,6 +61,10 @@ export function FingerTablePanel({
         <Button className={styles.skip} onClick={() => usePlayer.getState().seek(completion)}>
           Skip to the full table
         </Button>
+      ) : explainsStale ? (
+        <p className={styles.footer}>
+          * Stale: a closer node has joined. Node {owner} corrects this when it runs fix_fingers().
+        </p>
       ) : (
         isExplained && <p className={styles.footer}>{explanation}</p>
       )}

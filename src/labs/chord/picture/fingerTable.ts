@@ -1,8 +1,9 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { FingerNote } from '../../../protocols/chord/fingerNote.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
 import type { Focus } from '../../../scene/focus.ts'
+import { joinedNodes } from './contacts.ts'
 import { decisionAt, type Tried, triedOf } from './decision.ts'
 import { type FingerRow, fingerRows, isChanged } from './fingers.ts'
 
@@ -22,6 +23,8 @@ export interface FingerHighlight extends FingerRange {
 export interface FingerTableModel {
   readonly owner: Id
   readonly rows: readonly FingerRow[]
+  /** The fingers that point to a live node, but no longer to the first node at or after their start. */
+  readonly stale: ReadonlySet<number>
   /** Present if the node searches the table at this step: the interval, and the result for each finger. */
   readonly search: { readonly interval: string; readonly results: ReadonlyMap<number, Tried> } | undefined
   /** The fingers that this step is about. */
@@ -39,14 +42,18 @@ export function fingerTableAt(
   // A step that fills the table also searches it, to look up the next finger. The new entries matter more.
   const decision = rows.some(isChanged) ? undefined : decisionAt(frame, owner)
   const search = decision && { interval: decision.interval, results: triedOf(rows, decision) }
+  const joined = joinedNodes(frame)
+  const isStale = ({ start, after }: FingerRow) =>
+    after !== undefined && frame.status(after) === 'up' && after !== ownerOf(start, joined)
+  const stale = new Set(rows.filter(isStale).map(({ i }) => i))
   const notes: readonly FingerNote[] = frame.last?.node === owner ? frame.last.notes : []
   const used =
     notes.findLast(({ line }) => line === 'fix.ask')?.fingerIndex ??
     rows.find(({ i }) => search?.results.get(i) === 'yes')?.i
   const [first, last] = [rows.findIndex(isChanged), rows.findLastIndex(isChanged)]
-  if (first >= 0) return { owner, rows, search, highlight: { first, last, tone: 'changed' } }
+  if (first >= 0) return { owner, rows, stale, search, highlight: { first, last, tone: 'changed' } }
   const highlight = used === undefined ? undefined : ({ first: used, last: used, tone: 'used' } as const)
-  return { owner, rows, search, highlight }
+  return { owner, rows, stale, search, highlight }
 }
 
 export const overlaps = (a: FingerRange, b: FingerRange): boolean => a.first <= b.last && b.first <= a.last

@@ -39,6 +39,11 @@ describe('the finger table on the stage', () => {
     ])
   })
 
+  test('marks the fingers that skip the new node 80 as stale', () => {
+    expect([...tableAt(fingers80, 17, 7, 45).stale]).toEqual([0, 1, 2, 3, 4, 5])
+    expect([...tableAt(fingers80, 17, 7, 80).stale]).toEqual([])
+  })
+
   test('offers the step that completes it only while it is incomplete', () => {
     const steps = [0, 15, 17].map((step) =>
       tableCompletionStep(fingers80.frame(step), tableAt(fingers80, step, 7)),

@@ -1,0 +1,19 @@
+import { findLine } from '../../../engine/record/narrate.ts'
+import { runningLine } from '../../../engine/record/step.ts'
+import type { Opened } from '../../../store/opened.ts'
+import { useSession } from '../../../store/session.ts'
+import { CodePane } from '../../../ui/CodePane.tsx'
+
+/** The pseudocode. Before the first step, it shows the procedure that the run begins with. */
+export function ChordCode() {
+  const idleProcedure = useSession(({ opened }) =>
+    opened?.cursor === 0 ? firstProcedure(opened) : undefined,
+  )
+  return idleProcedure === undefined ? <CodePane /> : <CodePane idleProcedure={idleProcedure} />
+}
+
+/** A run that begins with a crash, or has no steps, shows lookup(). So does a run that the user is predicting. */
+function firstProcedure({ frame, listing }: Opened): string {
+  const line = frame.foretells && frame.next ? runningLine(frame.next) : undefined
+  return findLine(listing, line ?? '')?.procedure.name ?? 'lookup'
+}
