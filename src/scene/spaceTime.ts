@@ -42,7 +42,7 @@ export interface LaneSource {
   /** How a node stands in a frame. */
   laneState(frame: Frame<unknown>, address: Address): LaneState
   /** The label of a lane, if the node's name needs a noun other than "node". */
-  formatLane?(address: Address): string
+  formatLane?(address: Address, recording: Recording<unknown>): string
   /** Where a lane stands for many nodes. Such lanes are few, and never folded. */
   readonly shared?: {
     laneOf(node: Address, input: unknown): Address

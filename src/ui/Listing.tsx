@@ -10,11 +10,13 @@ import styles from './Listing.module.css'
 import { NodeId, type NodeTone } from './NodeId.tsx'
 import { useSize } from './useSize.ts'
 
+type ListedStep = Pick<Step<unknown>, 'node' | 'notes'>
+
 /** The procedure that a step runs in, of which `notes` says how far. */
 interface Shown {
   readonly procedure: Procedure
   /** Undefined where none does, and the procedure is shown all the same. */
-  readonly step: Step<unknown> | undefined
+  readonly step: ListedStep | undefined
 }
 
 /** Who stands at which line, where nodes rest in the middle of their code: then all of it is shown. */
@@ -31,7 +33,7 @@ export function Listing({
   standing,
   idleProcedure,
 }: {
-  done: Step<unknown> | undefined
+  done: ListedStep | undefined
   listing: readonly Procedure[]
   toneOf: (address: Address) => NodeTone
   standing?: Standing | undefined
@@ -89,7 +91,7 @@ const Line = memo(function Line({
   here,
 }: {
   line: ListingLine
-  step: Step<unknown> | undefined
+  step: ListedStep | undefined
   here: readonly Address[] | undefined
 }) {
   const notes = step?.notes.filter((note) => note.line === line.id) ?? []

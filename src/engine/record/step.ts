@@ -112,6 +112,6 @@ export function isRoutine<S>(step: Step<S>): boolean {
 }
 
 /** The running line: the last one that the step named. */
-export function runningLine<S>(step: Step<S>): string | undefined {
+export function runningLine(step: Pick<Step<unknown>, 'notes'>): string | undefined {
   return step.notes.findLast((note) => note.line !== undefined)?.line
 }

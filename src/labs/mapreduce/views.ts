@@ -15,7 +15,7 @@ import { JobCode } from './panes/JobCode.tsx'
 import { JobPane } from './panes/JobPane.tsx'
 import { WordPane } from './panes/WordPane.tsx'
 import { mapReduceSigns } from './signs.tsx'
-import { bars, lanes } from './timeline/bars.ts'
+import { bars, formatLane, lanes } from './timeline/bars.ts'
 import { touches } from './timeline/touches.ts'
 import { whyWords } from './whyWords.ts'
 
@@ -56,7 +56,7 @@ export const mapReduceViews: LabViews = {
   laneState: (frame: Frame<unknown>, address: Address) =>
     frame.status(address) === undefined ? 'absent' : frame.status(address) === 'up' ? 'member' : 'down',
   bars,
-  formatLane: (address) => (/^w\d+$/.test(String(address)) ? `worker ${address}` : String(address)),
+  formatLane,
   touches,
   ofText: scenarioOfDroppedText,
 }

@@ -75,7 +75,12 @@ export function Diagram({
         height={Math.max(0, bottom + 8)}
       />
       <Lanes lanes={layout.lanes} axis={axis} />
-      <LaneNames lanes={layout.lanes} cursor={cursor} active={activeLanes(opened, source)} />
+      <LaneNames
+        recording={opened.recording}
+        lanes={layout.lanes}
+        cursor={cursor}
+        active={activeLanes(opened, source)}
+      />
       {hint && (
         <text className={styles.hint} x={-16} y={rows.hintY}>
           +{shown.folded} {shown.foldedAreIdle ? 'idle' : 'more'}

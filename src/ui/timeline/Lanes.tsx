@@ -1,5 +1,6 @@
 import { memo, use } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
+import type { Recording } from '../../engine/record/recording.ts'
 import { fitText } from '../../scene/fitText.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import type { Lane } from '../../scene/spaceTime.ts'
@@ -33,10 +34,12 @@ export const Lanes = memo(function Lanes({ lanes, axis }: { lanes: readonly Lane
 
 /** The names of the lanes; those of the event stand out. */
 export function LaneNames({
+  recording,
   lanes,
   cursor,
   active,
 }: {
+  recording: Recording<unknown>
   lanes: readonly Lane[]
   cursor: number
   active: ReadonlySet<Address | null>
@@ -45,7 +48,7 @@ export function LaneNames({
   return (
     <g>
       {lanes.map(({ address, y, stretches }) => {
-        const name = formatLane(address)
+        const name = formatLane(address, recording)
         const shorten = (text: string) => fitText(text, NAME_WIDTH, 13.5)
         const here = stretches.find(({ from, to }) => from <= cursor && cursor < to)
         return (

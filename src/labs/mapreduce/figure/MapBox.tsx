@@ -115,8 +115,9 @@ function WideBox({
   const [pad, head] = [padOf(box, layout), headOf(box, layout)]
   const [first, second] = lines
   const isPale = standing === 'planned' || standing === 'waiting'
-  const title = `Map task ${index} ${first?.text} ${second?.text}`
-  const hasSpace = textWidth(title, letters.text) * 0.92 <= box.width - 2 * pad
+  const fits = (...texts: readonly (string | undefined)[]) =>
+    textWidth([`Map task ${index}`, ...texts].join(' '), letters.text) * 0.95 <= box.width - 2 * pad
+  const canAddOn = first?.text === worker && fits(`on ${worker}`, second?.text)
   return (
     <g
       className={`${styles.task} ${look}`}
@@ -129,11 +130,11 @@ function WideBox({
         <tspan className={isPale ? ink.faint : ink.strong}>Map task {index}</tspan>
         {first && (
           <tspan className={ink[first.tone]} dx={6}>
-            {first.text === worker && second?.tone !== 'greenInk' ? `on ${worker}` : first.text}
+            {canAddOn ? `on ${worker}` : first.text}
           </tspan>
         )}
       </text>
-      {second && hasSpace && (
+      {second && fits(first?.text, second.text) && (
         <text
           className={ink[second.tone]}
           x={box.x + box.width - pad}

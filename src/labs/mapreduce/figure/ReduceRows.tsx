@@ -32,7 +32,7 @@ export function ReduceRows({ reduce, layout }: { reduce: ReducePicture; layout: 
         return (
           <Followable key={i} keys={[row.word]} lit={area}>
             <g data-word={row.word} data-fresh={isFresh || undefined}>
-              {isHighlighted && row.word !== followed && (
+              {isHighlighted && followed === undefined && (
                 <>
                   <rect className={ink.highlight} {...area} rx={3} />
                   <path

@@ -100,7 +100,7 @@ function Block({
           {isComing ? <Diff before={live} after={live + 1} /> : <b>{live}</b>}
           <span className={styles.wanted}>
             of {picture.wanted}
-            {isComing && ', once the transfer ends'}
+            {isComing && ', once copied'}
           </span>
         </Field>
         <Field title="Locations" name="places" wraps>

@@ -14,6 +14,6 @@ export function JobCode() {
   if (opened === undefined) return null
   const { last } = opened.frame
   const end = isInKeySteps && last ? last.notes.findIndex(({ line }) => FUNCTION_LINES.includes(line)) : -1
-  const done = last && end >= 0 ? { ...last, notes: last.notes.slice(0, end + 1) } : last
+  const done = last && end >= 0 ? { node: last.node, notes: last.notes.slice(0, end + 1) } : last
   return <Listing done={done} listing={opened.listing} toneOf={toneOf} />
 }

@@ -88,5 +88,5 @@ function sectionFor(phase: Phase, { maps, reduces }: JobPicture, world: World<Ma
   const isMapping = maps.some(({ standing }) => standing !== 'done')
   const isDelayed = isMapping || [...maps, ...reduces].some(({ down }) => down)
   if (hasTroubledWorker && isDelayed && phase !== 'input') return 'workers'
-  return phase === 'combine' && !isMapping ? 'bytes' : 'task'
+  return phase === 'combine' && !isMapping && !hasTroubledWorker ? 'bytes' : 'task'
 }

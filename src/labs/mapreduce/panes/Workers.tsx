@@ -11,7 +11,7 @@ import styles from './Workers.module.css'
 
 /** So many heartbeats fit into a line. */
 const BEATS = 5
-const LINE_WIDTH = 100
+const LINE_WIDTH = 84
 
 /** The task of each worker, and the heartbeats that the master has received from it. */
 export function Workers({ opened }: { opened: Opened }) {

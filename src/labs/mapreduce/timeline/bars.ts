@@ -140,3 +140,8 @@ export function lanes(recording: Recording<unknown>): readonly Address[] {
     .filter((address) => (recording.stateAt(address, 0) as MapReduceState | undefined)?.role === 'worker')
   return hasJob(recording) ? workers : [CLIENT, NAMENODE, ...workers]
 }
+
+export function formatLane(address: Address, recording: Recording<unknown>): string {
+  if (address === CLIENT || address === NAMENODE) return address
+  return `${hasJob(recording) ? 'worker' : 'datanode'} ${address}`
+}

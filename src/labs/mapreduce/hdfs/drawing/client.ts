@@ -4,6 +4,9 @@ import type { Use } from '../picture/use.ts'
 import type { HdfsLayout } from './layout.ts'
 import { wrapText } from './wrap.ts'
 
+/** The byte that fills the end of a block when a record does not fit. */
+const PADDING = '\0'
+
 /** A line on the client's card. */
 export interface ClientLine {
   readonly text: string
@@ -40,7 +43,12 @@ export function clientLines({ client, letters, zoom }: HdfsLayout, use: Use | un
   const data =
     use?.text === undefined
       ? []
-      : wrapText(use.text, width, letters.small * 0.6, Math.max(1, most - first.length))
+      : wrapText(
+          use.text.replaceAll(PADDING, ''),
+          width,
+          letters.small * 0.6,
+          Math.max(1, most - first.length),
+        )
   const detail = use === undefined ? [] : wrapText(use.detail, width, letters.small * 0.52)
   const hasDetail = first.length + data.length + detail.length <= most
   const lines = [
