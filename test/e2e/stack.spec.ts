@@ -2,8 +2,10 @@ import type { Page } from '@playwright/test'
 import { costsOf } from '../../src/labs/stack/picture/costs.ts'
 import { outagesOf } from '../../src/labs/stack/picture/outages.ts'
 import { pictureOf } from '../../src/labs/stack/picture/picture.ts'
+import { common } from './locators/common.ts'
 import { stack } from './locators/stack.ts'
 import { expect, open, test } from './support/fixtures.ts'
+import { changeSettings } from './support/header.ts'
 import { findLayoutFaults } from './support/layoutFaults.ts'
 import { expectNarration, modelOf, type RunModel } from './support/model.ts'
 import { expectSameHash } from './support/sameHash.ts'
@@ -30,6 +32,7 @@ test('from the two stacks to get("rose") → 4, with the hash of Node; a crash b
   await stack.linkFromTiers(page).click()
   await toEnd(page)
   await expect(page.locator('[data-request]')).toContainText(/rose\W+4/)
+  await expect(page.locator('[data-active-layer]')).toHaveAttribute('data-active-layer', 'quorum')
   await expectSameHash(page, 'stack-word-count')
 
   const owner = page.locator('[data-machine=w5]')
@@ -66,10 +69,11 @@ test.describe('by touch', () => {
   test('eight machines run a job and answer a get, and fit a small screen', async ({ page }) => {
     await open(page, '#/stack/stack-word-count/0')
     for (const count of [7, 8]) {
-      await stack.moreMachines(page).tap()
+      await changeSettings(page, () => stack.moreMachines(page).tap())
       await expect(page.locator('[data-machine]')).toHaveCount(count)
     }
     await toEnd(page)
+    await common.moreActions(page).first().tap()
     await stack.get.opener(page).tap()
     await stack.get.field(page, 'key').fill('let')
     await page.keyboard.press('Enter')

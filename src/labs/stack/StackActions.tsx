@@ -34,13 +34,13 @@ export function StackActions({ picture }: { picture: Picture }) {
   return (
     <div className={styles.actions}>
       {ofMachine('Crash a machine', 'crash')}
-      <ActionForm
-        label="Read a word count"
-        fields={[{ name: 'key', label: 'Word', kind: 'text', initial: word }]}
-        onSubmit={({ key }) => perform({ do: 'get', key })}
-        {...opening('get')}
-      />
       <MoreActions>
+        <ActionForm
+          label="Read a word count"
+          fields={[{ name: 'key', label: 'Word', kind: 'text', initial: word }]}
+          onSubmit={({ key }) => perform({ do: 'get', key })}
+          {...opening('get')}
+        />
         {ofMachine('Recover a machine', 'recover')}
         <Button disabled={!maySubmit(picture)} onClick={() => perform({ do: 'submit' })}>
           Submit the job

@@ -3,7 +3,6 @@ import type { PartName } from '../../protocols/stack/names.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
 import { Choice } from '../../ui/Choice.tsx'
-import { ParameterBar } from '../../ui/ParameterBar.tsx'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
 import { fewestMachines, withMachines, withPart } from './edits.ts'
@@ -46,35 +45,7 @@ export function StackParameters() {
     ['Stabilization interval', 'chord', 'stabilize_s', chord.stabilize_s, [1, 3, 5, 10]],
   ] as const
   return (
-    <ParameterBar
-      label="Protocol"
-      title="Set the replication factor, the quorum sizes and each layer’s timeout"
-      run={<SeedStepper />}
-      protocol={
-        <>
-          {sizes.map(([what, title, part, field, value, most]) => (
-            <Stepper
-              key={field}
-              label={what}
-              title={title}
-              value={value}
-              min={1}
-              max={most}
-              onChange={setting(what, part, field)}
-            />
-          ))}
-          {clocks.map(([what, part, field, value, usual]) => (
-            <Choice
-              key={field}
-              label={what}
-              options={Object.fromEntries([...usual, value].map((s) => [s, `${s} s`]))}
-              value={String(value)}
-              onChange={setting(what, part, field)}
-            />
-          ))}
-        </>
-      }
-    >
+    <>
       <Stepper
         label="Machines"
         title="Number of machines. You cannot remove a machine that an action in this scenario refers to"
@@ -83,6 +54,27 @@ export function StackParameters() {
         max={8}
         onChange={(to) => editScenario('machines', (old) => withMachines(old, to))}
       />
-    </ParameterBar>
+      {sizes.map(([what, title, part, field, value, most]) => (
+        <Stepper
+          key={field}
+          label={what}
+          title={title}
+          value={value}
+          min={1}
+          max={most}
+          onChange={setting(what, part, field)}
+        />
+      ))}
+      {clocks.map(([what, part, field, value, usual]) => (
+        <Choice
+          key={field}
+          label={what}
+          options={Object.fromEntries([...usual, value].map((s) => [s, `${s} s`]))}
+          value={String(value)}
+          onChange={setting(what, part, field)}
+        />
+      ))}
+      <SeedStepper />
+    </>
   )
 }

@@ -34,7 +34,7 @@ function roomOf({ width, height }: Size, presenting: boolean) {
     zoom,
     corner,
     width: Math.max(280, (width - margins) / zoom),
-    height: Math.max(132, (height - (presenting || isPhone ? 6 : 76)) / zoom),
+    height: Math.max(132, (height - (presenting || isPhone ? 6 : 68)) / zoom),
   }
 }
 

@@ -16,7 +16,7 @@ export const stackViews: LabViews = {
   Parameters: StackParameters,
   panes: [
     { id: 'Layers', label: 'Layers', Content: LayersPane, kind: 'state', tabbed: true, projected: true },
-    { id: 'State', label: 'State', Content: StatePane, kind: 'state', tabbed: true },
+    { id: 'State', label: 'State', Content: StatePane, kind: 'state', onlyNarrow: true },
     { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', tabbed: true },
     { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', tabbed: true, projected: true },
   ],

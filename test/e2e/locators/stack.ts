@@ -6,8 +6,8 @@ export const stack = {
   linkFromTiers: (scope: Scope) => scope.getByRole('link', { name: 'Run a whole stack' }),
   figure: byRole('group', /machines as columns/),
   moreMachines: button('increase Machines'),
-  get: actionForm('Read'),
-  restart: actionForm('Recover'),
+  get: actionForm('Read a word count', true),
+  restart: actionForm('Recover a machine', true),
   crashItem: (scope: Scope, machine: string) => menuItem(new RegExp(`^Crash ${machine}`))(scope),
   crashMachineItem: (scope: Scope, machine: string) =>
     menuItem(new RegExp(`^Crash machine ${machine}`))(scope),

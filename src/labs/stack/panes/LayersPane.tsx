@@ -1,5 +1,6 @@
 import { LAYERS } from '../../../protocols/stack/layers.ts'
 import { usePlayer } from '../../../store/player.ts'
+import { useView } from '../../../store/view.ts'
 import { useStepNumber } from '../../../ui/useStepNumber.ts'
 import { type Cost, costsOf, secondsSince } from '../picture/costs.ts'
 import { taken } from '../picture/outages.ts'
@@ -8,10 +9,12 @@ import { TITLES } from '../picture/places.ts'
 import { standings } from '../picture/words.ts'
 import { usePicture } from '../usePicture.ts'
 import styles from './panes.module.css'
+import { StatePane } from './StatePane.tsx'
 
 /** How each layer stands; once a machine has died, who noticed when, why so late, and what it costs. */
 export function LayersPane() {
   const picture = usePicture()
+  const showsNode = useView(({ selected, presenting }) => selected !== undefined && !presenting)
   if (picture === undefined) return null
   const { failure, frame, config, active } = picture
   const costs = costsOf(picture)
@@ -20,6 +23,11 @@ export function LayersPane() {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: where it is higher than the rail, the keyboard must scroll it
     <section className={styles.layers} aria-label="Status of each layer" tabIndex={0}>
+      {showsNode && (
+        <div className={styles.selectedNode}>
+          <StatePane />
+        </div>
+      )}
       <table>
         <caption>
           {failure

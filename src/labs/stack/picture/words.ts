@@ -59,7 +59,7 @@ export function standings(picture: Picture): Readonly<Record<Layer, Lines>> {
           'No job yet',
           client.phase === 'idle'
             ? 'waiting for a job to be submitted'
-            : 'the input is being written to HDFS',
+            : 'the client stores the input, then submits the job',
         ],
     mesos: [
       `${total(rooms, ({ cpus }) => cpus)} of ${live.length * config.machines.cpus} CPUs in use`,
