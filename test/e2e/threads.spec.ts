@@ -4,6 +4,7 @@ import { counterCode, VIOLATION_CODES } from '../../src/protocols/threads/releas
 import { common } from './locators/common.ts'
 import { threads as ui } from './locators/threads.ts'
 import { expect, open, test } from './support/fixtures.ts'
+import { changeSettings } from './support/header.ts'
 import { modelOf, modelOfDocument, plainNarration } from './support/model.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -29,6 +30,7 @@ test('K8: a student orders two threads by hand, opens a listed order, and adds t
   page,
 }) => {
   await open(page, '#/threads/threads-counter')
+  await ui.showAllInterleavings(page).click()
   const headings = ui.results(page).locator('p')
   await expect(headings).toHaveText([heading('✓', 2, 2), heading('✕', 1, 18)])
   await letRun(page, 'BBBAAA')
@@ -36,7 +38,7 @@ test('K8: a student orders two threads by hand, opens a listed order, and adds t
   await ui.interleaving(page, ['B read', 'A read', 'A add', 'A write', 'B add', 'B write']).click()
   await page.keyboard.press('End')
   await expect(common.narration(page)).toContainText(formatOutcome(VIOLATION_CODES.lostUpdate))
-  await ui.variant(page).selectOption('lock')
+  await changeSettings(page, () => ui.variant(page).selectOption('lock'))
   await expect(headings).toHaveText([heading('✓', 2, 10)])
 })
 

@@ -37,7 +37,7 @@ export function PathGrid({
   return (
     <figure>
       <figcaption>
-        <b>Each interleaving is a path through this grid.</b>{' '}
+        <b>Each order of the lines is a path through this grid.</b>{' '}
         {code.lines.has('add.lock')
           ? 'The lock keeps every path out of the red area, where an update would be lost.'
           : 'In the red area both threads have read the same value, so an update will be lost.'}

@@ -9,7 +9,6 @@ import { MEMORY, type Memory } from '../../protocols/threads/state.ts'
 import { editedRun, editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
 import { Choice } from '../../ui/Choice.tsx'
-import { ParameterBar } from '../../ui/ParameterBar.tsx'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
 import { turnsOf } from './picture.ts'
@@ -56,49 +55,40 @@ export function ThreadsParameters() {
     threads: { called, min, max },
   } = PROGRAMS[setup.program]
   return (
-    <ParameterBar
-      label="Program"
-      title="Choose the program, the number of threads and the number of rounds"
-      run={<SeedStepper />}
-      protocol={
-        <>
-          <Choice
-            label="Program"
-            options={TITLES}
-            value={setup.program}
-            onChange={(program) =>
-              edit('the program', ({ scheduler }) => ({ program, rounds: 1, scheduler }))
-            }
-          />
-          {min < max && (
-            <Stepper
-              label={called.replace(/^./, (first) => first.toUpperCase())}
-              title={`Number of ${called}`}
-              value={setup.threads}
-              min={min}
-              max={max}
-              onChange={(threads) => edit(called, (old) => ({ ...old, threads }))}
-            />
-          )}
-          {Code.of(setup).routines.some(({ rounds }) => rounds !== undefined) && (
-            <Stepper
-              label="Rounds"
-              title="How many times each thread repeats its work"
-              value={setup.rounds}
-              min={1}
-              max={MOST_ROUNDS}
-              onChange={(rounds) => edit('rounds', (old) => ({ ...old, rounds }))}
-            />
-          )}
-        </>
-      }
-    >
+    <>
       <Choice
         label="Variant"
         options={variants}
         value={setup.variant}
         onChange={(variant) => edit('the variant', (old) => ({ ...old, variant }))}
       />
-    </ParameterBar>
+      <Choice
+        label="Program"
+        options={TITLES}
+        value={setup.program}
+        onChange={(program) => edit('the program', ({ scheduler }) => ({ program, rounds: 1, scheduler }))}
+      />
+      {min < max && (
+        <Stepper
+          label={called.replace(/^./, (first) => first.toUpperCase())}
+          title={`Number of ${called}`}
+          value={setup.threads}
+          min={min}
+          max={max}
+          onChange={(threads) => edit(called, (old) => ({ ...old, threads }))}
+        />
+      )}
+      {Code.of(setup).routines.some(({ rounds }) => rounds !== undefined) && (
+        <Stepper
+          label="Rounds"
+          title="How many times each thread repeats its work"
+          value={setup.rounds}
+          min={1}
+          max={MOST_ROUNDS}
+          onChange={(rounds) => edit('rounds', (old) => ({ ...old, rounds }))}
+        />
+      )}
+      <SeedStepper />
+    </>
   )
 }

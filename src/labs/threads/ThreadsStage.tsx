@@ -39,7 +39,7 @@ function roomsOf({ width, height }: Size, pageZoom: number, presenting: boolean,
     ),
   )
   const margin = width < 560 ? 8 : width < 860 ? 20 : 32
-  const high = Math.max(160, height - (presenting ? 12 : width < 560 ? 58 : 76))
+  const high = Math.max(160, height - (presenting ? 12 : width < 560 ? 58 : 70))
   const side = hasSide && width / zoom >= 640 ? Math.min(presenting ? 375 * zoom : 350, width * 0.44) : 0
   return {
     zoom,
@@ -64,7 +64,8 @@ function Stage({ picture }: { picture: Picture }) {
   const size = useSize(box)
   const pageZoom = useFigureZoom()
   const isAtEnd = useSession(({ opened }) => opened !== undefined && isAtEndOfRun(opened))
-  const allLayers = useMemo(() => layersOf(isAtEnd), [isAtEnd])
+  // Presenter mode has no buttons, so the list appears by itself when the run is over.
+  const allLayers = useMemo(() => layersOf(presenting && isAtEnd), [presenting, isAtEnd])
   const layers = useLayers(allLayers)
   const showsOrders = layers.orders && !isChallenge
   const drawn = useMemo(() => {

@@ -25,6 +25,7 @@ export function ThreadsChecks() {
   const named: Readonly<Record<string, string>> = {
     NoDeadlock: `Deadlock: ${survey.ring.length > 1 ? 'circular wait' : 'no thread can run'}`,
     NoLivelock: 'Livelock: all threads retry',
+    NoLostUpdate: 'An update is lost',
     NoRace: `Data race on ${survey.race?.on}`,
   }
   return (

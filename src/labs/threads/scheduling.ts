@@ -38,7 +38,7 @@ export const leaveToChance = (): boolean => betweenLines({ do: 'chance' })
 
 /** The scenario with this order in the place of its own, from the start. */
 export function takeOrder(order: readonly Address[]): void {
-  // The list that the order was chosen from stays open, although the run is no longer at its end.
+  // The list stays open in presenter mode too, although the run is no longer at its end.
   useView.getState().setLayer('orders', true)
   editScenario(
     'the interleaving',

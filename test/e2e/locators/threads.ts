@@ -7,6 +7,7 @@ export const threads = {
   interleaving: (scope: Scope, lines: readonly string[]) =>
     scope.locator('[data-stage]').getByLabel(lines.join(', ')),
   results: (scope: Scope) => scope.locator('[data-stage] [data-result]'),
+  showAllInterleavings: byRole('button', 'Show all interleavings'),
   variant: byRole('combobox', 'Variant'),
   solvedMessage: (scope: Scope) => scope.locator('aside').getByText(/^Solved/),
 }
