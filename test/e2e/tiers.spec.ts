@@ -1,7 +1,10 @@
 import { percentText } from '../../src/labs/tiers/picture/words.ts'
+import { FAN_OUTS } from '../../src/labs/tiers/slowest/address.ts'
 import { common } from './locators/common.ts'
 import { tiers as ui } from './locators/tiers.ts'
 import { expect, open, test } from './support/fixtures.ts'
+import { changeSettings } from './support/header.ts'
+import { setViewOption } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -10,13 +13,30 @@ test('K4, Extreme Computing: a page waits for the slowest; a hedge cuts the tail
 }) => {
   await open(page, '#/tiers/tiers-fan-out/19/x')
   await expect(page.locator('[data-wait][data-outcome=waiting]')).toHaveAttribute('data-wait', '3a')
+  await ui.latencyTab(page).click()
   await expect(ui.ownTailRow(page)).toContainText(/7\.7\D+[78]\.\d ± 0\.5/)
-  await ui.hedgeDelay(page).fill('4')
+  await changeSettings(page, () => ui.hedgeDelay(page).fill('4'))
   await expect(page.locator('[data-tail="1"]')).toContainText(ui.hedgedSlowShare)
   await common.stepForward(page).click()
   await expect(page.locator('[data-wait="3b"]')).toHaveAttribute('data-outcome', 'waiting')
-  await common.tableViewToggle(page).first().check()
+  await setViewOption(page, common.tableViewToggle(page))
   await expect(ui.waitsTable(page).getByRole('row')).toHaveCount(10)
+})
+
+test('the slider for k changes the headline and the figure, and the drawn request plays', async ({
+  page,
+}) => {
+  await open(page, '#/tiers/slowest')
+  const slowRequests = page.locator('[data-request=slow]')
+  await expect(common.narration(page)).toContainText('63%')
+  await expect(slowRequests).toHaveCount(12)
+  await ui.serversPerRequest(page).fill(String(FAN_OUTS.indexOf(10)))
+  await expect(common.narration(page)).toContainText('10%')
+  await expect(slowRequests).toHaveCount(2)
+  await ui.watchRequest(page).click()
+  await page.locator('main[data-recording=false]').waitFor()
+  await page.keyboard.press('End')
+  await expect(page.locator('[data-wait]')).toHaveCount(10)
 })
 
 test('K3, Extreme Computing: a cleared cache misses; without caches the database has all the load', async ({
@@ -29,6 +49,6 @@ test('K3, Extreme Computing: a cleared cache misses; without caches the database
   await expect(page.locator('[data-shard="1"]')).toHaveAttribute('data-found', 'miss')
   await ui.loadTab(page).click()
   await expect(page.locator('[data-figure="hitRate"]')).toHaveText(percentText(1))
-  await ui.cacheSize(page).fill('0')
+  await changeSettings(page, () => ui.cacheSize(page).fill('0'))
   await expect(page.locator('[data-figure="databaseReads"]')).toHaveText('10,000')
 })

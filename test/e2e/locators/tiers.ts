@@ -11,6 +11,9 @@ export const tiers = {
   hedgedSlowShare: /Hedged: 0\.\d% ≥ 80 ms/,
   waitsTable: byRole('table', /^Replies needed/),
   clearCacheItem: menuItem(/^Clear/),
+  serversPerRequest: byRole('slider', /servers per request/),
+  watchRequest: byRole('link', /^Watch request/),
+  latencyTab: button('Latency'),
   loadTab: button('Load'),
 }
 

@@ -11,11 +11,12 @@ const MIN_LABELED_HEIGHT = 14
 
 /** One row per request: a dot for each reply, and a bar that ends at the slowest reply. */
 export function RequestRows({ requests, size }: { requests: readonly SampledRequest[]; size: Size }) {
-  const isNarrow = size.width < 560
-  const left = isNarrow ? 24 : 84
+  const isNarrow = size.width < 620
   const right = size.width - 24
   const bottom = size.height - BOTTOM
   const rowHeight = (bottom - TOP) / requests.length
+  const hasRowLabels = rowHeight >= MIN_LABELED_HEIGHT
+  const left = !hasRowLabels ? 8 : isNarrow ? 24 : 84
   const xOf = (ms: number) => left + (ms / AXIS_END_ms) * (right - left)
   const radius = Math.min(4, rowHeight * 0.2)
   const slowCount = requests.filter(({ isSlow }) => isSlow).length
@@ -28,10 +29,8 @@ export function RequestRows({ requests, size }: { requests: readonly SampledRequ
       role="img"
       aria-label={`The reply times of ${requests.length} requests. Slow requests: ${slowCount}.`}
     >
-      <text className={styles.heading} x={isNarrow ? 0 : left} y={16}>
-        {isNarrow
-          ? 'Row: request. Dot: reply.'
-          : 'Each row is a request. Each dot is the reply of one server.'}
+      <text className={styles.heading} x={0} y={16}>
+        {isNarrow ? 'Row: request. Dot: reply.' : 'Each row is a request. Each dot is one server’s reply.'}
       </text>
       <text className={styles.slowHeading} x={xOf(SLOW_ms) + 8} y={16}>
         {isNarrow ? 'Slow' : `Slow: ${SLOW_ms} ms or more`}
@@ -59,7 +58,7 @@ export function RequestRows({ requests, size }: { requests: readonly SampledRequ
               r={isSlowReply(reply_ms) ? 1.5 * radius : radius}
             />
           ))}
-          {rowHeight >= MIN_LABELED_HEIGHT && (
+          {hasRowLabels && (
             <>
               <text x={left - 8} y={4.5} textAnchor="end">
                 {isNarrow ? number : `Request ${number}`}
