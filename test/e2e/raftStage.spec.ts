@@ -3,6 +3,7 @@ import { raft } from './locators/raft.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
+import { clickMoreAction } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -32,8 +33,9 @@ test('manual actions on servers, timers, rules and partitions', async ({ page })
 
   await test.step('toolbar and menu: a paused leader resumes as the leader, a restarted one as a follower', async () => {
     const useToolbar = async (action) => {
-      await raft.serverButton(page.locator('[data-stage]'), action).click()
-      await raft.serverButton(raft.serverForm(page, action), action).click()
+      const opener = raft.serverButton(page, action)
+      await (action === 'crash' ? opener.click() : clickMoreAction(page, opener))
+      await raft.serverSubmit(page, action).click()
     }
     const useMenu = async (action) => {
       await server.click({ button: 'right' })
@@ -60,8 +62,7 @@ test('manual actions on servers, timers, rules and partitions', async ({ page })
       [raft.holdItem, 1],
       [raft.releaseItem, 0],
     ] as const) {
-      await raft.timersMenu(page).click()
-      await item(page).click()
+      await clickMoreAction(page, item(page))
       await expect(raft.timersHeldNote(page)).toHaveCount(notes)
     }
   })
@@ -71,7 +72,7 @@ test('manual actions on servers, timers, rules and partitions', async ({ page })
     await expect(page.locator('[data-log=S1] [data-entry=open]')).toContainText('x=7')
     await expect(page.locator('[data-log=S1] [data-count]')).toContainText(/^2\D+5/)
     await expect(page.locator('[data-log=S5] [data-entry=committed]').last()).toContainText('x=9')
-    await raft.rulesTab(page).click()
+    await page.locator('[data-sidebar-tab="invariants"]').click()
     await raft.ownTermRule(page).click()
     await expect(raft.ownTermRule(page)).not.toBeChecked()
     await expect(page.locator('[data-cut]')).toHaveCount(1)
@@ -90,14 +91,12 @@ test('Raft, §5.2: without one vote per term, the counterexample violates electi
     .find(({ id }) => id === 'vote.once')
   const property = protocol.suite.properties.find(({ name }) => name === 'ElectionSafety')
   await open(page, '#/raft/raft-request/0')
-  await raft.rulesTab(page).click()
+  await page.locator('[data-sidebar-tab="invariants"]').click()
   await raft.ownTermRule(page).click()
   await raft.checkWithoutOneVote(page).click()
-  await page.locator('[data-sidebar-tab="step"]').click()
   await expect(raft.ownTermRule(page)).toBeChecked()
   await expect(raft.oneVoteRule(page)).not.toBeChecked()
   await expect(common.narration(page)).toContainText(rule.text.slice(0, 10))
-  await page.locator('[data-sidebar-tab="invariants"]').click()
   await raft.openCounterexample(page).click()
   await expect(page.locator('svg [data-role="candidate"]')).toHaveCount(1)
   await raft.nextCounterexampleStep(page).click()

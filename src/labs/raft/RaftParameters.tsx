@@ -3,7 +3,6 @@ import { editScenario } from '../../store/editScenario.ts'
 import { shownScenario } from '../../store/explore/bending.ts'
 import { useSession } from '../../store/session.ts'
 import { Choice } from '../../ui/Choice.tsx'
-import { ParameterBar } from '../../ui/ParameterBar.tsx'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
 import { fewestServers, withServers } from './edits.ts'
@@ -35,39 +34,7 @@ export function RaftParameters() {
   if (scenario?.lab !== 'raft') return null
   const config = scenario.config as RaftConfig
   return (
-    <ParameterBar
-      label="Protocol"
-      title="Protocol settings: timeouts, snapshots and Raft extensions"
-      run={<SeedStepper />}
-      protocol={
-        <>
-          {AMOUNTS.map(([field, what, usual, words]) => (
-            <Choice
-              key={field}
-              label={what}
-              options={Object.fromEntries([...usual, config[field]].map((value) => [value, words(value)]))}
-              value={String(config[field])}
-              onChange={(value) => set(`“${what}”`, { [field]: Number(value) })}
-            />
-          ))}
-          {SWITCHES.map(([field, what]) => (
-            <Choice
-              key={field}
-              label={what}
-              options={{ off: 'Off', on: 'On' }}
-              value={config[field] ? 'on' : 'off'}
-              onChange={(value) => set(`“${what}”`, { [field]: value === 'on' })}
-            />
-          ))}
-          <Choice
-            label="Membership changes"
-            options={{ joint: 'Joint consensus', single: 'One server at a time', direct: 'Direct (unsafe)' }}
-            value={config.membership}
-            onChange={(membership) => set('membership', { membership })}
-          />
-        </>
-      }
-    >
+    <>
       <Stepper
         label="Servers"
         title="The number of servers at the start of the run. You cannot remove a server that appears in the scenario’s actions. To change the voting members during the run, use “Change the members”."
@@ -76,6 +43,31 @@ export function RaftParameters() {
         max={MOST_SERVERS}
         onChange={(count) => editScenario('servers', (old) => withServers(old, count))}
       />
-    </ParameterBar>
+      {AMOUNTS.map(([field, what, usual, words]) => (
+        <Choice
+          key={field}
+          label={what}
+          options={Object.fromEntries([...usual, config[field]].map((value) => [value, words(value)]))}
+          value={String(config[field])}
+          onChange={(value) => set(`“${what}”`, { [field]: Number(value) })}
+        />
+      ))}
+      {SWITCHES.map(([field, what]) => (
+        <Choice
+          key={field}
+          label={what}
+          options={{ off: 'Off', on: 'On' }}
+          value={config[field] ? 'on' : 'off'}
+          onChange={(value) => set(`“${what}”`, { [field]: value === 'on' })}
+        />
+      ))}
+      <Choice
+        label="Membership changes"
+        options={{ joint: 'Joint consensus', single: 'One server at a time', direct: 'Direct (unsafe)' }}
+        value={config.membership}
+        onChange={(membership) => set('membership', { membership })}
+      />
+      <SeedStepper />
+    </>
   )
 }
