@@ -1,5 +1,6 @@
 import type { Action } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
+import { editScenario } from '../../store/editScenario.ts'
 import { perform } from '../../store/perform.ts'
 import { usePlayer } from '../../store/player.ts'
 import type { Destination, Lessons } from '../lesson.ts'
@@ -168,7 +169,13 @@ export const chordLessons: Lessons = {
         question:
           'Machine A has 72 of the 200 keys. How many does it have with 16 virtual nodes per machine?',
         label: 'Use 16 virtual nodes',
-        run: () => showOutcomeWithConfig<ChordConfig>('virtual nodes', { virtualNodes: 16 }),
+        // At the end of the run, the summary would push the keys per machine out of the sidebar.
+        run: () =>
+          editScenario(
+            'virtual nodes',
+            (old) => ({ ...old, config: { ...(old.config as ChordConfig), virtualNodes: 16 } }),
+            0,
+          ),
       },
       next: MESOS,
     },
