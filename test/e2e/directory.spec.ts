@@ -8,7 +8,6 @@ import { directory } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, ready, test } from './support/fixtures.ts'
 import { plainNarration } from './support/model.ts'
-import { asTable } from './support/ringTable.ts'
 
 // Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -77,7 +76,7 @@ test('D1 to D3 (CS162 slides 8 to 10): a node joins, the counts are read, the st
 
   await test.step('D3 (CS162 slide 10): the table says what each node maps, and where each key was and is', async () => {
     await open(page, '#/chord/directory/keys/64/1/14/0/+50')
-    await asTable(page)
+    await common.tableViewToggle(page).check()
     const ranges = page.locator('[data-range] td:nth-child(2)')
     expect(await ranges.allInnerTexts()).toEqual([
       '[59, 4]',

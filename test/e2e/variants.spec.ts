@@ -9,7 +9,6 @@ import { common } from './locators/common.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 import { expectStep } from './support/ring.ts'
-import { asTable } from './support/ringTable.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -159,7 +158,7 @@ test('three variants at the end of one script: who waits, what broke and where, 
 
   await test.step('as a table: rings and verdicts of the three variants', async () => {
     await openVariants(page, `${TWO_RINGS}/45`)
-    await asTable(page)
+    await common.tableViewToggle(page).check()
     const frames = model.columns.map(({ recording }, i) => recording.frame(cursorOf(model, i, 45)))
     await expect(page.locator('[data-row="rings"] td')).toHaveText(
       frames.map((frame) => `${ringsWords(frame)}: ${ringMembers(frame)}`),
