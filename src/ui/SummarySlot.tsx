@@ -11,6 +11,6 @@ export function SummarySlot({ className }: { className: string | undefined }) {
   return <div ref={register} className={className} />
 }
 
-/** Whether the run is complete and only background events follow the current step. */
+/** Whether the cursor is at the last step of a complete run. */
 export const isAtEndOfRun = ({ recording, cursor }: Opened): boolean =>
   recording.complete && cursor > 0 && cursor === recording.length
