@@ -16,7 +16,7 @@ test('of 24 orders half end with the old answer: one is previewed, watched and s
   await whatIf.open(page).click()
   const narration = common.narration(page)
   const [fresh, old] = [':not([data-broken])', '[data-broken]'].map((state) =>
-    page.locator(`[data-outcome]${state}`),
+    page.locator(`[data-futures] [data-outcome]${state}`),
   )
   await expect(narration).toHaveText(/\b12\b.*\b24\b.*\b12\b/)
   const model = await modelOf('quorum-new-then-old')
@@ -99,7 +99,7 @@ test('a tap previews an outcome and its button plays it; going on closes what wa
   const page = await context.newPage()
   await open(page, RUN)
   await page.keyboard.press('w')
-  const first = page.locator('[data-outcome]').first()
+  const first = page.locator('[data-futures] [data-outcome]').first()
   await first.getByRole('heading').tap()
   await expect(page.locator('[data-stage] [data-arrives]')).toHaveCount(4)
   await whatIf.watch(first).tap()

@@ -66,11 +66,11 @@ test('the speaker’s window follows the one that presents, and leads it', async
     await expectStep(page, 7)
   })
 
-  await test.step('reloaded, it is followed on', async () => {
+  await test.step('after a reload it is still followed, and still in key steps', async () => {
     await page.reload()
     await expect(page.locator('[data-mode="presenter"]')).toHaveCount(1)
     await startOver(speaker, page)
-    await speaker.keyboard.press('b')
+    await expect(page.locator('main [aria-current="step"]')).toBeAttached()
   })
 
   await test.step('everybody can read it', async () => {
