@@ -55,7 +55,10 @@ function adapt(opened: Opened, written: readonly PlacedBeat[]): readonly PlacedB
   const actions = userActionSteps(opened)
   // Key steps after an action depend on the rest of the run.
   if (recordingOn) return written.filter(({ step }) => actions.every((action) => step < action))
-  const kept = written.filter(({ step, beat }) => claimHolds(beat, factsOf(protocol, recording.frame(step))))
+  // The step of a user's action must describe that action, whatever else has become true with it.
+  const kept = written.filter(
+    ({ step, beat }) => !actions.includes(step) && claimHolds(beat, factsOf(protocol, recording.frame(step))),
+  )
   const start =
     written.find(({ beat }) => beat === scenario.beats?.[0])?.step ??
     recording.milestones.find(({ kind }) => kind === protocol.lessonStartsAt)?.step ??

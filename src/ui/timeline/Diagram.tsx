@@ -14,7 +14,7 @@ import styles from './Diagram.module.css'
 import { Flights } from './Flights.tsx'
 import { LaneNames, Lanes } from './Lanes.tsx'
 import { Events, Messages, World } from './Marks.tsx'
-import { playheadPlace } from './playhead.ts'
+import { playheadPlace, thumbPlace } from './playhead.ts'
 import { Touches } from './Touches.tsx'
 import type { Hover } from './useHover.ts'
 
@@ -88,7 +88,7 @@ export function Diagram({
       )}
       <g clipPath={`url(#${clip})`}>
         {gantt && (
-          <Bars bars={gantt} place={place}>
+          <Bars bars={gantt} place={thumbPlace(opened, axis)}>
             <Touches touches={touches} lanes={layout.lanes} axis={axis} />
           </Bars>
         )}

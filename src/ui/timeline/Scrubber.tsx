@@ -8,7 +8,7 @@ import type { Violation } from '../../scene/violations.ts'
 import { currentMotion } from '../../store/motion.ts'
 import type { Opened } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
-import { playheadPlace, playheadStep } from './playhead.ts'
+import { playheadStep, thumbPlace } from './playhead.ts'
 import styles from './Scrubber.module.css'
 import { StepInput } from './StepInput.tsx'
 import { Track, type TrackLook } from './Track.tsx'
@@ -59,8 +59,7 @@ export function Scrubber({
   const { trackY, lineTop } = rows
   const thumb = useRef<SVGGElement>(null)
   const numberOf = (step: number) => formatStepNumber(opened.recording, step)
-  // Between evenly spaced key steps, a thumb that rests halfway to the next step would miss its mark.
-  const place = { axis, ...playheadPlace(opened), ...(axis.keyStepInterval && { messagesInFlight: false }) }
+  const place = thumbPlace(opened, axis)
   usePlayhead(place, (x) => thumb.current?.setAttribute('transform', `translate(${x.toFixed(1)} 0)`))
   const drag = useScrubbing(origin, axis, cursor, axis.x(playheadStep(place, currentMotion())), onDragging)
   return (

@@ -1,4 +1,5 @@
 import { easeTravel } from '../../scene/geometry.ts'
+import type { StepAxis } from '../../scene/stepAxis.ts'
 import type { Motion } from '../../store/motion.ts'
 import type { Opened } from '../../store/opened.ts'
 
@@ -18,6 +19,12 @@ export interface CursorPlace {
 export function playheadPlace({ cursor, recording, frame }: Opened): CursorPlace {
   const next = Math.max(cursor + 1, recording.stopAfter(cursor))
   return { cursor, next, messagesInFlight: frame.inFlight.length > 0 }
+}
+
+/** The place of the thumb. Among evenly spaced key steps it rests on its mark, even with messages in flight. */
+export function thumbPlace(opened: Opened, axis: StepAxis): CursorPlace & { readonly axis: StepAxis } {
+  const place = { axis, ...playheadPlace(opened) }
+  return axis.keyStepInterval === undefined ? place : { ...place, messagesInFlight: false }
 }
 
 /**

@@ -22,11 +22,12 @@ export function keyStepMarks(opened: Opened): TrackMark[] {
 }
 
 function labelOf({ recording, protocol }: Opened, { step, beat }: PlacedBeat): string {
-  const label = beat.label ?? numberMilestones(recording.milestones).find((one) => one.step === step)?.label
-  if (label !== undefined) return label
+  if (beat.label !== undefined) return beat.label
   const event = recording.step(step)
   if (event === undefined) return 'Start'
-  const words = eventWords(event, protocol).replace(/^node /, 'Node ')
   const isAction = event.kind !== 'message' && event.kind !== 'timer'
-  return isAction && words.length <= MAX_LABEL_LENGTH ? words : `Step ${formatStepNumber(recording, step)}`
+  const action = isAction ? eventWords(event, protocol).replace(/^node /, 'Node ') : undefined
+  if (action !== undefined && action.length <= MAX_LABEL_LENGTH) return action
+  const milestone = numberMilestones(recording.milestones).find((one) => one.step === step)
+  return milestone?.label ?? `Step ${formatStepNumber(recording, step)}`
 }

@@ -105,6 +105,15 @@ describe('the user’s own input', () => {
     expect([player().pace, opened().cursor, opened().scenario.seed]).toEqual(['beats', first, 7])
   })
 
+  test('a crash by the user is a key step with its own narration', async () => {
+    await openBuiltIn('chord-join-50')
+    player().seek(10)
+    perform({ do: 'crash', node: 50 })
+    await recorded()
+    expect(keySteps()).toContain(11)
+    expect(claimAt(opened())).toBeUndefined()
+  })
+
   test('→ stops at the result of a lookup that the user starts', async () => {
     await openBuiltIn('chord-join-50')
     player().setPace('beats')
