@@ -6,7 +6,6 @@ import { figure8 } from './locators/raft.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
-import { asTable } from './support/ring.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -38,7 +37,7 @@ test('Raft, figure 8: without the own-term rule, part (d) loses a committed entr
     await expect(figure8.violatedProperty(page, label)).toBeVisible()
     await expect(page).toHaveURL(/part=d&line=out$/)
     await expectNoViolations(page, 'figure 8')
-    await asTable(page)
+    await common.tableViewToggle(page).check()
     await expect(page.getByRole('row', { name: /^d 1 3/ })).toContainText(fateOf(panelOf(stories.out, 'd')))
   })
 })

@@ -2,23 +2,30 @@ import { useMemo } from 'react'
 import { Causes } from '../../engine/causes/causes.ts'
 import { directCause } from '../../scene/why/directCause.ts'
 import type { Opened } from '../../store/opened.ts'
-import { useSession } from '../../store/session.ts'
+import { SessionOverride, useSession } from '../../store/session.ts'
 import { toggleWhy, useWhy } from '../../store/why.ts'
 import { QuietNarration } from '../Narration.tsx'
 import styles from './WhyThisStep.module.css'
 
 /** The direct cause of the current step, with a button that opens the whole chain of causes. */
 export function WhyThisStep() {
-  const opened = useSession((session) => session.opened)
   return (
     <section className={styles.block} aria-label="Why this step?" data-why-block>
       <header>
         <h2>Why this step?</h2>
         <WhyButton label="Show all causes" />
       </header>
-      {opened && <Cause opened={opened} />}
+      {/* A cause may lie in another layer than the one on screen, so it is looked up in the whole run. */}
+      <SessionOverride value={undefined}>
+        <CauseInWholeRun />
+      </SessionOverride>
     </section>
   )
+}
+
+function CauseInWholeRun() {
+  const opened = useSession((session) => session.opened)
+  return opened && <Cause opened={opened} />
 }
 
 function Cause({ opened: { recording, protocol, tree, branch, frame } }: { opened: Opened }) {
