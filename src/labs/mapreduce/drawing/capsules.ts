@@ -12,6 +12,7 @@ import { valuesIn } from '../picture/trail.ts'
 import { curveOf, type Surroundings } from './curves.ts'
 import { cut } from './fit.ts'
 import { type Box, boxIn, type JobLayout } from './layout.ts'
+import { partitionRows, wordsOfPartition } from './partitions.ts'
 import { capsuleText, wayOf } from './places.ts'
 
 /** Height of a capsule and width of one of its characters, in pixels before zoom. */
@@ -51,7 +52,12 @@ export function capsulesOf(
       width: small ? 11 : words.length * CAPSULE.character + CAPSULE.padding,
     }
   })
-  const rests = placeCapsules(drawn, around, written(picture, around.layout))
+  const rests = placeCapsules(
+    drawn,
+    around,
+    written(picture, around.layout),
+    besideShuffle(picture, around.layout),
+  )
   return drawn
     .map(({ id, look, curve, words, keys, small, width }, i) => ({
       ...look,
@@ -115,6 +121,21 @@ function written({ splits, maps, reduces }: JobPicture, layout: JobLayout): Box[
   return boxes.filter((box) => box !== undefined)
 }
 
+/** The text on both sides of the shuffle, whose gap is narrower than a capsule. */
+function besideShuffle({ maps, reduces }: JobPicture, layout: JobLayout): Box[] {
+  const height = layout.letters.mono
+  const pairs = maps.flatMap((map) =>
+    partitionRows(map, layout).flatMap((row) => {
+      const partition = map.partitions?.[row.reducer]
+      return partition === undefined ? [] : wordsOfPartition(partition, row, layout)
+    }),
+  )
+  return [
+    ...pairs.map(({ x, y, width }) => ({ x, y: y - height, width, height })),
+    ...reduces.flatMap(({ index }) => boxIn(layout, 'reduce', index) ?? []),
+  ]
+}
+
 /** The word that one follows. Where the sentence tells of it, other messages step back. */
 export interface FollowedWord {
   readonly word: string
@@ -131,6 +152,7 @@ function placeCapsules(
   drawn: readonly Unplaced[],
   { layout, chips, titles }: Surroundings,
   words: readonly Box[],
+  data: readonly Box[],
 ): number[] {
   const taken: Box[] = []
   const fixed = [...chips.values()]
@@ -147,6 +169,7 @@ function placeCapsules(
         10 * taken.reduce((sum, other) => sum + overlap(box, other), 0) +
         fixed.reduce((sum, other) => sum + overlap(box, other), 0) +
         5 * titles.reduce((sum, other) => sum + overlap(box, other), 0) +
+        4 * data.reduce((sum, other) => sum + overlap(box, other), 0) +
         0.3 * words.reduce((sum, other) => sum + overlap(box, other), 0) +
         outside(box, layout.size.width)
       if (cost < best.cost) best = { rest, cost }

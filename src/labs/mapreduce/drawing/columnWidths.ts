@@ -27,7 +27,7 @@ function widths(
 }
 
 /** For a stage that is too small to show the pairs that map emits. */
-export const COMPACT_WIDTHS = widths([130, 124, 200, 220, 120], 84, 20)
+export const COMPACT_WIDTHS = widths([130, 124, 200, 220, 120], 116, 20)
 
 const WIDTHS: Readonly<Record<Content, Widths>> = {
   words: widths([84, 194, 182, 156, 78], 60),

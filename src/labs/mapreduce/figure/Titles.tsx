@@ -16,6 +16,8 @@ export const Titles = memo(function Titles({
   return (
     <g fontSize={titleSize(layout)}>
       {titles.map(({ name, x, width, band, tense }, i) => {
+        // A narrow stage shows only some of the columns.
+        if (x < 0 || x + width > layout.size.width) return null
         const end =
           i === titles.length - 1 ? `h${tip}v${height}` : `l${tip} ${height / 2}l${-tip} ${height / 2}`
         const notch = i === 0 ? '' : `l${tip} ${-height / 2}`

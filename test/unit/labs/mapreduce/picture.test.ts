@@ -254,8 +254,8 @@ describe('what a worker does', () => {
     expect(workers.map(({ text }) => text)).toMatchInlineSnapshot(`
       [
         "idle",
-        "m0 mapping",
-        "m1 done",
+        "map task 0 mapping",
+        "map task 1 done",
       ]
     `)
   })
@@ -281,8 +281,8 @@ describe('what a worker does', () => {
     expect(workers.map(tasksIn)).toEqual([[3], [3]])
     expect(workers.map(({ text }) => text)).toMatchInlineSnapshot(`
       [
-        "m3 backup reading",
-        "m3 mapping, slow",
+        "map task 3 backup reading",
+        "map task 3 mapping, slow",
       ]
     `)
   })

@@ -48,7 +48,7 @@ export function layOut(
   const isPhone = size.width < PHONE
   const margin = isPhone ? 12 : size.width < 700 ? 20 : 32
   const top = 6
-  const height = Math.max(200, size.height - top - (presenting ? 8 : isPhone ? ACTIONS.phone : ACTIONS.other))
+  const height = Math.max(160, size.height - top - (presenting ? 8 : isPhone ? ACTIONS.phone : ACTIONS.other))
   const width = size.width - 2 * margin - (presenting && !isPhone ? BEFORE_CODE : 0)
   const isLow = height < 330 * zoom
   const headHeight = Math.min((isPhone ? 0.4 : 0.36) * height, 152 * zoom)
