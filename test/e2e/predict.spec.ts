@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { plain } from '../../src/engine/kernel/role.ts'
 import { reasonOf } from '../../src/scene/predict/results.ts'
+import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { common } from './locators/common.ts'
 import { predict, SPOILERS } from './locators/exercises.ts'
 import { expectNoViolations } from './support/accessibility.ts'
@@ -74,7 +75,9 @@ for (const [name, step] of [
       SPOILERS[name].exec(await page.evaluate(() => document.body.innerHTML + document.body.textContent))?.[0]
     expect(await told()).toBeUndefined()
     await expect(page.locator('[data-tense="future"]')).toHaveCount(0)
-    await expect(predict.eventTable(page).locator('td:first-child').last()).toHaveText(String(step))
+    await expect(predict.eventTable(page).locator('td:first-child').last()).toHaveText(
+      formatStepNumber(model.recording, step),
+    )
     await answer.click()
     await expect(predict.score(page, 1, 1)).toBeVisible()
     await expect.poll(told).toBeDefined()

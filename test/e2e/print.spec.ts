@@ -1,6 +1,8 @@
+import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
 import { expect, open, test } from './support/fixtures.ts'
+import { modelOf } from './support/model.ts'
 
 const runs = [
   '#/chord/chord-join-50/8',
@@ -23,7 +25,9 @@ test('a step is printed on one page, upright and across, black on white', async 
   const paper = await page.evaluate(() => getComputedStyle(document.body).backgroundColor)
   expect(paper).toBe('rgb(255, 255, 255)')
   await expect(common.narration(page)).toBeVisible()
-  await expect(page.locator('main > p').filter({ hasText: /\b124\b.*\b295\b/ })).toBeVisible()
+  const { recording } = await modelOf('mapreduce-word-count')
+  const position = new RegExp(`\\b${formatStepNumber(recording, 124)}\\b`)
+  await expect(page.locator('main > p').filter({ hasText: position })).toBeVisible()
   await expect(common.invariants(page)).toBeVisible()
   await expect(page.getByRole('banner')).toBeHidden()
   await open(page, runs[1] as string)

@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test'
-import { common } from '../locators/common.ts'
-import { home } from '../locators/home.ts'
+import { common, menuItem } from '../locators/common.ts'
 
 /** Shows the scenario's parameters: the Settings menu of the header, or the Settings tab of a narrow screen. */
 export async function openSettings(page: Page) {
@@ -24,5 +23,5 @@ export async function changeSettings(page: Page, change: () => Promise<unknown>)
 
 export async function openTopic(page: Page, title: string) {
   await common.topicsMenu(page).click()
-  await home.labItem(page, title).click()
+  await menuItem(title)(page).click()
 }
