@@ -39,8 +39,7 @@ export function MesosStage() {
   const frame = useSession((session) => session.opened?.frame)
   const draft = useDraft((answering) => answering.draft)
   const answer = useMemo(() => frame && answeredBy(draft, frame as World<MesosState>), [draft, frame])
-  const isWaitingForUser =
-    frame !== undefined && openAnswers(frame as World<MesosState>).some(({ waiting }) => waiting.length > 0)
+  const isWaitingForUser = frame !== undefined && openAnswers(frame as World<MesosState>).length > 0
   return (
     <>
       {answer && draft ? (
