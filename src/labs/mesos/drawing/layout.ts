@@ -18,6 +18,8 @@ export interface AgentPlace {
   readonly wordsWidth: number
   /** Where its name stands in the middle, when it has no words; undefined: nowhere. */
   readonly nameAt: { readonly x: number; readonly y: number } | undefined
+  /** The middle of the top of the row of executors under its name, if there is space for one. */
+  readonly tagsAt?: { readonly x: number; readonly y: number } | undefined
 }
 
 export interface StageLayout {
@@ -74,7 +76,8 @@ export function layOut(cast: Cast, size: Size, zoom: number, below: number): Sta
   const crowded = !large || cast.frameworks.length > FEW_FRAMEWORKS
   const low = crowded || size.height - below < 430 * zoom
   const shelf = frameworkBoxes(cast.frameworks, { x: side, y: 6, width }, zoom, narrow || low)
-  const gap = (narrow || low ? 40 : 58) * zoom
+  const isSmallPhone = narrow && size.height - below < 300 * zoom
+  const gap = (isSmallPhone ? 20 : narrow || low ? 40 : 58) * zoom
   const rows = Math.min(cast.frameworks.length, narrow || low ? 3 : 4)
   const ticketRows = TICKET_ROWS[low || narrow ? 'small' : 'large']
   const ticketHeight = (low || narrow ? 92 : 40 + 23 * ticketRows) * zoom
@@ -97,7 +100,8 @@ export function layOut(cast: Cast, size: Size, zoom: number, below: number): Sta
     height: ticketHeight,
   }
   const top =
-    Math.max(master.y + masterHeight, ticket.y + ticketHeight) + (narrow ? 30 : low ? 28 : 62) * zoom
+    Math.max(master.y + masterHeight, ticket.y + ticketHeight) +
+    (isSmallPhone ? 20 : narrow ? 30 : low ? 28 : 62) * zoom
   const area = { x: side, y: top, width, height: size.height - below - top }
   const small = large ? undefined : smallAgents(cast.agents, area, zoom)
   const shareTable = shareTableBox(cast, kinds.length, area, zoom)
@@ -202,7 +206,9 @@ export function largeAgents(
   const apart = beside ? (isTight ? 132 : 150) * zoom : captions === 'none' ? 24 : 14
   const bar = Math.min((kinds.length > 2 ? 44 : 60) * zoom, (column - apart - gaps * between) / kinds.length)
   const caption = { wide: 22, narrow: 18, none: 0 }[captions] * zoom
-  const under = beside || captions === 'none' ? 0 : 42 * zoom
+  const hasNameBelow = !beside && captions !== 'none'
+  const hasTags = hasNameBelow && area.height >= 100 * zoom
+  const under = (hasTags ? 42 : hasNameBelow ? 20 : 0) * zoom
   const highest = Math.max(24, area.height - caption - under)
   const most = (kind: Kind) => Math.max(1, ...agents.map(({ total }) => amountOf(total, kind)))
   const scale = new Map(kinds.map((kind) => [kind, highest / most(kind)]))
@@ -229,7 +235,8 @@ export function largeAgents(
       words: beside
         ? { x: x + width + (isTight ? 10 : 14) * zoom, y: wordsY, height: wordsHeight }
         : undefined,
-      nameAt: beside || captions === 'none' ? undefined : { x: middle, y: floor + caption + 12 * zoom },
+      nameAt: hasNameBelow ? { x: middle, y: floor + caption + 12 * zoom } : undefined,
+      tagsAt: hasTags ? { x: middle, y: floor + caption + 19 * zoom } : undefined,
     }
   })
 }

@@ -49,13 +49,8 @@ export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: Agent
           {shortName}
         </text>
       )}
-      {place.nameAt && large && (
-        <ExecutorTags
-          executors={mark.executors}
-          center={{ x: place.nameAt.x, y: place.nameAt.y + 7 * zoom }}
-          width={place.wordsWidth}
-          zoom={zoom}
-        />
+      {place.tagsAt && (
+        <ExecutorTags executors={mark.executors} center={place.tagsAt} width={place.wordsWidth} zoom={zoom} />
       )}
       {mark.file !== undefined && place.nameAt && large && (
         <File at={besideName(shortName, place.nameAt, zoom)} zoom={0.75 * zoom} />
