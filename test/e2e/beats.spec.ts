@@ -3,7 +3,6 @@ import { actions } from './locators/manualActions.ts'
 import { keySteps } from './locators/presenting.ts'
 import { parameters } from './locators/scenarios.ts'
 import { expect, open, openAsUser, present, ready, test } from './support/fixtures.ts'
-import { changeSettings } from './support/header.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { expectStep, lastStep } from './support/ring.ts'
 
@@ -61,7 +60,7 @@ test('an edited run has the beats of its original, and its link is short enough 
   page,
 }) => {
   await open(page, '#/chord/chord-join-50')
-  await changeSettings(page, () => parameters.increaseBits(common.settingsMenu(page)).click())
+  await parameters.increaseBits(page).click()
   await expect(page).toHaveURL(/#\/chord\/~/)
   expect(page.url().length).toBeLessThan(1000)
   await page.reload()

@@ -7,7 +7,7 @@ import { refusal } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { parameters, scenarios } from './locators/scenarios.ts'
 import { expect, open, setHash, test } from './support/fixtures.ts'
-import { changeSettings, openSettings } from './support/header.ts'
+import { changeSettings } from './support/header.ts'
 import { expectStep, frameOf } from './support/ring.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -195,8 +195,7 @@ test('the scenario can be changed by its parameters, and Back returns to it with
   await expect.poll(() => page.evaluate(() => location.hash)).toBe(link)
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
   // Fewer bits would not hold the identifiers.
-  await openSettings(page)
-  await expect(parameters.decreaseBits(common.settingsMenu(page))).toBeDisabled()
+  await expect(parameters.decreaseBits(page)).toBeDisabled()
 })
 
 test('a link whose # was encoded leads to its place, where the server has the page for what it does not find', async ({

@@ -10,7 +10,7 @@ import { useSession } from '../../../src/store/session.ts'
 import { useView } from '../../../src/store/view.ts'
 import { PresenterBar } from '../../../src/ui/timeline/PresenterBar.tsx'
 import { Timeline } from '../../../src/ui/timeline/Timeline.tsx'
-import { eventWords, flightWords, shortWords } from '../../../src/ui/timeline/words.ts'
+import { eventWords, flightWords } from '../../../src/ui/timeline/words.ts'
 import { timeline } from '../locators/shell.ts'
 
 const lab: LaneSource = {
@@ -250,13 +250,12 @@ describe('branches', () => {
 })
 
 describe('the presenter’s bar', () => {
-  test('says what was and what comes next', async () => {
+  test('says what comes next', async () => {
     const user = userEvent.setup()
     act(() => useSession.getState().goTo(10))
     render(<PresenterBar />)
-    expect(region()).toHaveTextContent(shortWords(opened().recording.step(9), opened().protocol))
     expect(region()).toHaveTextContent(milestoneAt(11).label)
-    expect(region().textContent).toMatchInlineSnapshot(`"Node 58 runs pred()Next: 58.pred = 50"`)
+    expect(region().textContent).toMatchInlineSnapshot(`"Next: 58.pred = 50"`)
     await user.click(timeline.stepForward())
     expect(cursor()).toBe(11)
   })
