@@ -116,11 +116,14 @@ function useInFront(sharing: readonly Pane[]): PaneId | undefined {
 /** The names of the panes that share a place of the rail. */
 function SharedPlace({ panes, inFront }: { panes: readonly Pane[]; inFront: PaneId | undefined }) {
   const showPane = useView((view) => view.showPane)
+  const hasChosen = useView((view) => panes.some(({ id }) => id === view.pane))
+  // A challenge puts all its panes behind these tabs, so it keeps the whole row.
+  const opener = hasChosen || inFront !== 'State' ? undefined : panes.find((pane) => pane.collapsedLabel)
   return (
     <div className={styles.shared} role="group" aria-label="Sidebar tabs">
-      {panes.map(({ id, label }) => (
+      {(opener ? [opener] : panes).map(({ id, label }) => (
         <button key={id} type="button" aria-pressed={id === inFront} onClick={() => showPane(id)}>
-          {label}
+          {opener?.collapsedLabel ?? label}
         </button>
       ))}
     </div>

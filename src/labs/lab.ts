@@ -193,6 +193,8 @@ export interface Pane {
   readonly onlyNarrow?: true
   /** The panes of this kind share one place of a wide screen's rail: one of them is shown at a time. */
   readonly tabbed?: true
+  /** Until the user has chosen a pane, this pane's button replaces the whole row of tabs and has this label. */
+  readonly collapsedLabel?: string
   /** A projection shows it beside the figure while it is the one that the user chose. */
   readonly projected?: true
 }

@@ -4,7 +4,7 @@ import { pack } from '../../src/store/pack.ts'
 import { common } from './locators/common.ts'
 import { FAILED_RING_NOTES, labPages } from './locators/labPages.ts'
 import { actions } from './locators/manualActions.ts'
-import { quorum } from './locators/quorum.ts'
+import { showStaleness } from './locators/quorum.ts'
 import { everyRun, samplesByLab, unlistedPages } from './support/everyRun.ts'
 import { expect, open, present, ready, setHash, test } from './support/fixtures.ts'
 import { findLayoutFaults } from './support/layoutFaults.ts'
@@ -214,7 +214,7 @@ test('no pane ends within a line: curves come whole, and what continues below th
 }) => {
   await page.setViewportSize({ width: 1280, height: 800 })
   await open(page, '#/quorum/quorum-put-at-3-get-at-3/24')
-  await quorum.oddsTab(page).click()
+  await showStaleness(page)
   const curves = page.locator('[data-pane="Odds"] figure').first()
   await expect(curves).not.toBeInViewport()
   await curves.scrollIntoViewIfNeeded()

@@ -7,7 +7,7 @@ import { missedBy, staleText } from '../../src/labs/quorum/picture/staleness.ts'
 import { formatHeadline } from '../../src/labs/quorum/sliders/text.ts'
 import { askingFaults } from '../../src/protocols/quorum/asking.ts'
 import { common } from './locators/common.ts'
-import { historyPane, quorum, sliderScreen } from './locators/quorum.ts'
+import { historyPane, quorum, showStaleness, sliderScreen } from './locators/quorum.ts'
 import { expect, open, openAsUser, present, ready, showState, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { asTable, expectStep, frameOf, pressTo } from './support/ring.ts'
@@ -99,7 +99,7 @@ test('a stale get, the table of sizes, and the N slider', async ({ page }) => {
 
   await test.step('a cell of the table sets W and R, and a smaller N lowers them', async () => {
     await open(page, '#/quorum/quorum-put-at-3-get-at-3')
-    await quorum.oddsTab(page).click()
+    await showStaleness(page)
     await expect(quorum.sizesCell(page, 2, 3)).toHaveAccessibleName(/10%/)
     await quorum.sizesCell(page, 2, 3).click()
     await expect(quorum.guarantee(page)).toContainText('2 + 3 ≤ 5')

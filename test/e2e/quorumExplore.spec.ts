@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { readChoice } from '../../src/labs/quorum/explore/choice.ts'
 import { namesText, pairOf, pairText } from '../../src/labs/quorum/explore/pair.ts'
-import { explorePage, quorum } from './locators/quorum.ts'
+import { explorePage, quorum, showStaleness } from './locators/quorum.ts'
 import { expect, open, present, ready, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 
@@ -19,6 +19,7 @@ test('the Explore page opens from the menu, and its sliders change the chance of
 }) => {
   await test.step('the sidebar redraws its plots for other sizes, and links to the experiment', async () => {
     await open(page, '#/quorum/quorum-stale-read')
+    await showStaleness(page)
     await expect(plots(page)).toHaveAttribute('data-plots', '5 1 1')
     const before = await plots(page).boundingBox()
     await quorum.rSlider(page).fill('3')

@@ -95,7 +95,8 @@ test('operations: their messages, their order, their keys, and scrolling', async
   })
 
   await test.step('a long history scrolls to the current step', async () => {
-    await open(page, '#/quorum/quorum-overlap/69')
+    // At the last step, 69, the summary takes the top of the sidebar.
+    await open(page, '#/quorum/quorum-overlap/68')
     await historyTab(page).click()
     await expect(operation(page, 12)).toBeInViewport({ ratio: 0.9 })
     await page.keyboard.press('Home')

@@ -93,7 +93,7 @@ export const lessons: Lessons = {
       subject: 'Reading one replica',
       source: 'slide 5',
       summary:
-        'With W + R = N, a read can ask only replicas that missed the write. It then returns a stale result, and the reader cannot tell.',
+        'With W + R = N, every replica in a read quorum may have missed the write. The read then returns a stale result, and the reader cannot tell.',
       suggestion: {
         question: 'Does the read find V14 if it waits for a second response?',
         label: 'Set R = 2',

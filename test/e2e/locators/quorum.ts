@@ -32,7 +32,7 @@ export const quorum = {
   originalBranch: byRole('menuitemradio', /original scenario/),
 
   oddsTab: (scope: Scope) => button('Staleness')(common.sidebarTabs(scope)),
-  historyTab: button('History'),
+  historyTab: button(/^(History|Show history and staleness)$/),
   codeTab: button('Code'),
 
   put: button('Write a value'),
@@ -50,6 +50,12 @@ export const quorum = {
   sideField: (scope: Scope) => scope.getByLabel('Side for a new client'),
   wipeItem: menuItem(/^Erase disk/),
   compareItem: (scope: Scope, peer: string) => menuItem(new RegExp(`^Compare with ${peer}`))(scope),
+}
+
+/** Opens the row of tabs if it is still collapsed, then the Staleness tab. */
+export async function showStaleness(scope: Scope) {
+  await quorum.historyTab(common.sidebarTabs(scope)).click()
+  await quorum.oddsTab(scope).click()
 }
 
 export const sliderScreen = {

@@ -11,7 +11,7 @@ export function sliderLesson(sizes: QuorumSizes): Lesson {
     subject: 'Choosing N, W and R',
     source: 'slide 3',
     summary: isStale
-      ? 'If W + R ≤ N, a read can ask only replicas that missed the latest write. It then returns a stale value.'
+      ? 'If W + R ≤ N, every replica in a read quorum may have missed the latest write. The read is then stale.'
       : 'If W + R > N, every read quorum overlaps every write quorum, so every read finds the latest value.',
     suggestion: {
       question: `Does the read ${isStale ? '' : 'still '}return ${NEW_VALUE} with ${change}?`,
