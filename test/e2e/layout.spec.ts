@@ -223,7 +223,8 @@ test('no pane ends within a line: curves come whole, and what continues below th
     common
       .sidebar(page)
       .evaluate((sidebar) => getComputedStyle(sidebar.lastElementChild, '::before').backgroundImage)
-  await open(page, '#/mapreduce/mapreduce-word-count/120')
+  // The summary pushes the other panes below the edge.
+  await open(page, '#/mapreduce/mapreduce-word-count/295')
   await expect.poll(fade).toContain('gradient')
   await open(page, '#/chord/chord-join-50/8')
   await expect.poll(fade).toBe('none')
