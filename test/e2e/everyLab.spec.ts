@@ -50,7 +50,7 @@ for (const { lab, first } of everyRun) {
   test(`${lab} opens and steps`, { tag: '@quick' }, async ({ page }) => {
     await page.goto(`./#/${lab}`)
     await ready(page)
-    await expect(page).toHaveURL(new RegExp(`#/${lab}/${first}/0`))
+    await expect(page).toHaveURL(new RegExp(`#/${lab}/${first}/\\d+`))
     await expect(page.locator('[data-figure] svg').first()).toBeVisible()
     const opening = await narration(page).innerText()
     await press(page, 'ArrowRight')
