@@ -58,7 +58,8 @@ export class LinkSync {
     const navigated = () => {
       const path = pathInAddress()
       // Going back is told twice, by both events.
-      if (path === this.#written || (this.#loading && path === this.#wanted)) return
+      // While a link is loading, `#written` is the place before it, to which Back may return.
+      if (path === (this.#loading ? this.#wanted : this.#written)) return
       void this.#open(path)
     }
     const flush = () => this.flush()
@@ -245,8 +246,9 @@ export class LinkSync {
     } else {
       this.#shown = opened
       // The end of a recording can add key steps, which changes whether the link must name its mode.
-      const hasEnded = before.recordingOn && !opened.recordingOn && useView.getState().page === undefined
-      if (opened.cursor !== before.cursor || hasEnded) this.#writeSoon()
+      const hasEnded = before.recordingOn && !opened.recordingOn
+      const isBehindPage = useView.getState().page !== undefined
+      if (!isBehindPage && (opened.cursor !== before.cursor || hasEnded)) this.#writeSoon()
     }
   }
 
