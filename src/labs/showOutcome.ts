@@ -1,8 +1,8 @@
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { editScenario } from '../store/editScenario.ts'
 
-/** The cursor that stands for the last step of a run, however long the run is. */
-export const LAST_STEP = Number.MAX_SAFE_INTEGER
+/** A cursor beyond the end of any run, which selects its last step. */
+const LAST_STEP = Number.MAX_SAFE_INTEGER
 
 /** Runs the changed scenario and shows its last step. `setting` names the change in error messages and in Undo. */
 export function showOutcome(setting: string, change: (scenario: Scenario) => Scenario): void {

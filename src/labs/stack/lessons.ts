@@ -3,7 +3,7 @@ import type { Destination, Lessons } from '../lesson.ts'
 import { inSequence } from '../lessonSequence.ts'
 import { switchMachine } from './menus.ts'
 
-const HOME: Destination = { title: 'All topics', path: '/' }
+const REVIEW: Destination = { title: 'Review quorums', path: '/quorum' }
 
 export const lessons: Lessons = {
   byScenario: inSequence(
@@ -40,7 +40,7 @@ export const lessons: Lessons = {
         },
       },
     },
-    HOME,
+    REVIEW,
   ),
   fallback: {
     suggestion: {
@@ -48,6 +48,6 @@ export const lessons: Lessons = {
       label: 'Crash a machine during the job',
       path: '/stack/stack-machine-dies',
     },
-    next: HOME,
+    next: REVIEW,
   },
 }

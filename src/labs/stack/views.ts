@@ -1,6 +1,7 @@
+import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { Checks } from '../../ui/Checks.tsx'
 import { CodePane } from '../../ui/CodePane.tsx'
-import type { LabViews } from '../lab.ts'
+import type { LabViews, Pane } from '../lab.ts'
 import { glossary } from './glossary.ts'
 import { layerLanes } from './lanes.ts'
 import { lessons } from './lessons.ts'
@@ -10,14 +11,28 @@ import { StackParameters } from './StackParameters.tsx'
 import { StackStage } from './StackStage.tsx'
 import { stackSigns } from './signs.tsx'
 
+const LAYERS_PANE: Pane = {
+  id: 'Layers',
+  label: 'Layers',
+  Content: LayersPane,
+  kind: 'state',
+  projected: true,
+}
+
+const hasCrash = ({ actions }: Scenario) => actions.some((action) => action.do === 'crash')
+const hasNoCrash = (scenario: Scenario) => !hasCrash(scenario)
+
 /** The page of the whole stack. */
 export const stackViews: LabViews = {
   Stage: StackStage,
   Parameters: StackParameters,
   panes: [
-    { id: 'Layers', label: 'Layers', Content: LayersPane, kind: 'state', tabbed: true, projected: true },
+    { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', isFor: hasNoCrash },
+    { ...LAYERS_PANE, isFor: hasNoCrash },
+    // The costs of a crash need the whole height, so the code moves behind a tab.
+    { ...LAYERS_PANE, tabbed: true, isFor: hasCrash },
+    { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', tabbed: true, isFor: hasCrash },
     { id: 'State', label: 'State', Content: StatePane, kind: 'state', onlyNarrow: true },
-    { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', tabbed: true },
     { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', tabbed: true, projected: true },
   ],
   lessons,

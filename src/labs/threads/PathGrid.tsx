@@ -3,7 +3,7 @@ import { pair } from '../../scene/geometry.ts'
 import type { Picture } from './picture.ts'
 import styles from './StatePane.module.css'
 
-const [LEFT, TOP, WIDTH, HEIGHT] = [72, 8, 230, 105]
+const [LEFT, TOP, WIDTH, HEIGHT] = [72, 8, 230, 90]
 
 /** An order of two threads as a path: A's lines go right, B's up. In the square both have read and neither has written. */
 export function PathGrid({

@@ -28,7 +28,7 @@ export function ThreadsStage() {
   return picture && <Stage picture={picture} />
 }
 
-/** The figure's room before zoom, and that of the panel beside it in pixels. A phone has no room for the panel. */
+/** The figure's area before zoom, and the side panel's area in pixels. A phone has no side panel. */
 function roomsOf({ width, height }: Size, pageZoom: number, presenting: boolean, hasSide: boolean) {
   const zoom = Math.max(
     1,

@@ -51,7 +51,7 @@ export function LayersPane() {
 function Standings({ picture }: { picture: Picture }) {
   const lines = standings(picture)
   return LAYERS.map((layer) => (
-    <tr key={layer} aria-current={layer === picture.active.layer}>
+    <tr key={layer} className={styles.status} aria-current={layer === picture.active.layer}>
       <th scope="row">{TITLES[layer]}</th>
       <td>
         <strong>{lines[layer][0]}</strong>

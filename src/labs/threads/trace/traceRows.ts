@@ -8,7 +8,7 @@ export interface TraceRow {
   readonly number: number
   readonly thread: string
   readonly text: string
-  /** What the line computed, or "blocked". */
+  /** The value that the line computed, or "blocked". */
   readonly result: string | undefined
   /** The value of the watched variable after the line. */
   readonly watched: number | undefined

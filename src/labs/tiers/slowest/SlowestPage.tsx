@@ -13,7 +13,7 @@ import { FAN_OUTS, formatFanOut, readAddress, readFanOut } from './address.ts'
 import { headlineOf } from './headline.ts'
 import { RequestRows } from './RequestRows.tsx'
 import styles from './Slowest.module.css'
-import { SlowestRail } from './SlowestRail.tsx'
+import { SlowestSidebar } from './SlowestSidebar.tsx'
 import { exampleOf, isSlowReply, sampleRequests } from './sample.ts'
 
 const pathOf = (scenario: Scenario) =>
@@ -80,7 +80,7 @@ export function SlowestPage({ rest, keep }: PageProps) {
           </a>
         </>
       }
-      rail={<SlowestRail fanOut={fanOut} requests={requests} />}
+      rail={<SlowestSidebar fanOut={fanOut} requests={requests} />}
     />
   )
 }

@@ -6,7 +6,13 @@ import { formatSlowChance } from './headline.ts'
 import styles from './Slowest.module.css'
 import { type SampledRequest, SLOW_PROBABILITY } from './sample.ts'
 
-export function SlowestRail({ fanOut, requests }: { fanOut: number; requests: readonly SampledRequest[] }) {
+export function SlowestSidebar({
+  fanOut,
+  requests,
+}: {
+  fanOut: number
+  requests: readonly SampledRequest[]
+}) {
   const picture = useMemo(() => chancePicture(fanOut), [fanOut])
   const fastChance = 1 - SLOW_PROBABILITY
   return (
