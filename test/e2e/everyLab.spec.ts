@@ -135,7 +135,7 @@ for (const [lab, { scenario, node }] of runs) {
         const chosen = node === undefined ? page.locator('[data-inspected]') : common.nodePanel(page, node)
         for (let tries = 0; tries < 60 && (await chosen.count()) === 0; tries++)
           await page.keyboard.press('ArrowDown')
-        await expect(chosen).toBeAttached()
+        await expect(chosen.first()).toBeAttached()
         await page.keyboard.press('Enter')
         await chooseByKeyboard(page, common.crashItem(page))
         await expect.poll(() => branchActionKinds(page)).toEqual(['drop', 'crash'])
@@ -153,7 +153,7 @@ for (const [lab, { scenario, node }] of runs) {
       await expect(page.locator('main')).not.toHaveAttribute('data-step', '0')
       const tabs = common.phoneTabs(page).getByRole('button')
       expect(await tabs.count()).toBeGreaterThanOrEqual(4)
-      const panes = common.sidebar(page).locator('> div:visible')
+      const panes = common.sidebar(page).locator('> div:not([data-quick-settings]):visible')
       const seen = new Set<string>()
       for (const tab of await tabs.all()) {
         await tab.click()
@@ -175,6 +175,8 @@ for (const [lab, { scenario, node }] of runs) {
       await page.locator('[data-flying]').first().focus()
       await page.keyboard.press('Enter')
       await chooseByKeyboard(page, messageMenu.anyDelay(page).first())
+      // A link does not keep the selected node. A click beside all marks deselects it.
+      await page.locator('[data-stage] [role=group][tabindex="0"]').first().dispatchEvent('click')
     }
     await press(page, 'ArrowRight')
     const frame = await frameOf(page)
@@ -199,6 +201,8 @@ for (const [lab, { scenario, node }] of runs) {
     })
     if (hasFaults) await expect(common.editedBadge(page)).toBeVisible()
     await expectStep(page, 0)
+    // A long run opens in key steps, whose headlines replace the sentences of the steps.
+    if (await page.locator('main [data-pace="beats"]').count()) await page.keyboard.press('b')
     while ((await step(page)) < here) await press(page, '>')
     expect(await narration(page).innerText()).toBe(title)
   })

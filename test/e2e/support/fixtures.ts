@@ -140,9 +140,10 @@ export async function present(page: Page) {
 /** Brings the state and the messages in flight to the front, where they share their place with other panes. */
 export async function showState(page: Page) {
   const tab = common.stateTab(common.sidebarTabs(page))
-  if ((await tab.count()) === 0) return
-  await tab.focus()
-  await page.keyboard.press('Enter')
+  if ((await tab.count()) > 0) await tab.press('Enter')
+  // The stack shows the state once a node is selected.
+  else if ((await page.locator('main[data-lab=stack]').count()) > 0)
+    await page.locator('[data-stage] [role=group][tabindex="0"]').first().press('ArrowDown')
 }
 
 export const showInvariants = (page: Page) =>
