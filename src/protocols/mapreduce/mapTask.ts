@@ -35,7 +35,7 @@ export function startMap(
   ctx.explain?.({
     line: 'map.read',
     value: `${split.length} B of ${split.file}`,
-    says: say`Worker ${node(ctx.self)} ${change(`starts map task ${task}`)} on a ${split.length}-byte input split`,
+    says: say`Worker ${node(ctx.self)} ${change(`starts map task ${task}`)} on an input split of ${split.length} ${split.length === 1 ? 'byte' : 'bytes'}`,
   })
   const read = startRead(id, split.file, split.offset, split.offset + split.length, settings, ctx)
   const started: MapAttempt = {

@@ -58,7 +58,7 @@ export function userAsks(u: User, command: UserCommand, settings: Settings, ctx:
     }
     case 'append': {
       const { bytes } = command
-      ctx.explain?.({ says: say`${asSubject(ctx.self)} starts to append a ${bytes}-byte record to ${file}` })
+      ctx.explain?.({ says: say`${asSubject(ctx.self)} starts to append a record (${bytes} B) to ${file}` })
       u.appends ??= {}
       u.appends[`append ${operation}`] = startAppend(
         operation,
