@@ -3,6 +3,7 @@ import { alike, formatSuggestions } from '../engine/text/alike.ts'
 import type { Lab, ListedLab } from '../labs/lab.ts'
 import { loadProtocol } from '../protocols/registry.ts'
 import { loadBuiltIn } from '../store/builtIn.ts'
+import { isEmbedded } from '../store/embedded.ts'
 import type { Lens } from '../store/lens.ts'
 import { type Link, parseLink } from '../store/link.ts'
 import type { Source } from '../store/opened.ts'
@@ -76,7 +77,8 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<Target | Wro
     if (!own.ok) return { title: 'Could not open the scenario in this link', lines: own.lines }
     return { link, hasStep, scenario: own.scenario, source: { builtIn: undefined } }
   }
-  const name = link.scenario.kind === 'first' ? lab.first : link.scenario.name
+  const first = (isEmbedded && lab.firstInEmbed) || lab.first
+  const name = link.scenario.kind === 'first' ? first : link.scenario.name
   const file = lab.scenarios.find((one) => one.name === name)
   if (file === undefined) return unknownScenario(lab, name)
   const loaded = await loadBuiltIn(file.name)
@@ -86,9 +88,10 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<Target | Wro
 
 /** An edited run of a link has the beats of its original. */
 async function withBeats(scenario: Scenario): Promise<Scenario> {
-  if (scenario.basedOn === undefined || scenario.beats !== undefined) return scenario
+  if (scenario.basedOn === undefined) return scenario
   const original = await loadBuiltIn(scenario.basedOn)
-  return original.ok && original.scenario.beats ? { ...scenario, beats: original.scenario.beats } : scenario
+  const beats = scenario.beats ?? (original.ok ? original.scenario.beats : undefined)
+  return beats ? { ...scenario, beats } : scenario
 }
 
 function unknownScenario(lab: ListedLab, name: string): Wrong {

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { unresolvedKeyStepWarnings } from '../engine/record/keySteps.ts'
-import { builtInNamed } from '../store/builtIn.ts'
+import { inheritsKeySteps } from '../store/builtIn.ts'
 import { useNotices } from '../store/notices.ts'
 import type { Opened } from '../store/opened.ts'
 
@@ -13,8 +13,7 @@ export function useKeyStepNotice(opened: Opened | undefined): void {
   const recording = isChecked ? opened.recording : undefined
   const scenario = opened?.scenario
   useEffect(() => {
-    if (recording === undefined || scenario?.beats === undefined) return
-    if (JSON.stringify(scenario.beats) === JSON.stringify(builtInNamed(scenario.basedOn)?.beats)) return
+    if (recording === undefined || scenario?.beats === undefined || inheritsKeySteps(scenario)) return
     const lines = unresolvedKeyStepWarnings(recording, scenario.beats)
     if (lines.length === 0) return
     useNotices

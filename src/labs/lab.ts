@@ -95,6 +95,8 @@ export interface LabContents {
   readonly pages: readonly PageEntry[]
   /** The file in `public/scenarios` that a user's own scenario begins with. */
   readonly blank: string
+  /** The scenario that an embed of the bare lab address shows, if the lab was released with a different `first`. */
+  readonly firstInEmbed?: string
   /** A text file that is dropped on the page opens in this lab: its views have `ofText`. */
   readonly readsText?: true
 }

@@ -2,7 +2,7 @@ import type { Scenario } from '../engine/scenario/scenario.ts'
 import { editScenario } from '../store/editScenario.ts'
 
 /** A cursor beyond the end of any run, which selects its last step. */
-const LAST_STEP = Number.MAX_SAFE_INTEGER
+export const LAST_STEP = Number.MAX_SAFE_INTEGER
 
 /** Runs the changed scenario and shows its last step. `setting` names the change in error messages and in Undo. */
 export function showOutcome(setting: string, change: (scenario: Scenario) => Scenario): void {

@@ -4,9 +4,10 @@ import type { Recording } from '../engine/record/recording.ts'
 import { claimHolds, factsOf } from '../engine/run/claim.ts'
 import { claimSentence, type PlacedBeat, placeBeats } from '../scene/beats.ts'
 import { deriveKeySteps, effectSteps } from '../scene/derivedKeySteps.ts'
-import { builtInNamed } from './builtIn.ts'
+import { builtInNamed, inheritsKeySteps } from './builtIn.ts'
+import { runsAs } from './editedWords.ts'
 import { isEmbedded } from './embedded.ts'
-import type { Opened } from './opened.ts'
+import { builtInNameOf, type Opened } from './opened.ts'
 
 /** A run with more steps than this opens in key steps. */
 export const MAX_SHORT_RUN = 25
@@ -44,17 +45,27 @@ export function beatsOf(opened: Opened): readonly PlacedBeat[] {
 }
 
 /** False for a branch, for an edited built-in scenario, and for a file without key steps. */
-function isWrittenForRun({ scenario: { beats, basedOn }, branch }: Opened): boolean {
-  if (branch !== 0 || !beats?.length) return false
-  return JSON.stringify(beats) !== JSON.stringify(builtInNamed(basedOn)?.beats)
+function isWrittenForRun({ scenario, branch }: Opened): boolean {
+  return branch === 0 && Boolean(scenario.beats?.length) && !inheritsKeySteps(scenario)
 }
 
-/** Keeps the written key steps that are still true, and adds the user's actions and the run's milestones. */
+/**
+ * Keeps the written key steps that are still true, and adds the user's actions and the run's milestones. An edited
+ * built-in scenario keeps only their positions, because a check does not cover every word of a headline.
+ */
 function adapt(opened: Opened, written: readonly PlacedBeat[]): readonly PlacedBeat[] {
   const { scenario, protocol, recording, recordingOn, length } = opened
   const actions = userActionSteps(opened)
+  const original = builtInNamed(scenario.basedOn)
+  const isEdited = original !== undefined && inheritsKeySteps(scenario) && !runsAs(scenario, original)
+  const derive = (step: number, at = ''): PlacedBeat => {
+    const event = recording.step(step)
+    const claim = event === undefined ? scenario.title : narratePlainly(event, protocol)
+    return { step, beat: { at, claim, check: [] }, isDerived: true }
+  }
+  const reuse = (placed: PlacedBeat) => (isEdited ? derive(placed.step, placed.beat.at) : placed)
   // Key steps after an action depend on the rest of the run.
-  if (recordingOn) return written.filter(({ step }) => actions.every((action) => step < action))
+  if (recordingOn) return written.filter(({ step }) => actions.every((action) => step < action)).map(reuse)
   // The step of a user's action must describe that action, whatever else has become true with it.
   const kept = written.filter(
     ({ step, beat }) => !actions.includes(step) && claimHolds(beat, factsOf(protocol, recording.frame(step))),
@@ -74,21 +85,18 @@ function adapt(opened: Opened, written: readonly PlacedBeat[]): readonly PlacedB
     target: Math.max(minimum, scenario.beats?.length || DEFAULT_KEY_STEPS),
     minimum,
   })
-  return steps.map((step) => {
-    const event = recording.step(step)
-    const claim = event === undefined ? scenario.title : narratePlainly(event, protocol)
-    const derived = { step, beat: { at: '', claim, check: [] }, isDerived: true }
-    return kept.find((one) => one.step === step) ?? derived
-  })
+  const reused = kept.map(reuse)
+  return steps.map((step) => reused.find((one) => one.step === step) ?? derive(step))
 }
 
 /** The steps of the user's first and latest action in a branch, or of the last action of the user's own scenario. */
-function userActionSteps({ tree, branch, source, scenario, recording }: Opened): number[] {
+function userActionSteps(opened: Opened): number[] {
+  const { tree, branch, scenario, recording } = opened
   const { origin } = tree.branch(branch)
   if (origin !== undefined) {
     return [origin.action, ...(origin.later?.slice(-1) ?? [])].map(({ at_step = 0 }) => at_step + 1)
   }
-  const scripted = builtInNamed(source.builtIn ?? scenario.basedOn)?.actions.length ?? 1
+  const scripted = builtInNamed(builtInNameOf(opened))?.actions.length ?? 1
   if (scenario.actions.length <= scripted) return []
   return [recording.steps.findLastIndex(({ kind }) => !['message', 'lost', 'timer'].includes(kind)) + 1]
 }

@@ -24,6 +24,13 @@ export async function loadBuiltIn(name: string): Promise<Loaded> {
 export const builtInNamed = (name: string | undefined): Scenario | undefined =>
   name === undefined ? undefined : loaded.get(name)
 
+/** Whether a scenario has the key steps of the built-in scenario that it was edited from. */
+export const inheritsKeySteps = ({ beats, basedOn }: Pick<Scenario, 'beats' | 'basedOn'>): boolean =>
+  JSON.stringify(beats) === JSON.stringify(builtInNamed(basedOn)?.beats)
+
+/** The names of the built-in scenarios for which some edits generate new key steps. */
+export const withGeneratedKeySteps = new Set<string | undefined>()
+
 async function load(address: URL): Promise<Loaded> {
   let text: string | undefined
   try {

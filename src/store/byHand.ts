@@ -7,7 +7,7 @@ import { checkScenario } from '../engine/scenario/parse.ts'
 import { type Action, documentOf, type Scenario, withFiles } from '../engine/scenario/scenario.ts'
 import { formats } from '../protocols/registry.ts'
 import { BranchTree, branchedActions } from './branches.ts'
-import { builtInNamed } from './builtIn.ts'
+import { builtInNamed, withGeneratedKeySteps } from './builtIn.ts'
 import { refusals } from './challenge/allowed.ts'
 import { inWords, runsAs, valuesOf } from './editedWords.ts'
 import type { Opened, Snapshot, Source } from './opened.ts'
@@ -137,9 +137,12 @@ export function edit(opened: Opened, change: (scenario: Scenario) => Scenario, c
   const original = builtInNamed(basedOn)
   if (original === undefined) return { ok: true, next: next(scenario, { builtIn: undefined }), leftOut }
   // With all values as they were, it is the original again, and says what that says.
-  return runsAs(scenario, original)
-    ? { ok: true, next: next(original, { builtIn: basedOn }) }
-    : { ok: true, next: next(inWords(protocol, scenario, original), { builtIn: undefined }), leftOut }
+  if (runsAs(scenario, original)) return { ok: true, next: next(original, { builtIn: basedOn }) }
+  // Generated key steps describe one run. Inherited ones are adapted to any run.
+  const isOutdated =
+    withGeneratedKeySteps.has(basedOn) && changed.beats === shown.beats && !runsAs(scenario, shown)
+  const edited = isOutdated ? { ...scenario, beats: original.beats ?? [] } : scenario
+  return { ok: true, next: next(inWords(protocol, edited, original), { builtIn: undefined }), leftOut }
 }
 
 /** @param script what the built-in scenario does; without one, what the user did is in the branches. */

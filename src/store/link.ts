@@ -6,7 +6,7 @@ import { isObject } from '../engine/scenario/shapes.ts'
 import { formats } from '../protocols/registry.ts'
 import { checkIsBounded, readOrigins } from './branchCheck.ts'
 import type { BranchId, BranchOrigin } from './branches.ts'
-import { builtInNamed } from './builtIn.ts'
+import { inheritsKeySteps } from './builtIn.ts'
 import { isEventMark, markOf } from './eventMark.ts'
 import type { Source } from './opened.ts'
 import { pack, unpack } from './pack.ts'
@@ -256,10 +256,8 @@ function packedScenario(scenario: Scenario): string | undefined {
   const known = packedScenarios.get(scenario)
   if (known !== undefined) return known.name
   // An edited run has the beats of its original, and finds them there: a link is to be short enough for a code.
-  const { beats, ...rest } = documentOf(scenario)
-  const original = builtInNamed(scenario.basedOn)?.beats
-  const isOriginal = original !== undefined && JSON.stringify(beats) === JSON.stringify(original)
-  const document = isOriginal ? rest : documentOf(scenario)
+  const { beats: _, ...rest } = documentOf(scenario)
+  const document = inheritsKeySteps(scenario) ? rest : documentOf(scenario)
   const isLarge = JSON.stringify(document).length > MAX_PACKED
   const name = isLarge ? undefined : `~${pack({ v: VERSION, scenario: document })}`
   packedScenarios.set(scenario, { name })

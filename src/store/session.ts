@@ -5,7 +5,7 @@ import type { Fault } from '../engine/scenario/fault.ts'
 import type { Action, Scenario } from '../engine/scenario/scenario.ts'
 import { type AnyProtocol, protocolOf } from '../protocols/registry.ts'
 import { type BranchId, type BranchOrigin, BranchTree } from './branches.ts'
-import { loadBuiltIn } from './builtIn.ts'
+import { builtInNamed, loadBuiltIn } from './builtIn.ts'
 import { act, edit, type LeftOut, type Outcome, snapshotOf } from './byHand.ts'
 import { type Deed, type Deeds, lastDeed, NO_DEEDS, nextDeed, statesOf, withDeed } from './deeds.ts'
 import { useNotices } from './notices.ts'
@@ -79,8 +79,14 @@ interface Session {
 }
 
 let cancel: (() => void) | undefined
-/** Aborts the wait for the user functions of a run that is no longer wanted. */
+/** Aborts the wait for the original or the user functions of a run that is no longer wanted. */
 let waiting: AbortController | undefined
+
+function restartWaiting(): AbortController {
+  waiting?.abort()
+  waiting = new AbortController()
+  return waiting
+}
 
 const frameOf = (recording: Recording<unknown>, cursor: number) =>
   recording.frame(cursor, !useView.getState().predicting)
@@ -129,12 +135,10 @@ const session = createStore<Session>()((set, get) => {
     maxSteps = stepsAtATime(shown.protocol),
   ): Promise<boolean> {
     refuseTooLarge(shown.protocol, shown.scenario)
-    waiting?.abort()
-    waiting = new AbortController()
-    const { signal } = waiting
-    const pending = precompute(shown.scenario, waiting)
+    const controller = restartWaiting()
+    const pending = precompute(shown.scenario, controller)
     if (pending !== undefined) await pending
-    if (signal.aborted) return false
+    if (controller.signal.aborted) return false
     // Made first: where a scenario cannot be run, what is shown goes on.
     const recorder = shown.tree.recorder(shown.branch)
     cancel?.()
@@ -205,8 +209,12 @@ const session = createStore<Session>()((set, get) => {
 
     async open(scenario, source, { tree: given, branch: wantedBranch = 0, cursor = 0 } = {}) {
       const protocol = protocolOf(scenario.lab)
-      // Its words name what differs. Without the original they stay as they are.
-      if (scenario.basedOn !== undefined) loadBuiltIn(scenario.basedOn).catch(() => {})
+      // The key steps and the words of an edited scenario depend on its original. It also runs without it.
+      if (scenario.basedOn !== undefined && !builtInNamed(scenario.basedOn)) {
+        const { signal } = restartWaiting()
+        await loadBuiltIn(scenario.basedOn).catch(() => {})
+        if (signal.aborted) return { stepExists: false }
+      }
       const tree = given ?? BranchTree.of(protocol, scenario)
       const branch = wantedBranch < tree.branches.length ? wantedBranch : 0
       const stepExists = await show({ source, protocol, scenario, tree, branch, cursor }, NO_DEEDS)

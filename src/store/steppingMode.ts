@@ -1,6 +1,6 @@
 import { beatsOf, hasKeySteps, MAX_SHORT_RUN } from './beats.ts'
 import { isEmbedded } from './embedded.ts'
-import type { Opened } from './opened.ts'
+import { builtInNameOf, type Opened } from './opened.ts'
 import { usePlayer } from './player.ts'
 import { useSession } from './session.ts'
 import { keyStops, type Pace } from './stops.ts'
@@ -13,9 +13,7 @@ export function defaultPace(opened: Opened): Pace {
   const { scenario, source, length } = opened
   // A built-in scenario without key steps is a challenge, a blank one, or waits for the user's answers.
   if (!hasKeySteps(opened) || (source.builtIn !== undefined && !scenario.beats)) return 'events'
-  return length > MAX_SHORT_RUN || alwaysInKeySteps.has(source.builtIn ?? scenario.basedOn)
-    ? 'beats'
-    : 'events'
+  return length > MAX_SHORT_RUN || alwaysInKeySteps.has(builtInNameOf(opened)) ? 'beats' : 'events'
 }
 
 /** The mode of a link to the current step, if the link names no mode. */
@@ -69,7 +67,7 @@ export function goToLessonStart(replaced?: Opened): Promise<void> {
     cursor === 0 && usePlayer.getState().pace === 'beats' && !isEmbedded
   const isKnown = (opened: Opened) => {
     const first = beatsOf(opened)[0]
-    return !opened.recordingOn || (first !== undefined && first.beat === opened.scenario.beats?.[0])
+    return !opened.recordingOn || (first !== undefined && first.beat.at === opened.scenario.beats?.[0]?.at)
   }
   return when(
     (opened) => opened.tree !== replaced?.tree && (!isWanted(opened) || isKnown(opened)),

@@ -113,6 +113,13 @@ test.describe('a run in a page of somebody else', () => {
     await expect(keySteps.position(run, 6, 6)).toBeVisible()
   })
 
+  test('an address with only a lab shows the scenario that it was released with', async ({ page }) => {
+    for (const name of ['quorum-put-at-3-get-at-3', 'raft-request', 'tiers-request']) {
+      await page.goto(`./?embed#/${name.split('-')[0]}`)
+      await expectNarration(page, await modelOf(name), 0)
+    }
+  })
+
   test('a small frame has room for a long sentence', async ({ page }) => {
     await page.goto('./?embed#/quorum/quorum-put-at-3-get-at-3')
     const sentence = common.narration(page)

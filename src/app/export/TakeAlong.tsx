@@ -10,6 +10,7 @@ import { pageWith } from '../player/keptRun.ts'
 import { type FileKind, Progress, SLIDES, useMaking } from './making.tsx'
 import { paintWords } from './paintWords.ts'
 import { pictureOfStage, pngOf } from './picture.ts'
+import { withShownKeySteps } from './shownKeySteps.ts'
 import styles from './TakeAlong.module.css'
 import { traceOf } from './trace.ts'
 import { beatPages, framesAt, MOST_FRAMES, stretchOf } from './walk.ts'
@@ -25,8 +26,8 @@ const PAGE: Kind = {
   label: 'HTML file',
   ending: 'html',
   type: 'text/html',
-  make: async ({ tree, branch, cursor }) => [
-    pageWith(await loadPlayer(), tree.branch(branch).scenario, cursor, usePlayer.getState().pace),
+  make: async (opened) => [
+    pageWith(await loadPlayer(), withShownKeySteps(opened), opened.cursor, usePlayer.getState().pace),
   ],
 }
 

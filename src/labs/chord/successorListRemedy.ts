@@ -7,6 +7,7 @@ import type { Opened } from '../../store/opened.ts'
 import { perform } from '../../store/perform.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
+import { whenRecorded } from '../../store/steppingMode.ts'
 import type { LabRemedy } from '../lab.ts'
 import { showOutcomeWithConfig } from '../showOutcome.ts'
 import { joinedNodes } from './picture/contacts.ts'
@@ -32,14 +33,7 @@ function repair(successors: number): void {
   showOutcomeWithConfig<ChordConfig>('the successor list', { successors })
   const edited = useSession.getState().opened?.tree
   if (edited === before) return
-  const continueWhenRecorded = () => {
-    const { opened } = useSession.getState()
-    if (opened?.tree === edited && opened?.recordingOn) return
-    unsubscribe()
-    if (opened !== undefined && opened.tree === edited) stabilizeAtEnd(opened)
-  }
-  const unsubscribe = useSession.subscribe(continueWhenRecorded)
-  continueWhenRecorded()
+  void whenRecorded((opened) => opened.tree === edited && stabilizeAtEnd(opened))
 }
 
 function stabilizeAtEnd({ recording, length, scenario }: Opened): void {

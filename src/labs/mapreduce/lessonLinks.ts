@@ -1,6 +1,6 @@
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { editScenario } from '../../store/editScenario.ts'
 import type { Destination, Suggestion } from '../lesson.ts'
+import { showOutcomeWithConfig } from '../showOutcome.ts'
 
 const pathOf = (name: string) => `/mapreduce/mapreduce-${name}`
 
@@ -15,11 +15,5 @@ export const tryScenario = (question: string, label: string, name: string): Sugg
 
 /** The button of a suggestion that runs the scenario again with other settings, and shows the end of that run. */
 export function changeConfig(label: string, setting: string, change: Partial<MapReduceConfig>) {
-  const run = () =>
-    editScenario(
-      setting,
-      (old) => ({ ...old, config: { ...(old.config as MapReduceConfig), ...change } }),
-      Number.POSITIVE_INFINITY,
-    )
-  return { label, run }
+  return { label, run: () => showOutcomeWithConfig(setting, change) }
 }

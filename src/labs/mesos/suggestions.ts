@@ -1,4 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts'
+import type { Recording } from '../../engine/record/recording.ts'
+import { wordOf } from '../../engine/run/eventNames.ts'
 import type { Action } from '../../engine/scenario/scenario.ts'
 import type { MesosConfig } from '../../protocols/mesos/config.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
@@ -6,6 +8,8 @@ import { beatsOf } from '../../store/beats.ts'
 import { perform } from '../../store/perform.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
+import { whenRecorded } from '../../store/steppingMode.ts'
+import { LAST_STEP } from '../showOutcome.ts'
 import { beginAnswer } from './answer/draft.ts'
 import { editConfig } from './editConfig.ts'
 import { openAnswers } from './picture/answers.ts'
@@ -15,9 +19,16 @@ function keySteps() {
   return opened === undefined ? [] : beatsOf(opened)
 }
 
-/** Changes the configuration and returns to the first key step. */
+/** Changes the configuration and shows where the first tasks run. At the end of the run, every agent is empty. */
 export function rerunWith(what: string, change: (config: MesosConfig) => MesosConfig): void {
-  editConfig(what, change, keySteps()[0]?.step ?? 0)
+  editConfig(what, change, LAST_STEP)
+  void whenRecorded(({ recording }) => usePlayer.getState().seek(firstTasksPlacedStep(recording)))
+}
+
+/** The last step at which a task reaches its agent before any task has finished. */
+function firstTasksPlacedStep({ steps }: Recording<unknown>): number {
+  const kinds = steps.map(({ input }) => wordOf(input))
+  return kinds.lastIndexOf('runTask', kinds.indexOf('taskEnds')) + 1 || LAST_STEP
 }
 
 /** Returns to the key step whose position is `at`, and performs the action there. */

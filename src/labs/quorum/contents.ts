@@ -183,5 +183,6 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     },
     experiments('Measure staleness and latency'),
   ],
+  firstInEmbed: 'quorum-put-at-3-get-at-3',
   blank: 'quorum-new',
 })

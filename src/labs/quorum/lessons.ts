@@ -1,10 +1,9 @@
 import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import { editScenario } from '../../store/editScenario.ts'
 import { usePlayer } from '../../store/player.ts'
 import { whenRecorded } from '../../store/steppingMode.ts'
 import type { Destination, Lessons } from '../lesson.ts'
-import { END_OF_RUN } from './editSizes.ts'
+import { LAST_STEP, showOutcome } from '../showOutcome.ts'
 import { withConfig } from './sizes.ts'
 import { sliderLesson } from './sliders/lesson.ts'
 import { isSliderRun } from './sliders/sliderRun.ts'
@@ -15,10 +14,10 @@ import { isSliderRun } from './sliders/sliderRun.ts'
  * @param operation the index of the read or write whose return is that step. By default, it is the last step.
  */
 function rerun(change: (scenario: Scenario) => Scenario, operation?: number): void {
-  editScenario('the scenario', change, END_OF_RUN)
+  showOutcome('the scenario', change)
   if (operation === undefined) return
   void whenRecorded(({ recording }) =>
-    usePlayer.getState().seek(recording.operationRecords[operation]?.returnedStep ?? END_OF_RUN),
+    usePlayer.getState().seek(recording.operationRecords[operation]?.returnedStep ?? LAST_STEP),
   )
 }
 

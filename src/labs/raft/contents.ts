@@ -115,5 +115,6 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     },
     experiments('Measure election time and availability'),
   ],
+  firstInEmbed: 'raft-request',
   blank: 'raft-new',
 })

@@ -72,5 +72,6 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     ...computedPages,
     experiments('Measure tail latency, hit rate and load over thousands of requests'),
   ],
+  firstInEmbed: 'tiers-request',
   blank: 'tiers-new',
 })

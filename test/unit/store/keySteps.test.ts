@@ -1,4 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { withShownKeySteps } from '../../../src/app/export/shownKeySteps.ts'
+import { checkScenario } from '../../../src/engine/scenario/parse.ts'
+import { documentOf } from '../../../src/engine/scenario/scenario.ts'
+import { lessons as mesosLessons } from '../../../src/labs/mesos/lessons.ts'
+import { editSizes } from '../../../src/labs/quorum/editSizes.ts'
+import { formats } from '../../../src/protocols/registry.ts'
+import { placeBeats } from '../../../src/scene/beats.ts'
 import { keyStepAxis } from '../../../src/scene/keyStepAxis.ts'
 import { formatStepNumber } from '../../../src/scene/stepNumber.ts'
 import { beatsOf, claimAt } from '../../../src/store/beats.ts'
@@ -123,6 +130,76 @@ describe('the user’s own input', () => {
     const lookup = opened().recording.operationRecords.find(({ invokedStep }) => invokedStep === 8)
     expect(keySteps()).toContain(8)
     expect(visit()).toContain(lookup.returnedStep)
+  })
+})
+
+describe('an edited built-in scenario', () => {
+  const headlines = () => keySteps().flatMap((cursor) => claimAt(atStep(cursor)) ?? [])
+  const atStep = (cursor: number) => ({ ...opened(), cursor, frame: opened().recording.frame(cursor) })
+  const configured = (old, values) => ({ ...old, config: { ...old.config, ...values } })
+  const setDelay = () =>
+    editScenario('delay', (old) => ({ ...old, network: { ...old.network, latency_ms: 20 } }))
+
+  test.each([
+    ['quorum-overlap', { r: 1 }, { r: 2 }],
+    ['mapreduce-hdfs-write', { replication: 2 }, { replication: 3 }],
+  ])('%s has no written headlines until the edit is reverted', async (name, changed, original) => {
+    await openBuiltIn(name)
+    editScenario('config', (old) => configured(old, changed))
+    await recorded()
+    expect(keySteps().length).toBeGreaterThan(2)
+    expect(headlines()).toEqual([])
+    editScenario('config', (old) => configured(old, original))
+    await recorded()
+    expect(headlines()).not.toEqual([])
+  })
+
+  test('generated key steps last only until another setting changes', async () => {
+    await openBuiltIn('quorum-sliders')
+    editSizes({ w: 1 })
+    await recorded()
+    expect(headlines()).not.toEqual([])
+    setDelay()
+    editSizes({ w: 3 })
+    await recorded()
+    expect(opened().scenario.config.w).toBe(3)
+    expect(headlines()).toEqual([])
+  })
+
+  test('a saved file waits for its original', async () => {
+    const name = 'mesos-jobs-and-tasks'
+    await useSession.getState().open({ ...publicScenario(name), seed: 7, basedOn: name }, {})
+    expect(headlines()).toEqual([])
+  })
+
+  test('a saved file that waits for its original does not replace a scenario opened later', async () => {
+    const name = 'raft-request'
+    const slow = useSession.getState().open({ ...publicScenario(name), basedOn: name }, {})
+    const later = publicScenario('chord-join-50')
+    await Promise.all([slow, useSession.getState().open(later, {})])
+    expect(opened().scenario).toBe(later)
+  })
+
+  test('an export has the derived key steps', async () => {
+    await openBuiltIn('mapreduce-word-count')
+    editScenario('reducers', (old) => configured(old, { reducers: 1 }))
+    await recorded()
+    const { beats } = checkScenario(documentOf(withShownKeySteps(opened())), formats).scenario
+    const placed = placeBeats(opened().recording, beats, true)
+    expect(placed.map(({ step, beat }) => [step, beat.claim])).toEqual(
+      beatsOf(opened()).map(({ step, beat }) => [step, beat.claim]),
+    )
+  })
+
+  test('a Mesos suggestion shows the placed tasks', async () => {
+    const name = 'mesos-blue-file'
+    await openBuiltIn(name)
+    mesosLessons.byScenario[name].suggestion.run()
+    await recorded()
+    const { tasks } = opened().protocol.result(opened().frame)
+    const placed = tasks.filter(({ agent }) => agent !== null)
+    expect(placed.some(({ framework }) => framework === 'Hadoop')).toBe(true)
+    expect(tasks.some(({ state }) => state === 'finished')).toBe(false)
   })
 })
 
