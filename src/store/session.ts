@@ -166,7 +166,9 @@ const session = createStore<Session>()((set, get) => {
           publish(on)
           // Deferred, because the caller may still change the page, which clears the notices about the previous run.
           queueMicrotask(() => {
-            if (get().opened?.recording === recording) showSkippedActions(on ? [] : recorder.skippedActions())
+            // A user's move often leaves a later scripted action with nothing to do. That is no mistake in the file.
+            if (get().opened?.recording === recording)
+              showSkippedActions(on || branch > 0 || deeds.at > 0 ? [] : recorder.skippedActions())
           })
           if (!on || isThere()) resolve(isThere())
         },

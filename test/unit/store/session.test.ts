@@ -247,3 +247,21 @@ test('an order of arrivals is a branch of one step for each, and comes to what w
   }
   expect(opened().tree.branches).toHaveLength(25)
 })
+
+describe('the notice about skipped actions', () => {
+  test('appears for a file, and goes away with an edit', async () => {
+    await session().open(chordScenario([{ do: 'drop', message: 99 }]), own)
+    await vi.waitFor(() => expect(notices()).toHaveLength(1))
+    session().edit((old) => ({ ...old, seed: 7 }))
+    await vi.waitFor(() => expect(notices()).toEqual([]))
+  })
+
+  test('does not appear when the user’s move makes a scripted action impossible', async () => {
+    await session().open(publicScenario('chord-join-50'), { builtIn: 'chord-join-50' }, { cursor: 3 })
+    const [{ id }] = opened().recording.inFlightAt(3)
+    expect(session().act({ do: 'drop', message: id })).toEqual([])
+    await vi.waitFor(() => expect(opened().recordingOn).toBe(false))
+    expect(opened().tree.recorder(opened().branch).skippedActions()).not.toEqual([])
+    expect(notices()).toEqual([])
+  })
+})
