@@ -1,5 +1,6 @@
 import type { Address } from '../engine/kernel/role.ts'
 import type { Recording } from '../engine/record/recording.ts'
+import type { Step } from '../engine/record/step.ts'
 import type { StepWindow } from './stepAxis.ts'
 
 /** Which lanes are drawn, from top to bottom. */
@@ -20,12 +21,21 @@ export interface LaneRoom {
   readonly telling?: ReadonlySet<Address> | undefined
 }
 
+/** The node at which a step happens. For a drop it is the receiver, whose lane is needed to draw the lost message. */
+export function nodeOfStep(
+  recording: Recording<unknown>,
+  { kind, node, messageId }: Step<unknown>,
+): Address | null {
+  return kind === 'drop' && messageId !== null ? (recording.message(messageId)?.to ?? null) : node
+}
+
 /** The nodes that a step touches: its own, and the sender of its message. */
 function nodesOf(recording: Recording<unknown>, index: number): Address[] {
   const step = recording.step(index)
   if (step === undefined) return []
   const found = step.from === null ? [] : [step.from]
-  return step.node === null ? found : [step.node, ...found]
+  const node = nodeOfStep(recording, step)
+  return node === null ? found : [node, ...found]
 }
 
 /** Everything that happens in a window: the nodes, those of steps near `cursor` first. */

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Recording } from '../../../src/engine/record/recording.ts'
+import { lanes as dhtLanes } from '../../../src/labs/dht/lanes.ts'
 import { protocolOf } from '../../../src/protocols/registry.ts'
 import { foldLanes } from '../../../src/scene/laneFolding.ts'
 import { plotRows } from '../../../src/scene/plotRows.ts'
@@ -82,6 +83,16 @@ describe('folding the lanes', () => {
   test('keeps all where there is room', () => {
     const shown = foldLanes(undefined, LANES, join, window, 8, ROOM)
     expect(shown).toEqual({ addresses: LANES, folded: 0, foldedAreIdle: true })
+  })
+
+  test('keeps the receiver of a dropped message, so that the loss is drawn', () => {
+    const [{ id }] = join.inFlightAt(3)
+    const run = record('chord-join-50', { do: 'drop', message: id, at_step: 3 })
+    const all = dhtLanes(run, run.length)
+    const whole = { first: 0, last: run.length }
+    const { addresses } = foldLanes(undefined, all, run, whole, 4, { ...ROOM, hideIdle: true })
+    const { messages } = layOut(run, 0, run.length, [...addresses] as number[])
+    expect(messages.filter(({ lost }) => lost)).toMatchObject([{ id }])
   })
 
   test('folds idle nodes first', () => {
