@@ -12,6 +12,22 @@ export function invariantStatus(property: Property, verdict: Verdict, config: un
   return isBroken(property, verdict, config) ? 'violated' : 'pending'
 }
 
+/** A number of invariants that have the same status. Here `pending` means temporarily false. */
+export interface InvariantCount {
+  readonly status: InvariantStatus
+  readonly count: number
+}
+
+/** Counts the invariants with the worst status. Those that cannot be checked are left out; undefined if that is all. */
+export function countWorstStatus(
+  invariants: readonly { readonly status: InvariantStatus; readonly verdict: Verdict }[],
+): InvariantCount | undefined {
+  const checked = invariants.filter(({ verdict }) => verdict.holds || verdict.outside === undefined)
+  return (['violated', 'pending', 'holds'] as const)
+    .map((status) => ({ status, count: checked.filter((one) => one.status === status).length }))
+    .find(({ count }) => count > 0)
+}
+
 /** The status in words, such as "Temporarily false at nodes 44 and 50". */
 export function formatInvariantStatus(property: Property, verdict: Verdict, status: InvariantStatus): string {
   if (status === 'holds') return 'Holds'

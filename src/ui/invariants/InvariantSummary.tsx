@@ -1,8 +1,9 @@
-import { Check, X } from 'lucide-react'
 import { createContext, use } from 'react'
 import { createPortal } from 'react-dom'
-import type { InvariantStatus } from '../../scene/invariantStatus.ts'
+import type { Verdict } from '../../engine/explore/property.ts'
+import { countWorstStatus, type InvariantCount, type InvariantStatus } from '../../scene/invariantStatus.ts'
 import { useSidebar } from '../../store/sidebar.ts'
+import { STATUS_ICONS } from '../PropertyIcon.tsx'
 import styles from './InvariantSummary.module.css'
 
 /** The places in the sidebar that report on the invariants while their tab is closed. */
@@ -14,6 +15,7 @@ export const InvariantSlots = createContext<{
 interface Row {
   readonly label: string
   readonly status: InvariantStatus
+  readonly verdict: Verdict
   /** It holds at the end of the original run, but not with the user's changes to the code. */
   readonly failsWithChangedCode: boolean
 }
@@ -22,28 +24,12 @@ interface Row {
 export function InvariantSummary({ rows }: { rows: readonly Row[] }) {
   const { badge, alert } = use(InvariantSlots)
   const violated = rows.filter(({ status }) => status === 'violated')
-  const holding = rows.filter(({ status }) => status === 'holds').length
+  const worst = countWorstStatus(rows)
   const reported = violated.length > 0 ? violated : rows.filter((row) => row.failsWithChangedCode)
   const [first] = reported
   return (
     <>
-      {badge &&
-        createPortal(
-          violated.length > 0 ? (
-            <span className={`${styles.badge} ${styles.violated}`}>
-              {violated.length}
-              <X size={13} strokeWidth={3} aria-hidden="true" />
-              <span className="visually-hidden"> violated</span>
-            </span>
-          ) : (
-            <span className={styles.badge}>
-              {holding === rows.length ? holding : `${holding} of ${rows.length}`}
-              <Check size={13} strokeWidth={3} aria-hidden="true" />
-              <span className="visually-hidden"> hold</span>
-            </span>
-          ),
-          badge,
-        )}
+      {badge && worst && createPortal(<Badge {...worst} />, badge)}
       {alert &&
         first &&
         createPortal(
@@ -64,5 +50,17 @@ export function InvariantSummary({ rows }: { rows: readonly Row[] }) {
           alert,
         )}
     </>
+  )
+}
+
+function Badge({ status, count }: InvariantCount) {
+  const Icon = STATUS_ICONS[status]
+  const words = { holds: count === 1 ? 'holds' : 'hold', violated: 'violated', pending: 'temporarily false' }
+  return (
+    <span className={`${styles.badge} ${status === 'violated' ? styles.violated : ''}`}>
+      {count}
+      <Icon size={13} strokeWidth={3} aria-hidden="true" />
+      <span className="visually-hidden"> {words[status]}</span>
+    </span>
   )
 }

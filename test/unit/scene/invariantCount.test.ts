@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest'
+import { HOLDS, UNDECIDED } from '../../../src/engine/explore/property.ts'
+import { countWorstStatus } from '../../../src/scene/invariantStatus.ts'
+
+const holds = { status: 'holds', verdict: HOLDS } as const
+const unchecked = { status: 'pending', verdict: UNDECIDED } as const
+const temporarilyFalse = { status: 'pending', verdict: { holds: false } } as const
+const violated = { status: 'violated', verdict: { holds: false } } as const
+
+test('only the invariants with the worst status are counted', () => {
+  expect(countWorstStatus([holds, holds, temporarilyFalse])).toEqual({ status: 'pending', count: 1 })
+  expect(countWorstStatus([holds, temporarilyFalse, violated])).toEqual({ status: 'violated', count: 1 })
+})
+
+test('an invariant that cannot be checked counts neither as true nor as false', () => {
+  expect(countWorstStatus([holds, holds, unchecked])).toEqual({ status: 'holds', count: 2 })
+  expect(countWorstStatus([unchecked])).toBeUndefined()
+})
