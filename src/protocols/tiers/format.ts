@@ -5,7 +5,7 @@ import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
 import { groupFaults } from '../groupFaults.ts'
 import { bends } from './bends.ts'
-import { type TiersConfig, tiersActionSchema, tiersConfigSchema } from './config.ts'
+import { configWith, type TiersConfig, tiersActionSchema, tiersConfigSchema } from './config.ts'
 import { allCopies, allNodes } from './names.ts'
 import { tiersProperties } from './properties.ts'
 
@@ -19,7 +19,9 @@ export const tiersFormat: ScenarioFormat = {
       !['shards', 'replicas', 'fanOut', 'keys'].every((name) => sound(['config', name]))
     )
       return []
-    const config = document.config as TiersConfig
+    // A document with a schema error elsewhere arrives without its defaults.
+    const { shards, replicas, fanOut, keys } = document.config as TiersConfig
+    const config = configWith({ shards, replicas, fanOut, keys })
     const nodes = new Set<unknown>(allNodes(config))
     const copies = new Set<unknown>(allCopies(config))
     const aCopy = `a replica from 1a to ${allCopies(config).at(-1)}`
