@@ -136,6 +136,8 @@ export interface LabViews extends Explaining, LaneSource {
   /** The one or two parameters that the lesson invites users to change. They appear above the sidebar's tabs. */
   readonly QuickSettings?: ComponentType
   readonly lessons?: Lessons
+  /** Whether operations stay open in a healthy run, as Mesos's agents and running tasks do. The summary omits them. */
+  readonly hasOpenEndedOperations?: true
   /** Adapts the Try it tab to the lab. */
   readonly tryIt?: {
     /** The menu item that crashes a node, if it is not called "Crash". */

@@ -31,6 +31,8 @@ export interface Lessons {
   readonly byScenario: Readonly<Record<string, Lesson>>
   /** The lesson of an edited scenario, if the lab knows that it is true of that run. */
   readonly forEdited?: (opened: Opened) => Lesson | undefined
-  /** For the user's own scenarios, edited scenarios and branches. */
+  /** Replaces `fallback` for the runs of a second topic in the same lab. */
+  readonly fallbackFor?: (opened: Opened) => Lessons['fallback'] | undefined
+  /** For the user's own scenarios, edited scenarios and branches. The last two keep their original's `next`. */
   readonly fallback: Pick<Lesson, 'suggestion' | 'next'>
 }

@@ -1,45 +1,61 @@
 import { isBroken, type Property } from '../engine/explore/property.ts'
+import { findLine } from '../engine/record/narrate.ts'
 import type { Recording } from '../engine/record/recording.ts'
+import type { Scenario } from '../engine/scenario/scenario.ts'
+import type { AnyProtocol } from '../protocols/registry.ts'
 
 const LIST = new Intl.ListFormat('en-US')
 
 const formatCount = (count: number, noun: string) =>
   `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
 
-/**
- * The outcome of a complete run that has no written summary: its faults, its operations and its invariants.
- *
- * @param hidden names of the properties that do not apply to this run.
- */
-export function summarizeRun(
-  recording: Recording<unknown>,
-  properties: readonly Property[],
-  hidden: readonly string[] = [],
-): string {
-  return [
-    formatFaults(recording),
-    formatOperations(recording),
-    formatInvariants(recording, properties, hidden),
-  ]
-    .filter((sentence) => sentence !== undefined)
-    .join(' ')
+/** A lab's exceptions to the summary. */
+interface SummaryOptions {
+  /** The names of the properties that do not apply to a configuration. */
+  hiddenProperties?(config: unknown): readonly string[]
+  readonly hasOpenEndedOperations?: true
 }
 
-function formatFaults({ steps, messages }: Recording<unknown>): string {
+/** The outcome of a complete run that has no written summary: its changed code, faults, operations and invariants. */
+export function summarizeRun(
+  recording: Recording<unknown>,
+  protocol: AnyProtocol,
+  scenario: Scenario,
+  options: SummaryOptions = {},
+): string {
+  const causes = [...formatCodeChanges(protocol, scenario), ...formatFaults(recording)]
+  return [
+    ...(causes.length > 0 ? causes : ['No node crashed and no message was lost.']),
+    ...(options.hasOpenEndedOperations ? [] : formatOperations(recording)),
+    formatInvariants(recording, protocol.suite.properties, options.hiddenProperties?.(scenario.config) ?? []),
+  ].join(' ')
+}
+
+function formatCodeChanges(
+  protocol: AnyProtocol,
+  { without = [], instead = {}, ...original }: Scenario,
+): string[] {
+  const formatLines = ([first, ...others]: readonly string[], change: string) => {
+    if (first === undefined) return []
+    if (others.length > 0) return [`${others.length + 1} lines of code were ${change}.`]
+    return [`The line “${findLine(protocol.listing(original), first)?.line.text ?? first}” was ${change}.`]
+  }
+  return [...formatLines(without, 'disabled'), ...formatLines(Object.keys(instead), 'changed')]
+}
+
+function formatFaults({ steps, messages }: Recording<unknown>): string[] {
   const crashed = new Set(steps.filter(({ kind }) => kind === 'crash').map(({ node }) => node)).size
   const lost = messages.filter((message) => message.lost !== undefined).length
   const faults = [
     ...(crashed > 0 ? [`${formatCount(crashed, 'node')} crashed`] : []),
     ...(lost > 0 ? [`${formatCount(lost, 'message')} ${lost === 1 ? 'was' : 'were'} lost`] : []),
   ]
-  return faults.length === 0
-    ? 'No node crashed and no message was lost.'
-    : `In this run, ${LIST.format(faults)}.`
+  return faults.length === 0 ? [] : [`In this run, ${LIST.format(faults)}.`]
 }
 
-function formatOperations({ operationRecords, length }: Recording<unknown>): string | undefined {
+function formatOperations({ operationRecords, length }: Recording<unknown>): string[] {
   const pending = operationRecords.filter(({ returnedStep }) => returnedStep > length).length
-  return pending === 0 ? undefined : `${formatCount(pending, 'operation')} never finished.`
+  return pending === 0 ? [] : [`${formatCount(pending, 'operation')} had not finished when the run ended.`]
 }
 
 function formatInvariants(

@@ -10,23 +10,20 @@ import { Button } from '../../ui/Button.tsx'
 import { LabContext } from '../labContext.ts'
 import { openPath } from '../openPath.ts'
 import styles from './SummaryCard.module.css'
-
-/** The lesson of a built-in scenario that the user has not changed. */
-function unchangedLesson({ source, branch }: Opened, { lessons }: LabViews): Lesson | undefined {
-  return source.builtIn === undefined || branch !== 0 ? undefined : lessons?.byScenario[source.builtIn]
-}
+import { summaryContent } from './summaryContent.ts'
 
 /** The end of a run: its main idea or its outcome, one thing to try, and the next topic. */
 export function SummaryCard() {
   const opened = useSession((session) => session.opened)
   const views = use(LabContext)?.views
   if (opened === undefined || views === undefined) return null
-  const lesson = unchangedLesson(opened, views) ?? views.lessons?.forEdited?.(opened)
-  const { suggestion, next } = lesson ?? views.lessons?.fallback ?? {}
+  const { summary, suggestion, next }: Partial<Lesson> = views.lessons
+    ? summaryContent(opened, views.lessons)
+    : {}
   return (
     <section className={styles.card} aria-label="Summary" data-summary>
       <h2>Summary</h2>
-      <p className={styles.idea}>{lesson?.summary ?? <Outcome opened={opened} views={views} />}</p>
+      <p className={styles.idea}>{summary ?? <Outcome opened={opened} views={views} />}</p>
       {suggestion && (
         <div className={styles.suggestion}>
           <h3>Try this</h3>
@@ -50,7 +47,7 @@ const follow = (suggestion: Suggestion) =>
 
 function Outcome({ opened: { recording, protocol, scenario }, views }: { opened: Opened; views: LabViews }) {
   return useMemo(
-    () => summarizeRun(recording, protocol.suite.properties, views.hiddenProperties?.(scenario.config)),
+    () => summarizeRun(recording, protocol, scenario, views),
     [recording, protocol, scenario, views],
   )
 }

@@ -1,5 +1,5 @@
 import type { Lessons } from '../lesson.ts'
-import { hdfsLessons } from './hdfs/lessons.ts'
+import { hdfsFallback, hdfsLessons } from './hdfs/lessons.ts'
 import { changeConfig, scenarioLink, tryScenario } from './lessonLinks.ts'
 
 const LECTURE = 'Lecture 2'
@@ -139,6 +139,7 @@ export const lessons: Lessons = {
     },
     ...hdfsLessons,
   },
+  fallbackFor: hdfsFallback,
   fallback: {
     suggestion: tryScenario(
       'What happens when a worker crashes during a job?',

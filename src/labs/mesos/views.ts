@@ -4,6 +4,7 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { bookOf } from '../../protocols/mesos/leader.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
+import { nodeOfStep } from '../../scene/laneFolding.ts'
 import { Checks } from '../../ui/Checks.tsx'
 import type { LabViews } from '../lab.ts'
 import { hasManualFramework } from './frameworkSettings.ts'
@@ -22,6 +23,7 @@ export const mesosViews: LabViews = {
   Stage: MesosStage,
   Parameters: MesosParameters,
   lessons,
+  hasOpenEndedOperations: true,
   loadQuestions: () => import('./questions.ts'),
   panes: [
     { id: 'Code', label: 'Code', Content: CodeOrLedger, kind: 'code' },
@@ -60,7 +62,7 @@ function addressesOf(frame: Frame<unknown>, role: MesosState['role']): Address[]
 /** Frameworks, the master, then the agents that anything happens on. */
 function lanes(recording: Recording<unknown>, length: number): readonly Address[] {
   const frame = recording.frame(length)
-  const taking = new Set(recording.steps.slice(0, length).map(({ node }) => node))
+  const taking = new Set(recording.steps.slice(0, length).map((step) => nodeOfStep(recording, step)))
   const agents = addressesOf(frame, 'agent').filter((address) => taking.has(address))
   const masters = addressesOf(frame, 'master')
   return [...addressesOf(frame, 'framework'), ...masters, ...agents]

@@ -36,6 +36,7 @@ export const stackViews: LabViews = {
     { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', tabbed: true, projected: true },
   ],
   lessons,
+  hasOpenEndedOperations: true,
   glossary,
   signs: stackSigns,
   ...layerLanes,

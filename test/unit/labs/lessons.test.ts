@@ -23,35 +23,36 @@ function resolves(path: string): boolean {
 const pathsOf = ({ suggestion, next }: Pick<Lesson, 'suggestion' | 'next'>) =>
   'path' in suggestion ? [suggestion.path, next.path] : [next.path]
 
-describe.each(loaded.filter(({ views }) => views.lessons !== undefined))(
-  '$id',
-  ({ scenarios, blank, views }) => {
-    const { byScenario, fallback } = views.lessons
-    const lessons = Object.values(byScenario)
+describe.each(loaded)('$id', ({ scenarios, blank, views }) => {
+  const { byScenario = {}, fallback } = views.lessons ?? {}
+  const lessons = Object.values(byScenario)
 
-    test('each built-in scenario except a challenge has a lesson, and each lesson has a scenario', () => {
-      const names = scenarios.map(({ name }) => name)
-      const needsLesson = (name: string) => name !== blank && publicScenario(name).goal === undefined
-      expect(names.filter((name) => needsLesson(name) && !(name in byScenario))).toEqual([])
-      expect(Object.keys(byScenario).filter((name) => name !== blank && !names.includes(name))).toEqual([])
-    })
+  test('the lab has lessons', () => {
+    expect(lessons).not.toEqual([])
+  })
 
-    test('each suggestion and next topic leads to a scenario or page that exists', () => {
-      expect([...lessons, fallback].flatMap(pathsOf).filter((path) => !resolves(path))).toEqual([])
-    })
+  test('each built-in scenario except a challenge has a lesson, and each lesson has a scenario', () => {
+    const names = scenarios.map(({ name }) => name)
+    const needsLesson = (name: string) => name !== blank && publicScenario(name).goal === undefined
+    expect(names.filter((name) => needsLesson(name) && !(name in byScenario))).toEqual([])
+    expect(Object.keys(byScenario).filter((name) => name !== blank && !names.includes(name))).toEqual([])
+  })
 
-    test('the next topic is never the same scenario', () => {
-      expect(
-        Object.keys(byScenario).filter((name) => byScenario[name].next.path.endsWith(`/${name}`)),
-      ).toEqual([])
-    })
+  test('each suggestion and next topic leads to a scenario or page that exists', () => {
+    expect([...lessons, fallback].flatMap(pathsOf).filter((path) => !resolves(path))).toEqual([])
+  })
 
-    test('summaries and questions fit the card', () => {
-      const questions = [...lessons, fallback].map(({ suggestion }) => suggestion.question)
-      expect(
-        lessons.map(({ summary }) => summary).filter(({ length }) => length > MAX_SUMMARY_LENGTH),
-      ).toEqual([])
-      expect(questions.filter(({ length }) => length > MAX_QUESTION_LENGTH)).toEqual([])
-    })
-  },
-)
+  test('the next topic is never the same scenario', () => {
+    expect(Object.keys(byScenario).filter((name) => byScenario[name].next.path.endsWith(`/${name}`))).toEqual(
+      [],
+    )
+  })
+
+  test('summaries and questions fit the card', () => {
+    const questions = [...lessons, fallback].map(({ suggestion }) => suggestion.question)
+    expect(lessons.map(({ summary }) => summary).filter(({ length }) => length > MAX_SUMMARY_LENGTH)).toEqual(
+      [],
+    )
+    expect(questions.filter(({ length }) => length > MAX_QUESTION_LENGTH)).toEqual([])
+  })
+})

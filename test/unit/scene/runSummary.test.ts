@@ -1,28 +1,30 @@
 import { expect, test } from 'vitest'
 import { Causes } from '../../../src/engine/causes/causes.ts'
 import { hiddenProperties } from '../../../src/labs/chord/hiddenProperties.ts'
+import { mesosViews } from '../../../src/labs/mesos/views.ts'
 import { protocolOf } from '../../../src/protocols/registry.ts'
 import { summarizeRun } from '../../../src/scene/runSummary.ts'
 import { causeOf } from '../../../src/scene/why/directCause.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
-function runOf(name: string, extraActions: readonly { do: string }[] = []) {
+function runOf(name: string, extraActions: readonly { do: string }[] = [], changes = {}) {
   const original = publicScenario(name)
-  const scenario = { ...original, actions: [...original.actions, ...extraActions] }
+  const scenario = { ...original, ...changes, actions: [...original.actions, ...extraActions] }
   const names = protocolOf(scenario.lab)
   const recording = recorded(names, scenario)
   return {
     names,
     recording,
+    scenario,
     actions: scenario.actions,
     causes: new Causes(recording, names.behaviour(scenario)),
   }
 }
 
 const summaryOf = (
-  { recording, names }: ReturnType<typeof runOf>,
+  { recording, names, scenario }: ReturnType<typeof runOf>,
   hidden: readonly string[] = hiddenProperties(publicScenario('chord-join-50').config),
-) => summarizeRun(recording, names.suite.properties, hidden)
+) => summarizeRun(recording, names, scenario, { hiddenProperties: () => hidden })
 
 test('a run without faults and a run that recovers from a lost message violate no invariant', () => {
   expect(summaryOf(runOf('chord-join-50'))).toMatchInlineSnapshot(
@@ -56,6 +58,28 @@ test('a violated invariant is named, unless it does not apply to the run', () =>
       ),
     ),
   ).toBe(false)
+})
+
+test('the summary starts with a disabled line', () => {
+  const { names, scenario } = runOf('chord-join-50')
+  const line = names
+    .listing(scenario)
+    .flatMap(({ lines }) => lines)
+    .find(({ text }) => text === 'succ.notify(n)')
+  const summary = summaryOf(runOf('chord-join-50', [], { without: [line.id] }))
+  expect(summary).toContain(line.text)
+  expect(summary).toMatchInlineSnapshot(
+    `"The line “succ.notify(n)” was disabled. The invariant “All successors are correct” and 2 more are still false at the end."`,
+  )
+})
+
+test('the agents and running tasks of Mesos are not reported as unfinished operations', () => {
+  const { recording, names, scenario } = runOf('mesos-two-frameworks')
+  const summary = summarizeRun(recording, names, scenario, mesosViews)
+  expect(summary).not.toBe(summarizeRun(recording, names, scenario))
+  expect(summary).toMatchInlineSnapshot(
+    `"No node crashed and no message was lost. No invariant was violated."`,
+  )
 })
 
 test('the direct cause of a delivery is the step that sent the message', () => {

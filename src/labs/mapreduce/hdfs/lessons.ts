@@ -1,8 +1,24 @@
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { builtInNameOf, type Opened } from '../../../store/opened.ts'
 import type { Destination, Lessons } from '../../lesson.ts'
+import { topicOf } from '../../topics.ts'
 import { changeConfig, scenarioLink, tryScenario } from '../lessonLinks.ts'
 
 const LECTURE = 'Lecture 2'
 const OTHER_DHTS: Destination = { title: 'Other DHTs', path: '/overlays/compare' }
+const LOSE_A_BLOCK = tryScenario(
+  'Can you crash datanodes so that a block is lost?',
+  'Start the challenge',
+  'challenge-lost-block',
+)
+
+/** The fallback for a run that has no job or is based on an HDFS lesson. */
+export function hdfsFallback(opened: Opened): Lessons['fallback'] | undefined {
+  const { lab, config } = opened.scenario
+  const isHdfs =
+    (config as MapReduceConfig).input === undefined || topicOf(lab, builtInNameOf(opened))?.id === 'hdfs'
+  return isHdfs ? { suggestion: LOSE_A_BLOCK, next: OTHER_DHTS } : undefined
+}
 
 export const hdfsLessons: Lessons['byScenario'] = {
   'mapreduce-hdfs-write': {
@@ -32,11 +48,7 @@ export const hdfsLessons: Lessons['byScenario'] = {
     source: LECTURE,
     summary:
       'The namenode detects a crash by missing heartbeats. It then has the surviving replicas copied, starting with the block that has the fewest.',
-    suggestion: tryScenario(
-      'Can you crash datanodes so that a block is lost?',
-      'Start the challenge',
-      'challenge-lost-block',
-    ),
+    suggestion: LOSE_A_BLOCK,
     next: scenarioLink('hdfs-cluster', 'A MapReduce job on HDFS'),
   },
   'mapreduce-hdfs-cluster': {
