@@ -24,8 +24,8 @@ import { useInertWhileAwaited } from './asked.ts'
 import styles from './LabPage.module.css'
 import { LabContext } from './labContext.ts'
 import { panesOf } from './panesOf.ts'
-import rail from './Rail.module.css'
-import { Rail } from './Rail.tsx'
+import sidebar from './Sidebar.module.css'
+import { Sidebar } from './Sidebar.tsx'
 import { Stuck } from './Stuck.tsx'
 import { SummaryCard } from './summary/SummaryCard.tsx'
 import { SUMMARY, useSummaryPlace } from './summary/useSummaryPlace.ts'
@@ -49,7 +49,7 @@ interface Props {
   readonly children?: ReactNode
 }
 
-/** One lab: narration and figure, the rail beside them, the timeline beneath. */
+/** One lab: narration and figure, the sidebar beside them, the timeline beneath. */
 export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
   const opened = useSession((session) => session.opened)
   const presenting = useView((view) => view.presenting)
@@ -140,13 +140,13 @@ export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
             <LazyPredict
               opened={opened}
               figure={figure}
-              railClass={rail.rail}
+              railClass={sidebar.rail}
               loadQuestions={views.loadQuestions}
             />
           )}
           {!Intro && !isAlone && (presenting || !isAsking) && (
             <Around>
-              <Rail panes={panes} presenting={presenting} QuickSettings={views.QuickSettings} />
+              <Sidebar panes={panes} presenting={presenting} QuickSettings={views.QuickSettings} />
             </Around>
           )}
           {(presenting || !Intro) && (

@@ -147,7 +147,7 @@ export interface LabViews extends Explaining, LaneSource {
     /** Built-in scenarios that an entry opens if it cannot start in the current run. */
     readonly examples?: Readonly<Partial<Record<'disable' | 'orders', string>>>
   }
-  /** A way out of a stuck run that changes its settings. It replaces the remedy that the protocol offers. */
+  /** A remedy for a stuck run that changes its settings. It replaces the remedy that the protocol offers. */
   readonly remedy?: (opened: Opened) => LabRemedy | undefined
   /** A screen that replaces the stage, the sidebar and the timeline at step 0 of some runs. */
   readonly intro?: {
@@ -158,7 +158,7 @@ export interface LabViews extends Explaining, LaneSource {
   readonly loadQuestions?: () => Promise<{ askers: readonly Asker[] }>
   /** What violates a property, as a clause: for a lab whose figure does not show it. It stands under the sentence. */
   readonly breachWords?: (property: string, frame: Frame<unknown>) => string | undefined
-  /** The rail from top to bottom; on a narrow screen its panes are tabs. */
+  /** The sidebar from top to bottom; on a narrow screen its panes are tabs. */
   readonly panes: readonly Pane[]
   /**
    * A scenario about a text of the user's own.

@@ -12,7 +12,7 @@ export function Voice({ opened }: { opened: Opened }) {
   const asked = useAsking((asking) => asking.sentence)
   const byBeats = usePlayer((player) => player.pace === 'beats')
   const heading = usePlayer((player) => player.heading)
-  // On the way to a key step, the sentences of the steps in between would change too fast to read.
+  // While the player advances to a key step, the sentences of the steps in between would change too fast to read.
   const shown = heading === undefined || heading > opened.recording.length ? opened : atStep(opened, heading)
   const claim = byBeats ? (claimAt(shown) ?? finalClaim(shown)) : undefined
   return (

@@ -91,7 +91,9 @@ test('a stale get, the table of sizes, and the N slider', async ({ page }) => {
     await expectNarration(page, model, model.lastStep)
     const frame = model.recording.frame(model.lastStep)
     const { get } = shownOf(frame)
-    await expect(page.locator('[data-trouble="stale"]')).toContainText(staleText(get, missedBy(frame, get)))
+    await expect(page.locator('[data-trouble="stale"]')).toContainText(
+      staleText(get, missedBy(frame, get), frame.recording),
+    )
     await expect(quorum.staleReply(page)).toBeVisible()
     await expect(quorum.invariant(page, 'FreshReads')).toHaveAttribute('data-holds', 'false')
     await expect(quorum.guarantee(page)).toHaveAttribute('data-overlaps', 'false')

@@ -37,7 +37,9 @@ test('a violated invariant opens the history at the step that is not linearizabl
 
   await page.keyboard.press('ArrowLeft')
   await expect(verdict(page)).toHaveAttribute('data-linearizable', 'true')
-  await expect(operation(page, BOB)).toHaveAccessibleName(intervalText(operations[BOB - 1], 'pending'))
+  await expect(operation(page, BOB)).toHaveAccessibleName(
+    intervalText(operations[BOB - 1], 'pending', model.recording),
+  )
   await page.keyboard.press('Home')
   await expect(historyPane.emptyVerdict(verdict(page))).toBeVisible()
 })

@@ -3,6 +3,7 @@ import { cursorOf } from '../../src/labs/chord/compare/comparison.ts'
 import { saidAt } from '../../src/labs/chord/compare/saidAt.ts'
 import { placeWords, summaryWords } from '../../src/labs/chord/compare/sentences.ts'
 import { ringMembers, ringsWords } from '../../src/labs/chord/picture/rings.ts'
+import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { comparisonOf } from '../unit/labs/chord/compare/support.ts'
 import { dht, variants } from './locators/chord.ts'
 import { common } from './locators/common.ts'
@@ -113,7 +114,8 @@ test('three variants at the end of one script: who waits, what broke and where, 
       const same = column(page, variant).locator('[data-property="AtMostOneRing"]')
       await expect(same).toHaveAttribute('data-state', 'holds')
     }
-    await expect(broken.getByRole('button')).toHaveAccessibleName(/\b38\b/)
+    const shownStep = formatStepNumber(model.columns[1].recording, 38)
+    await expect(broken.getByRole('button')).toHaveAccessibleName(new RegExp(`\\b${shownStep}\\b`))
     await broken.getByRole('button').click()
     await expect(column(page, 'paper')).toHaveAttribute('data-cursor', '38')
     const position = await page_(page).getAttribute('data-position')
@@ -165,7 +167,7 @@ test('three variants at the end of one script: who waits, what broke and where, 
     )
     await expect(page.locator('[data-row="AtMostOneRing"] td')).toHaveText([
       /^\D+$/,
-      /^\D+60\D+38\D*$/,
+      new RegExp(`^\\D+60\\D+${formatStepNumber(model.columns[1].recording, 38)}\\D*$`),
       /^\D+$/,
     ])
   })

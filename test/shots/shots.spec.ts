@@ -16,6 +16,7 @@ const pages: readonly {
   { name: 'lecture-2', place: '#/lecture-2', list: true },
   { name: 'chord', place: '#/chord/chord-join-50/10' },
   { name: 'chord-fingers', place: '#/chord/chord-lookup-42/4' },
+  { name: 'chord-finger-table', place: '#/chord/chord-fingers-80/17' },
   { name: 'chord-large', place: '#/chord/chord-4096-nodes/6' },
   { name: 'chord-directory', place: '#/chord/directory/keys/32/1/14/1/+50-15' },
   { name: 'chord-variants', place: '#/chord/variants/chord-broken-two-rings/30' },
@@ -41,6 +42,7 @@ const pages: readonly {
   { name: 'mesos-four', place: '#/mesos/four/bursts/10' },
   { name: 'mesos-sharing', place: '#/mesos/sharing/180/refuse' },
   { name: 'mesos-grain', place: '#/mesos/grain/60' },
+  { name: 'tiers-slowest', place: '#/tiers/slowest' },
   { name: 'tiers-rent', place: '#/tiers/rent' },
   { name: 'tiers-deluge', place: '#/tiers/deluge' },
   { name: 'tiers-stacks', place: '#/tiers/stacks' },
@@ -75,7 +77,8 @@ for (const { name, place, list, key } of pages) {
         if (name.startsWith('threads'))
           await page.locator('[aria-busy="true"]').first().waitFor({ state: 'detached' })
         if (name === 'tiers') await page.locator('[data-tail="1"]').waitFor()
-        if (name === 'overlays-compare') await page.locator('[data-computed]').waitFor()
+        if (name === 'overlays-compare' || name === 'tiers-slowest')
+          await page.locator('[data-computed]').waitFor()
         if (name === 'mesos-sharing') await page.locator('[data-computed] [data-future]').waitFor()
         if (name === 'mapreduce-result') await page.locator('[data-holds="true"]').first().waitFor()
         if (presenter) await present(page)

@@ -2,7 +2,7 @@ import { useId, useState } from 'react'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { Id } from '../../protocols/dht/identifiers.ts'
 import { editScenario } from '../../store/editScenario.ts'
-import type { Opened } from '../../store/opened.ts'
+import { builtInNameOf, type Opened } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
 import { BitsStepper } from './BitsStepper.tsx'
 import { parseNodeList, stableRing } from './ownRing.ts'
@@ -12,17 +12,24 @@ import styles from './RingSettings.module.css'
 /** A larger ring shows its number of nodes instead of their list. */
 const MAX_LISTED = 64
 
-/** The node list and m. A new list replaces the scenario with a stable ring of those nodes. */
+/** Text in the node list that has not been applied. */
+interface Draft {
+  readonly text: string
+  readonly error?: string
+  /** The user pressed Enter on exactly this text, so it is tried again when m changes. */
+  readonly isSubmitted?: true
+}
+
+/** The node list and m. Submitting a new list replaces the scenario with a stable ring of those nodes. */
 export function RingSettings() {
   const opened = useSession((session) => session.opened)
   // Opening another scenario discards the text that was being typed.
-  const builtIn = opened?.source.builtIn ?? opened?.scenario.basedOn
-  return opened === undefined ? null : <Fields key={builtIn} opened={opened} />
+  return opened === undefined ? null : <Fields key={builtInNameOf(opened)} opened={opened} />
 }
 
 function Fields({ opened: { scenario, frame } }: { opened: Opened }) {
   const id = useId()
-  const [draft, setDraft] = useState<{ readonly text: string; readonly error?: string }>()
+  const [draft, setDraft] = useState<Draft>()
   const live = (frame.addresses as readonly Id[]).filter((node) => frame.status(node) === 'up')
   const isListed = live.length <= MAX_LISTED
   const current = isListed ? ascending(live).join(', ') : ''
@@ -30,12 +37,18 @@ function Fields({ opened: { scenario, frame } }: { opened: Opened }) {
     if (draft === undefined) return
     if (draft.text === current) return setDraft(undefined)
     const parsed = parseNodeList(draft.text, bits)
-    if ('error' in parsed) return setDraft({ text: draft.text, error: parsed.error })
+    if ('error' in parsed) return setDraft({ text: draft.text, error: parsed.error, isSubmitted: true })
     setDraft(undefined)
     editScenario('the nodes', (old) => stableRing(old, parsed.nodes), 0)
   }
   return (
-    <div className={styles.settings}>
+    <form
+      className={styles.settings}
+      onSubmit={(event) => {
+        event.preventDefault()
+        apply()
+      }}
+    >
       <label htmlFor={id}>Nodes</label>
       <input
         id={id}
@@ -50,17 +63,15 @@ function Fields({ opened: { scenario, frame } }: { opened: Opened }) {
         aria-invalid={draft?.error !== undefined}
         aria-describedby={`${id}-error`}
         // The error stays while the user types, so that the controls below do not move under the pointer.
-        onChange={({ target }) => setDraft({ ...draft, text: target.value })}
-        onBlur={() => apply()}
+        onChange={({ target }) => setDraft({ text: target.value, error: draft?.error })}
         onKeyDown={({ key }) => {
-          if (key === 'Enter') apply()
           if (key === 'Escape') setDraft(undefined)
         }}
       />
-      <BitsStepper scenario={scenario} onChanged={apply} />
+      <BitsStepper scenario={scenario} onChanged={(bits) => draft?.isSubmitted && apply(bits)} />
       <p id={`${id}-error`} className={styles.error} role="alert">
         {draft?.error}
       </p>
-    </div>
+    </form>
   )
 }

@@ -11,7 +11,7 @@ const EIGHTHS = [1, 2, 3, 4, 5, 6, 7, 8]
 const optionValue = (kept: Resources | undefined): string =>
   kept === undefined ? 'none' : KINDS.map((kind) => amountOf(kept, kind)).join('/')
 
-/** What the master keeps for a role, whatever others want, in eighths of the cluster: a change runs the scenario again. */
+/** Sets a role’s guaranteed resources, in eighths of the cluster. A change runs the scenario again. */
 export function QuotaParameters() {
   const scenario = useSession((session) => session.opened?.scenario)
   const [chosen, choose] = useState<string>()

@@ -10,7 +10,7 @@ const MAPREDUCE: Destination = { title: 'MapReduce', path: '/mapreduce' }
 const DRF_PAPER = 'Ghodsi et al., NSDI 2011'
 
 const ANSWER_YOURSELF: Suggestion = {
-  question: 'Can you place Hadoop’s tasks near their input and still leave room for MPI?',
+  question: 'Can you place Hadoop’s tasks near their input and still leave enough resources for MPI?',
   label: 'Answer an offer yourself',
   path: '/mesos/mesos-place-tasks',
 }
@@ -144,7 +144,7 @@ export const lessons: Lessons = {
       summary:
         'DRF offers resources to the framework with the lowest dominant share. Here all five tasks fit, so DRF decides only the order in which they start.',
       suggestion: {
-        question: 'Who gets the resources when both frameworks have more tasks than fit?',
+        question: 'Which framework gets the resources when both frameworks have more tasks than fit?',
         label: 'Run with more tasks',
         path: DRF.path,
       },

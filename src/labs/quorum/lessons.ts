@@ -40,7 +40,7 @@ export const lessons: Lessons = {
       subject: 'Every pair of quorums',
       source: 'slide 3',
       summary:
-        'Any two of three replicas include a member of every other pair. All nine reads returned the latest value, although every write missed one replica.',
+        'Any two quorums of two replicas overlap, because there are only three replicas. All nine reads returned the latest value, although every write missed one replica.',
       suggestion: {
         question: 'Are all nine reads still fresh if each uses only its first response?',
         label: 'Set R = 1',

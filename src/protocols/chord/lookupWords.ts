@@ -1,7 +1,7 @@
 import { change, key, node, type Sentence, say } from '../../engine/kernel/role.ts'
 import { type Id, inHalfOpen } from '../dht/identifiers.ts'
 import { idOf } from '../dht/requests.ts'
-import { type ChordState, listOfKeys, type Query, type Waiting } from './messages.ts'
+import { type ChordState, formatKeys, type Query, type Waiting } from './messages.ts'
 import type { ChordContext } from './requests.ts'
 
 /** What a finger is: the first node from its start on. */
@@ -36,7 +36,7 @@ export function acknowledged(waiting: Waiting, from: Id, ctx: ChordContext): Sen
   if (waiting.for === 'leave')
     return say`${subject} shuts down, because node ${node(from)} has acknowledged receiving its keys`
   if (waiting.for === 'handOver')
-    return say`${subject} deletes ${listOfKeys(waiting.keys)}, because node ${node(from)} has acknowledged the transfer`
+    return say`${subject} deletes ${formatKeys(waiting.keys)}, because node ${node(from)} has acknowledged the transfer`
   const pointer = waiting.for === 'update' ? 'successor' : 'predecessor'
   if (from === ctx.self)
     return say`${subject} receives the reply to its own ping, so it remains its own ${pointer}`

@@ -6,8 +6,8 @@ import { closestWords } from './hopNote.ts'
 import {
   type ChordMessage,
   type ChordState,
+  formatKeys,
   formatList,
-  listOfKeys,
   listOfNodes,
   type Query,
   type Store,
@@ -279,7 +279,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
       })
     if (!isEmpty(message.keys)) {
       storeKeys(n, message.keys)
-      ctx.explain?.({ line: 'left.keys', says: say`It ${change(`takes over ${listOfKeys(message.keys)}`)}` })
+      ctx.explain?.({ line: 'left.keys', says: say`It ${change(`takes over ${formatKeys(message.keys)}`)}` })
       // The keys come here even when a closer predecessor stands between: it gets what is its own.
       if (settings.replicas === 1 && n.predecessor !== null) handOver(n, n.predecessor, settings, ctx)
     }

@@ -281,3 +281,9 @@ export function listOfKeys(keys: Store): string {
   const shown = all.slice(0, 3).join(', ')
   return `${all.length === 1 ? 'key' : 'keys'} ${shown}${all.length > 3 ? ` and ${all.length - 3} more` : ''}`
 }
+
+/** "keys 46 and 48": `listOfKeys` for a sentence. */
+export const formatKeys = (keys: Store): string => {
+  const list = listOfKeys(keys)
+  return Object.keys(keys).length > 3 ? list : list.replace(/, (\d+)$/, ' and $1')
+}

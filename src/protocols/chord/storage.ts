@@ -1,7 +1,7 @@
 import { call, change, node, say } from '../../engine/kernel/role.ts'
 import { type Id, inHalfOpen } from '../dht/identifiers.ts'
 import { idOf } from '../dht/requests.ts'
-import { type ChordState, listOfKeys, type Store } from './messages.ts'
+import { type ChordState, formatKeys, listOfKeys, type Store } from './messages.ts'
 import { type ChordContext, expectAnswer } from './requests.ts'
 import type { ChordSettings } from './settings.ts'
 import { isEmpty, storeKeys, successorsOf } from './state.ts'
@@ -22,7 +22,7 @@ export function handOver(n: ChordState, predecessor: Id, settings: ChordSettings
   ctx.explain?.({
     line: 'notify.transfer',
     value: listOfKeys(theirs),
-    sends: say`transfers ${call(listOfKeys(theirs))} to the new owner, node ${node(predecessor)}`,
+    sends: say`transfers ${call(formatKeys(theirs))} to the new owner, node ${node(predecessor)}`,
   })
 }
 
@@ -54,7 +54,7 @@ export function passOn(n: ChordState, k: Id, settings: ChordSettings, ctx: Chord
   ctx.explain?.({
     line: 'notify.transfer',
     value: listOfKeys(keys),
-    sends: say`transfers ${call(listOfKeys(keys))} to the owner, node ${node(predecessor)}`,
+    sends: say`transfers ${call(formatKeys(keys))} to the owner, node ${node(predecessor)}`,
   })
 }
 
@@ -68,7 +68,7 @@ export function receiveKeys(
   storeKeys(n, keys)
   ctx.explain?.({
     line: 'take.store',
-    says: say`Node ${node(ctx.self)} receives and stores ${change(listOfKeys(keys))}, which node ${node(from)} has transferred to it`,
+    says: say`Node ${node(ctx.self)} receives and stores ${change(formatKeys(keys))}, which node ${node(from)} has transferred to it`,
   })
   if (settings.replicas > 1) return replicateOwned(n, settings, ctx)
   // A closer predecessor may have come while they were on their way. One that sends them itself is leaving.
@@ -108,7 +108,7 @@ export function replicate(n: ChordState, keys: Store, settings: ChordSettings, c
   ctx.explain?.({
     line: 'replicate.send',
     value: to.join(', '),
-    sends: say`replicates ${call(listOfKeys(keys))} to ${to.length === 1 ? 'node' : 'nodes'} ${to.flatMap((id, i) => (i === 0 ? [node(id)] : [i === to.length - 1 ? ' and ' : ', ', node(id)]))}`,
+    sends: say`replicates ${call(formatKeys(keys))} to ${to.length === 1 ? 'node' : 'nodes'} ${to.flatMap((id, i) => (i === 0 ? [node(id)] : [i === to.length - 1 ? ' and ' : ', ', node(id)]))}`,
   })
 }
 
@@ -118,8 +118,8 @@ export function keepCopies(n: ChordState, keys: Store, from: Id, ctx: ChordConte
   ctx.announce?.({
     line: 'replicate.keep',
     says: isNew
-      ? say`Node ${node(ctx.self)} ${change(`stores a replica of ${listOfKeys(keys)}`)} for the owner, node ${node(from)}`
-      : say`Node ${node(ctx.self)} already has the replica of ${listOfKeys(keys)} that node ${node(from)} sent, so nothing changes`,
+      ? say`Node ${node(ctx.self)} ${change(`stores a replica of ${formatKeys(keys)}`)} for the owner, node ${node(from)}`
+      : say`Node ${node(ctx.self)} already has the replica of ${formatKeys(keys)} that node ${node(from)} sent, so nothing changes`,
     ...(isNew ? {} : { routine: true }),
   })
 }

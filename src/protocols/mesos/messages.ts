@@ -233,6 +233,12 @@ export function taskWords({ task, job }: { readonly task: string; readonly job: 
   return job === null ? task : `${task} (${job})`
 }
 
+/** A task in a sentence, with a noun or an article if its name needs one: "task 1", "the large task", "task m0". */
+export function formatTask(name: string): string {
+  if (/^task\b|^\p{L}+ \d/iu.test(name)) return name
+  return /\btask\b/i.test(name) ? `the ${name}` : `task ${name}`
+}
+
 /** "S1, S2, S3", cut after the third. */
 export function agentList(parts: readonly Part[]): string {
   return shortList(parts.map(({ agent }) => agent))

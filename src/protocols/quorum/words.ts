@@ -19,14 +19,18 @@ export function counted(count: number, thing: string): string {
 
 /** Clients that are named after their role take an article. */
 const ROLE_NAMES: ReadonlySet<Address> = new Set(['writer', 'reader', 'client'])
+/** The client that is named after the key-value store, as in the stack lab. */
+const STORE_CLIENT = 'store'
 
-/** "The writer", "Client alice": a client at the start of a sentence. */
+/** "The writer", "The store client", "Client alice": a client at the start of a sentence. */
 export function theClient(name: Address): Sentence {
+  if (name === STORE_CLIENT) return say`The ${node(name)} client`
   return ROLE_NAMES.has(name) ? say`The ${node(name)}` : say`Client ${node(name)}`
 }
 
 /** "the writer", "client alice": a client inside a sentence. */
 export function clientName(name: Address): Sentence {
+  if (name === STORE_CLIENT) return say`the ${node(name)} client`
   return ROLE_NAMES.has(name) ? say`the ${node(name)}` : say`client ${node(name)}`
 }
 

@@ -1,9 +1,10 @@
-import { call, key, node, say, type TimerId, wrong } from '../../engine/kernel/role.ts'
+import { call, key, say, type TimerId, wrong } from '../../engine/kernel/role.ts'
 import type { Id } from '../dht/identifiers.ts'
 import { clientOf } from '../quorum/client.ts'
 import type { ClientState, GetResult, PutResult } from '../quorum/messages.ts'
 import type { milestones as quorumMilestones } from '../quorum/milestones.ts'
 import type { Quorum } from '../quorum/quorum.ts'
+import { theClient } from '../quorum/words.ts'
 import { type AnyRole, around, type StackContext, withoutMilestones } from './handovers.ts'
 import { milestones } from './milestones.ts'
 import { CHORD } from './names.ts'
@@ -81,11 +82,11 @@ export function storeClient(quorum: Quorum, machineOf: (id: Id) => string): AnyR
     if (errand === undefined || c.lookupTimer === null || ringId(errand.word) !== id)
       return ctx.announce?.({
         routine: true,
-        says: say`Client ${node(ctx.self)} ignores this late lookup result`,
+        says: say`${theClient(ctx.self)} ignores this late lookup result`,
       })
     if (nodes.length < (errand.value === null ? quorum.r : quorum.w))
       return ctx.explain?.({
-        says: say`Client ${node(ctx.self)} finds too few replicas for a quorum, so it waits for more nodes to rejoin the ring`,
+        says: say`${theClient(ctx.self)} finds too few replicas for a quorum, so it waits for more nodes to rejoin the ring`,
       })
     ctx.cancelTimer(c.lookupTimer)
     c.lookupTimer = null
@@ -107,7 +108,7 @@ export function storeClient(quorum: Quorum, machineOf: (id: Id) => string): AnyR
     if (handover?.do === 'placed') return placed(c, handover.key, handover.nodes, ctx)
     if (handover?.do === 'results') {
       ctx.explain?.({
-        says: say`Client ${node(ctx.self)} receives ${handover.pairs.length} word ${handover.pairs.length === 1 ? 'count' : 'counts'} from reducer ${handover.reduce}`,
+        says: say`${theClient(ctx.self)} receives ${handover.pairs.length} word ${handover.pairs.length === 1 ? 'count' : 'counts'} from reducer ${handover.reduce}`,
       })
       return take(c, handover.pairs, ctx)
     }
@@ -115,19 +116,19 @@ export function storeClient(quorum: Quorum, machineOf: (id: Id) => string): AnyR
       const pairs = c.postponed.splice(0).map(({ word, value }) => [word, value] as const)
       ctx.announce?.({
         ...(pairs.length === 0 && { routine: true }),
-        says: say`Client ${node(ctx.self)} learns that a replica has recovered`,
+        says: say`${theClient(ctx.self)} learns that a replica has recovered`,
       })
       return take(c, pairs, ctx)
     }
     if (asked.do === 'get') {
-      ctx.explain?.({ says: say`Client ${node(ctx.self)} receives a read request` })
+      ctx.explain?.({ says: say`${theClient(ctx.self)} receives a read request` })
       return take(c, [[asked.key, null]], ctx)
     }
     if (asked.do === 'noPlace') {
       c.lookupTimer = null
       c.entry = (c.entry + 1) % quorum.nodes.length
       ctx.explain?.({
-        says: say`Client ${node(ctx.self)} gets no usable lookup result, so it starts the lookup again at machine ${quorum.nodes[c.entry] as string}`,
+        says: say`${theClient(ctx.self)} gets no usable lookup result, so it starts the lookup again at machine ${quorum.nodes[c.entry] as string}`,
       })
       return lookUp(c, ctx)
     }

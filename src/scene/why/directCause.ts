@@ -1,5 +1,5 @@
-import type { Sentence } from '../../engine/kernel/role.ts'
-import { narrate } from '../../engine/record/narrate.ts'
+import { type Sentence, say } from '../../engine/kernel/role.ts'
+import { named, narrate } from '../../engine/record/narrate.ts'
 import type { Step } from '../../engine/record/step.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { Asking } from './story.ts'
@@ -15,15 +15,32 @@ export function directCause(step: Step<unknown> | undefined, run: Run): Sentence
     const hasSetTimer = step.kind === 'timer' && cause.index === step.causedBy
     return [hasSetTimer ? 'A timer fired. It was set earlier: ' : 'Earlier: ', ...narrate(cause, run.names)]
   }
-  if (step.kind === 'timer') return ['A timer fired. Timers let a node act without waiting for a message.']
+  if (step.kind === 'timer')
+    return [...timerFired(step), ' Timers let a node act without waiting for a message.']
   if (step.kind === 'message' || step.kind === 'lost')
     return ['No earlier event in this run affects this step.']
   const isManual = step.action !== undefined && run.actions[step.action]?.at_step !== undefined
   return [
     isManual
-      ? 'This step is an action that was added to the run by hand.'
+      ? 'This step is a user action. No earlier message caused it.'
       : 'The scenario’s script starts this step. No earlier message caused it.',
   ]
+}
+
+/** The names of recurring timers, by their `kind`. Their causes are background events, which explain nothing. */
+const TIMER_NAMES: ReadonlyMap<unknown, string> = new Map([
+  ['allocate', 'allocation'],
+  ['allocateNow', 'allocation'],
+  ['watch', 'failure detection'],
+  ['report', 'report'],
+  ['heartbeat', 'heartbeat'],
+  ['beat', 'heartbeat'],
+])
+
+function timerFired({ node, input }: Step<unknown>): Sentence {
+  const name = TIMER_NAMES.get((input as { readonly kind?: unknown } | null | undefined)?.kind)
+  const timer = name === undefined ? 'A timer' : `The ${name} timer`
+  return node === null ? [`${timer} fired.`] : say`${timer} fired at ${named(node)}.`
 }
 
 /** The step that lost the message, sent it or set the timer. Failing that, the latest step that changed the outcome. */

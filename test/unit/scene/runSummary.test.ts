@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest'
 import { Causes } from '../../../src/engine/causes/causes.ts'
+import { plain } from '../../../src/engine/kernel/role.ts'
 import { hiddenProperties } from '../../../src/labs/chord/hiddenProperties.ts'
 import { mesosViews } from '../../../src/labs/mesos/views.ts'
 import { protocolOf } from '../../../src/protocols/registry.ts'
 import { summarizeRun } from '../../../src/scene/runSummary.ts'
-import { causeOf } from '../../../src/scene/why/directCause.ts'
+import { causeOf, directCause } from '../../../src/scene/why/directCause.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
 function runOf(name: string, extraActions: readonly { do: string }[] = [], changes = {}) {
@@ -94,4 +95,14 @@ test('the direct cause of a thread’s step is an earlier step that it depends o
   const cause = causeOf(last, run)
   expect(cause.index).toBeLessThan(last.index)
   expect(cause.node).not.toBe('memory')
+})
+
+test('a periodic timer is named with its node', () => {
+  const run = runOf('mesos-two-frameworks')
+  const round = run.recording.steps.findLast(
+    (step) => step.kind === 'timer' && step.input.kind === 'allocate' && causeOf(step, run) === undefined,
+  )
+  expect(plain(directCause(round, run))).toMatchInlineSnapshot(
+    `"The allocation timer fired at the master. Timers let a node act without waiting for a message."`,
+  )
 })

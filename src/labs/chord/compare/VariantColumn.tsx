@@ -5,9 +5,9 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import { captionOf } from '../../../scene/caption.ts'
+import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import type { Source } from '../../../store/opened.ts'
 import { QuietNarration } from '../../../ui/Narration.tsx'
-import { grouped } from '../../../ui/timeline/words.ts'
 import { goingOnWords } from '../drawing/bestSuccessors.ts'
 import { standingsOf as nodeStandings } from '../picture/ground.ts'
 import { ringMembers, ringsWords } from '../picture/rings.ts'
@@ -69,7 +69,8 @@ export function VariantColumn({
         <span className={styles.count}>
           {waits && <span className={styles.waits}>{cursor < length ? 'Waiting' : 'Finished'}</span>}
           <span data-aside>
-            Step <b>{grouped(cursor)}</b> of {grouped(length)}
+            Step <b>{formatStepNumber(column.recording, cursor)}</b> of{' '}
+            {formatStepNumber(column.recording, length)}
             {!column.recording.complete && ', truncated'}
           </span>
         </span>
@@ -114,6 +115,7 @@ export function VariantColumn({
         </p>
         <Verdicts
           standings={standingsOf(comparison, column, frame)}
+          places={column.recording}
           onStep={(step) => onGo(alignment.positionOf(index, step))}
         />
       </footer>

@@ -1,3 +1,5 @@
+import type { StepPlaces } from '../../../scene/stepAxis.ts'
+import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { TwinTable } from '../../../ui/TwinTable.tsx'
 import { ringMembers, ringsWords } from '../picture/rings.ts'
 import { type Comparison, cursorOf, type Standing, standingsOf } from './comparison.ts'
@@ -27,7 +29,8 @@ export function VerdictTable({ comparison, position }: { comparison: Comparison;
           <th scope="row">Step</th>
           {columns.map(({ column, cursor }) => (
             <td key={column.variant}>
-              {cursor} of {column.recording.length}
+              {formatStepNumber(column.recording, cursor)} of{' '}
+              {formatStepNumber(column.recording, column.recording.length)}
             </td>
           ))}
         </tr>
@@ -44,7 +47,12 @@ export function VerdictTable({ comparison, position }: { comparison: Comparison;
           <tr key={name} data-row={name}>
             <th scope="row">{label}</th>
             {columns.map(({ column, standings }) => (
-              <td key={column.variant}>{words(standings.find(({ property }) => property.name === name))}</td>
+              <td key={column.variant}>
+                {words(
+                  standings.find(({ property }) => property.name === name),
+                  column.recording,
+                )}
+              </td>
             ))}
           </tr>
         ))}
@@ -55,10 +63,10 @@ export function VerdictTable({ comparison, position }: { comparison: Comparison;
 
 const STATES = { holds: 'holds', violated: 'violated', pending: 'temporarily false' } as const
 
-function words(standing: Standing | undefined): string {
+function words(standing: Standing | undefined, places: StepPlaces): string {
   if (standing === undefined) return ''
   const { state, since, where } = standing
   const who = where.length === 0 ? '' : `: ${where.slice(0, 6).join(', ')}${where.length > 6 ? ' …' : ''}`
   const word = STATES[state]
-  return `${word}${who}${since === undefined ? '' : ` (since step ${since})`}`
+  return `${word}${who}${since === undefined ? '' : ` (since step ${formatStepNumber(places, since)})`}`
 }

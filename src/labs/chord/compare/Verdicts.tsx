@@ -1,5 +1,6 @@
+import type { StepPlaces } from '../../../scene/stepAxis.ts'
+import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
-import { grouped } from '../../../ui/timeline/words.ts'
 import type { Standing } from './comparison.ts'
 import styles from './Verdicts.module.css'
 
@@ -8,9 +9,11 @@ const WORDS = { holds: 'holds', violated: 'violated', pending: 'temporarily fals
 /** How each property stands in one variant. One that is violated leads to the step where it broke. */
 export function Verdicts({
   standings,
+  places,
   onStep,
 }: {
   standings: readonly Standing[]
+  places: StepPlaces
   onStep: (step: number) => void
 }) {
   return (
@@ -34,10 +37,10 @@ export function Verdicts({
               className={styles.since}
               data-aside
               onClick={() => onStep(since)}
-              aria-label={`Go to step ${grouped(since)}, where the invariant was violated`}
+              aria-label={`Go to step ${formatStepNumber(places, since)}, where the invariant was violated`}
             >
               <span className={styles.word}>step</span>
-              <span className={styles.shortWord}>at</span> {grouped(since)}
+              <span className={styles.shortWord}>at</span> {formatStepNumber(places, since)}
             </button>
           )}
         </li>

@@ -5,6 +5,7 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { Variant } from '../../../protocols/chord/settings.ts'
 import type { AnyProtocol } from '../../../protocols/registry.ts'
 import { type Parts, partsOf } from '../../../scene/alignment.ts'
+import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { recordInSlices } from '../../../store/recordInSlices.ts'
 import { actionWords } from '../../../ui/timeline/words.ts'
 import { counterpart } from './counterpart.ts'
@@ -81,8 +82,13 @@ export function recordVariants(
         number < MAX_CARRIED
           ? counterpart(action, own, { scenario: current, recording, parts }, earliest)
           : undefined
-      if (carried?.at_step !== action.at_step) notes.push(carriedWords(words, action, carried, number))
-      if (carried?.at_step === undefined) continue
+      if (carried?.at_step === undefined) {
+        notes.push(skippedWords(words, number))
+        continue
+      }
+      const step = formatStepNumber(recording, carried.at_step)
+      const ownStep = formatStepNumber(own.recording, action.at_step as number)
+      if (step !== ownStep) notes.push(`${words} happens after step ${step} instead of step ${ownStep}`)
       earliest = carried.at_step
       current = { ...current, actions: [...current.actions, carried] }
       recording = await record(variant, new Recorder(protocol, current, { recording, cursor: earliest }))
@@ -113,9 +119,7 @@ function byHand({ actions }: Scenario): Action[] {
     .sort((a, b) => (a.at_step as number) - (b.at_step as number))
 }
 
-function carriedWords(words: string, action: Action, carried: Action | undefined, number: number): string {
-  if (carried !== undefined)
-    return `${words} happens after step ${carried.at_step} instead of step ${action.at_step}`
+function skippedWords(words: string, number: number): string {
   return number < MAX_CARRIED
     ? `${words} is skipped, because this version does not send that message`
     : `${words} is skipped, because only ${MAX_CARRIED} manual actions can be replayed`

@@ -26,7 +26,7 @@ const NORMAL_STAGE = { width: 1000, height: 480 } as const
 const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140 } as const
 const MAX_SIZE_OF_ONE_LINE = 1024
 /** The space around the ring for finger intervals and their labels, in pixels before zoom. */
-const AROUND_RING = { x: 56, y: 46 } as const
+const AROUND_RING = { x: 56, y: 56 } as const
 
 /** A ring with a panel on its right, or on an upright phone below it. `bounds` is the ring's part of the stage. */
 export function sidePanelLayout(

@@ -74,7 +74,7 @@ function Columns({ drawing }: { drawing: JobDrawing }) {
   return (
     <Followed value={followed}>
       <Featured value={followed === undefined ? featured : undefined}>
-        {/* biome-ignore lint/a11y/noStaticElementInteractions: the rail has the words as buttons, and a field that finds one */}
+        {/* biome-ignore lint/a11y/noStaticElementInteractions: the sidebar has a button for each word, and a search field */}
         <g
           className={thread && styles.following}
           onClick={(event) => {

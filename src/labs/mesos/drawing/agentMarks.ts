@@ -49,7 +49,7 @@ export interface AgentMark {
   readonly standing: 'member' | 'joining' | 'down'
   readonly active: boolean
   readonly selected: boolean
-  /** Its capacity and status, shown where there is room. */
+  /** Its capacity and status, shown if they fit. */
   readonly lines: readonly string[]
   readonly executors: readonly ExecutorMark[]
   /** What it stores: the input of the tasks that prefer it, before, while and after they run. */

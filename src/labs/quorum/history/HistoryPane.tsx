@@ -92,7 +92,9 @@ function OfKey({ opened, historyKey: key }: { opened: Opened; historyKey: string
     () => historyLayout(drawn, available, (words) => textWidth(words, FONT, fontsReady) + AROUND),
     [drawn, available, fontsReady],
   )
-  const marks = historyMarks(drawn, layout, verdict, cursor)
+  const marks = historyMarks(drawn, layout, verdict, cursor, (one, standing) =>
+    intervalText(one, standing, recording),
+  )
   const one = all.find(({ id }) => id === selected)
   return (
     <>
@@ -114,7 +116,7 @@ function OfKey({ opened, historyKey: key }: { opened: Opened; historyKey: string
       )}
       {one && (
         <OperationMessages
-          title={intervalText(one, standingOf(one, cursor))}
+          title={intervalText(one, standingOf(one, cursor), recording)}
           messages={messagesOf(recording.frame(recording.length), one.id)}
           cursor={cursor}
         />

@@ -4,7 +4,6 @@ import type { Name } from '../../../protocols/quorum/messages.ts'
 import { type IntervalLayout, layOutIntervals } from '../../../scene/intervals.ts'
 import { type HistoryOperation, type Standing, standingOf } from './operations.ts'
 import type { KeyVerdict } from './verdict.ts'
-import { intervalText } from './words.ts'
 
 /** An operation as the history draws it. */
 export interface OperationMark {
@@ -95,7 +94,7 @@ export function historyMarks(
   layout: IntervalLayout,
   verdict: KeyVerdict,
   cursor: number,
-  describe: (one: HistoryOperation, standing: Standing) => string = intervalText,
+  describe: (one: HistoryOperation, standing: Standing) => string,
 ): HistoryMarks {
   const now = layout.x(cursor)
   const points = pointsOf(operations, layout, verdict)

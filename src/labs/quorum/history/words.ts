@@ -1,6 +1,8 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { plain } from '../../../engine/kernel/role.ts'
 import { clientName } from '../../../protocols/quorum/words.ts'
+import type { StepPlaces } from '../../../scene/stepAxis.ts'
+import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { cut } from '../words.ts'
 import { type ConflictOperation, conflictOf, type Precedence } from './conflict.ts'
 import type { HistoryOperation, Standing } from './operations.ts'
@@ -79,9 +81,10 @@ function firstOf({ done: before, next }: Precedence): string {
 }
 
 /** An operation with its steps, for those who do not see its interval: "bob: get → NIL, called in step 10, returned in step 16". */
-export function intervalText(one: HistoryOperation, standing: Standing): string {
+export function intervalText(one: HistoryOperation, standing: Standing, places: StepPlaces): string {
+  const call = formatStepNumber(places, one.call)
   const asked = `${one.client}: ${standing === 'ok' || standing === 'unknown' ? one.label : one.asked}`
-  if (standing === 'future') return `${asked}, will be called at step ${one.call}`
-  if (standing === 'pending') return `${asked}, called at step ${one.call}, still pending`
-  return `${asked}, called at step ${one.call}, returned at step ${one.end}`
+  if (standing === 'future') return `${asked}, will be called at step ${call}`
+  if (standing === 'pending') return `${asked}, called at step ${call}, still pending`
+  return `${asked}, called at step ${call}, returned at step ${formatStepNumber(places, one.end)}`
 }

@@ -12,6 +12,8 @@ import {
   valueText,
 } from '../../../protocols/quorum/messages.ts'
 import { type Copy, compareVersions, type Version } from '../../../protocols/quorum/versions.ts'
+import type { StepPlaces } from '../../../scene/stepAxis.ts'
+import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { messagesOf } from './operationMessages.ts'
 import type { ShownGet } from './shown.ts'
 
@@ -74,15 +76,16 @@ const isOlder = (version: Version, than: Copy | null) =>
   than !== null && version.clock === undefined && compareVersions(version, than.version) < 0
 
 /** Why a get is stale, in a sentence or two. */
-export function staleText(get: ShownGet, missed: MissedPut): string {
+export function staleText(get: ShownGet, missed: MissedPut, places: StepPlaces): string {
   const { value, acks, returnedStep, isDropped } = missed
+  const step = formatStepNumber(places, returnedStep)
   const answer = valueText(get.copy ?? undefined)
   if (isDropped)
-    return `The write of ${value} completed at step ${returnedStep}, before this read began. The replicas discarded it, because ${answer} has a later timestamp.`
+    return `The write of ${value} completed at step ${step}, before this read began. The replicas discarded it, because ${answer} has a later timestamp.`
   const answered = get.answers.map(({ from }) => from)
   const lost = answered.filter((name) => acks.includes(name))
   const reason = lost.length > 0 ? `but ${listed(lost)} had lost the value` : 'which did not have the value'
-  return `The write of ${value} completed on ${listed(acks)} at step ${returnedStep}. This later read used only ${listed(answered)}, ${reason}.`
+  return `The write of ${value} completed on ${listed(acks)} at step ${step}. This later read used only ${listed(answered)}, ${reason}.`
 }
 
 /** The same in a few words. */

@@ -16,7 +16,7 @@ export interface Trouble {
 export function troubleAt({ frame, recording, cursor }: Opened, { key, get }: Shown): Trouble | undefined {
   const missed = missedBy(frame, get)
   if (missed !== undefined && get !== undefined)
-    return { kind: 'stale', label: 'Stale read', why: staleText(get, missed) }
+    return { kind: 'stale', label: 'Stale read', why: staleText(get, missed, recording) }
   const verdict = key === undefined ? undefined : verdictOf(recording, key, cursor)
   if (key === undefined || verdict?.linearizable !== false) return undefined
   return {

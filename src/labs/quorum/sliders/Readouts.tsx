@@ -7,7 +7,7 @@ import { RuleVerdict } from './RuleVerdict.tsx'
 import { formatMajority, formatMissCount, isMajority } from './text.ts'
 import type { QuorumSizes } from './worstCase.ts'
 
-/** What follows from the chosen sizes, and the chance of a stale read for every other W and R. */
+/** The consequences of the chosen sizes, and the chance of a stale read for every other W and R. */
 export function Readouts({
   sizes,
   onChoose,

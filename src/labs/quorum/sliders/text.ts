@@ -24,7 +24,7 @@ export const formatSizeChange = (from: QuorumSizes, to: QuorumSizes): string =>
     .map((name) => `${name.toUpperCase()} = ${to[name]}`)
     .join(' and ')
 
-/** What a small change of the sizes would do. */
+/** Describes the effect of a small change to the sizes. */
 export function formatOpposite(sizes: QuorumSizes): string {
   const opposite = oppositeSizes(sizes)
   const changes = formatSizeChange(sizes, opposite)

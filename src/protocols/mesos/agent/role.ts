@@ -1,5 +1,6 @@
 import { call, change, node, type Role, say } from '../../../engine/kernel/role.ts'
 import {
+  formatTask,
   type MesosCommand,
   type MesosContext,
   type MesosMessage,
@@ -198,8 +199,8 @@ function runTask(
     line: 'run.start',
     value: `${framework}, ${task}`,
     says: isFirst
-      ? say`Agent ${node(ctx.self)} starts an executor for ${node(framework)}, which ${change(`runs ${taskWords(launch)}`)} with ${words(launch)}`
-      : say`Agent ${node(ctx.self)} ${change(`runs ${taskWords(launch)}`)} with ${words(launch)} in ${node(framework)}’s existing executor`,
+      ? say`Agent ${node(ctx.self)} starts an executor for ${node(framework)}, which ${change(`runs ${taskWords({ ...launch, task: formatTask(task) })}`)} with ${words(launch)}`
+      : say`Agent ${node(ctx.self)} ${change(`runs ${taskWords({ ...launch, task: formatTask(task) })}`)} with ${words(launch)} in ${node(framework)}’s existing executor`,
     sends: say`sends a status update to the master`,
   })
 }
@@ -234,7 +235,7 @@ function acknowledged(a: AgentState, update: Update, session: number, ctx: Mesos
   if (session === a.session) a.updates = a.updates.filter((one) => !sameAttempt(one, update))
   ctx.announce?.({
     line: 'report.send',
-    says: say`Agent ${node(ctx.self)} learns that ${node(update.framework)} received the status update for ${update.task} (${update.state}), so the agent need not resend it`,
+    says: say`Agent ${node(ctx.self)} learns that ${node(update.framework)} received the status update for ${formatTask(update.task)} (${update.state}), so the agent need not resend it`,
     routine: true,
   })
 }

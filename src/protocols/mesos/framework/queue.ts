@@ -1,5 +1,5 @@
 import { change, node, type Sentence, say } from '../../../engine/kernel/role.ts'
-import { besideLine, type MesosContext, shortList } from '../messages.ts'
+import { besideLine, formatTask, type MesosContext, shortList } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import { amounts } from '../resources.ts'
 import { type FrameworkState, type Launch, MAX_ATTEMPTS, type Task } from '../state.ts'
@@ -32,7 +32,7 @@ export function explainLaunches(
   const list =
     launches.length > 2
       ? `${launches.length} tasks on ${shortList([...new Set(launches.map(({ agent }) => agent))])}`
-      : launches.map(({ task, agent }) => `${task} on ${agent}`).join(' and ')
+      : launches.map(({ task, agent }) => `${formatTask(task)} on ${agent}`).join(' and ')
   const value = besideLine(launches)
   ctx.explain?.({ line: 'offer.pick', value })
   ctx.announce?.({

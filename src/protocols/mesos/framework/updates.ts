@@ -1,5 +1,5 @@
 import { change, node, say } from '../../../engine/kernel/role.ts'
-import { type MesosContext, type MesosMessage, taskWords } from '../messages.ts'
+import { formatTask, type MesosContext, type MesosMessage, taskWords } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import { type FrameworkState, MAX_ATTEMPTS, type Task } from '../state.ts'
 import { requeue, wantOffers } from './queue.ts'
@@ -19,7 +19,7 @@ export function updated(
   if (isNews) apply(f, task, update, requeues, ctx)
   else {
     ctx.announce?.({
-      says: say`Framework ${node(ctx.self)} ignores a duplicate or outdated status update for ${update.task} on agent ${node(agent)} (${update.state})`,
+      says: say`Framework ${node(ctx.self)} ignores a duplicate or outdated status update for ${formatTask(update.task)} on agent ${node(agent)} (${update.state})`,
       routine: true,
     })
   }
@@ -49,7 +49,7 @@ function apply(
     ctx.announce?.({
       line: 'update.state',
       value: 'running',
-      says: say`Framework ${node(ctx.self)} learns that ${change(`${name} is running`)} on agent ${where}`,
+      says: say`Framework ${node(ctx.self)} learns that ${change(`${formatTask(name)} is running`)} on agent ${where}`,
       routine: true,
     })
     return
@@ -60,7 +60,7 @@ function apply(
     ctx.explain?.({
       line: 'update.state',
       value: update.state,
-      says: say`Framework ${node(ctx.self)} learns that ${taskWords({ task: name, job: task.job })} on agent ${where} ${update.state === 'finished' ? 'has' : 'was'} ${change(update.state)}`,
+      says: say`Framework ${node(ctx.self)} learns that ${taskWords({ task: formatTask(name), job: task.job })} on agent ${where} ${update.state === 'finished' ? 'has' : 'was'} ${change(update.state)}`,
       sends: say`acknowledges the status update`,
     })
     return
@@ -72,14 +72,14 @@ function apply(
   if (!requeue(f, name)) {
     ctx.explain?.({
       line: 'update.requeue',
-      says: say`Framework ${node(ctx.self)} abandons ${change(name)} after ${MAX_ATTEMPTS} failed attempts`,
+      says: say`Framework ${node(ctx.self)} abandons ${change(formatTask(name))} after ${MAX_ATTEMPTS} failed attempts`,
     })
     return
   }
   ctx.announce?.({
     line: 'update.requeue',
     value: name,
-    says: say`Framework ${node(ctx.self)} learns that ${name} was lost on agent ${where}, so it ${change('queues the task again')}`,
+    says: say`Framework ${node(ctx.self)} learns that ${formatTask(name)} was lost on agent ${where}, so it ${change('queues the task again')}`,
     milestone: milestones.loseTask(ctx.self, name),
   })
   wantOffers(f, ctx)

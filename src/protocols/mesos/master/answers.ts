@@ -1,6 +1,6 @@
 import { change, node, say } from '../../../engine/kernel/role.ts'
 import type { Lines } from '../bends.ts'
-import { besideLine, type MesosContext, type MesosMessage, shortList } from '../messages.ts'
+import { besideLine, formatTask, type MesosContext, type MesosMessage, shortList } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import { amounts, fits, minus, NOTHING, type Part, same, sum, usable, words } from '../resources.ts'
 import { isStillFree, tellConflicts } from '../schedulers/sharedState.ts'
@@ -51,7 +51,7 @@ export function accept(
           sends:
             launched.length > 2
               ? say`sends ${launched.length} tasks to the agents`
-              : say`sends ${launched.map(({ task, agent }) => `${task} to ${agent}`).join(' and ')}`,
+              : say`sends ${launched.map(({ task, agent }) => `${formatTask(task)} to ${agent}`).join(' and ')}`,
         }
       : {}),
   })

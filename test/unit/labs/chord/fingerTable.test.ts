@@ -115,6 +115,10 @@ describe('finger intervals on the ring', () => {
     expect(
       labels.filter(({ at, width }) => at.x - width / 2 < bounds.left || at.x + width / 2 > bounds.right),
     ).toEqual([])
+    const halfHeight = 8
+    expect(
+      labels.filter(({ at }) => at.y - halfHeight < bounds.top || at.y + halfHeight > bounds.bottom),
+    ).toEqual([])
   })
 })
 

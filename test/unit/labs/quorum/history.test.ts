@@ -16,7 +16,13 @@ function at(recording: ReturnType<typeof recordedName>, cursor = recording.lengt
   const operations = operationsOf(recording, key)
   const verdict = verdictOf(recording, key, cursor)
   const layout = historyLayout(operations, 320, (words) => words.length * 8)
-  return { operations, verdict, marks: historyMarks(operations, layout, verdict, cursor) }
+  return {
+    operations,
+    verdict,
+    marks: historyMarks(operations, layout, verdict, cursor, (one, standing) =>
+      intervalText(one, standing, recording),
+    ),
+  }
 }
 
 describe('the verdict at a step', () => {
@@ -43,18 +49,28 @@ describe('the verdict at a step', () => {
       ['alice', 'get', '1'],
       ['bob', 'get', null],
     ])
-    expect(operations.map((operation) => intervalText(operation, 'ok'))).toMatchInlineSnapshot(`
+    expect(operations.map((operation) => intervalText(operation, 'ok', recording))).toMatchInlineSnapshot(`
       [
         "writer: put 1, called at step 1, returned at step 18",
         "alice: get → 1, called at step 5, returned at step 10",
         "bob: get → NIL, called at step 11, returned at step 17",
       ]
     `)
-    expect(intervalText(operations[2], 'pending')).toMatchInlineSnapshot(
+    expect(intervalText(operations[2], 'pending', recording)).toMatchInlineSnapshot(
       `"bob: get, called at step 11, still pending"`,
     )
     expect(operations).toMatchObject([{ call: 1, end: 18 }, {}, { call: 11, end: 17 }])
     expect(at(recording, 16).verdict.linearizable).toBe(true)
+  })
+
+  test('an operation’s steps are numbered like the counter, which skips background events', () => {
+    const { operations } = at(recordedName('quorum-new-then-old'))
+    const everySecondStep = { placeOf: (step) => step / 2, stopAt: (number) => 2 * number }
+    expect(
+      intervalText(operations[1], 'ok', everySecondStep)
+        .match(/[\d.]+/g)
+        .slice(-2),
+    ).toEqual(['2.1', '5'])
   })
 
   test('what is violated stays so by the same operations, whichever step is looked at first', () => {

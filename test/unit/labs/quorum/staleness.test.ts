@@ -20,6 +20,7 @@ function at(scenario: Scenario, cursor: number) {
   const scene = { frame, focus: focusOf(frame), shown, cast, layout, selected: undefined }
   return {
     ...shown,
+    recording: frame.recording,
     missed: missedBy(frame, shown.get),
     marks: quorumMarks(scene, { sets: true, ways: true }),
   }
@@ -30,7 +31,7 @@ describe('a stale get', () => {
 
   test('is said from the step on at which it returns, with what it has missed and why', () => {
     expect(at(scenario, 18).missed).toBeUndefined()
-    const { get, missed, marks } = at(scenario, 19)
+    const { get, missed, marks, recording } = at(scenario, 19)
     expect(missed).toMatchObject({ value: 'v2', acks: ['N2'], returnedStep: 14, isDropped: false })
     expect(get.answers).toMatchObject([{ from: 'N3', copy: { value: 'v1' } }])
     const reader = marks.boxes.find(({ name }) => name === 'reader')
@@ -38,7 +39,7 @@ describe('a stale get', () => {
     expect(marks.replicas.filter((replica) => replica.missed)).toMatchObject([
       { name: 'N2', standing: 'answeredLate' },
     ])
-    expect([whereText(missed), staleText(get, missed), reader.outcome]).toMatchInlineSnapshot(`
+    expect([whereText(missed), staleText(get, missed, recording), reader.outcome]).toMatchInlineSnapshot(`
       [
         "missed the write of v2",
         "The write of v2 completed on N2 at step 14. This later read used only N3, which did not have the value.",
@@ -52,10 +53,13 @@ describe('a stale get', () => {
     ['quorum-sloppy', '1'],
   ])('%s: the get that returns NIL has missed the put of %s', (name, value) => {
     const nilScenario = publicScenario(name)
-    const { get, missed, marks } = at(nilScenario, findSteps(nilScenario, { milestone: 'getOk()' })[0].index)
+    const { get, missed, marks, recording } = at(
+      nilScenario,
+      findSteps(nilScenario, { milestone: 'getOk()' })[0].index,
+    )
     const reader = marks.boxes.find((box) => box.name === 'reader')
     expect([missed.value, reader.tone]).toEqual([value, 'failed'])
-    expect([staleText(get, missed), reader.outcome]).toMatchSnapshot()
+    expect([staleText(get, missed, recording), reader.outcome]).toMatchSnapshot()
   })
 
   test('what replicas have got since is not called missed: at step 29 N3, which answered v1, and N4 hold v2', () => {
@@ -80,9 +84,9 @@ describe('a stale get', () => {
 
   test('a put that a wrong clock made look older is on no replica, and none is said to have it', () => {
     const lost = publicScenario('quorum-lost-update')
-    const { get, missed, marks } = at(lost, recordedQuorum(lost).length)
+    const { get, missed, marks, recording } = at(lost, recordedQuorum(lost).length)
     expect(missed).toMatchObject({ value: 'book+pen', returnedStep: 14, isDropped: true })
-    expect(staleText(get, missed)).toMatchInlineSnapshot(
+    expect(staleText(get, missed, recording)).toMatchInlineSnapshot(
       `"The write of book+pen completed at step 14, before this read began. The replicas discarded it, because book has a later timestamp."`,
     )
     expect(marks.replicas.some(({ missed: is }) => is)).toBe(false)

@@ -85,11 +85,10 @@ describe('what was done by hand', () => {
     const dropped = runs.map(({ recording }) => recording.steps.find(({ kind }) => kind === 'drop'))
     expect(dropped.map((step) => step?.index)).toEqual([11, 21, 16])
     for (const step of dropped) expect([step?.from, step?.input]).toMatchObject([50, { kind: 'notify' }])
-    expect(runs.map(({ notes }) => notes.length)).toEqual([0, 1, 2])
+    // The corrected version differs only by background events, so the page shows the same step number and no note.
+    expect(runs[2].recording.placeOf(15)).toBe(runs[0].recording.placeOf(10))
+    expect(runs.map(({ notes }) => notes.length)).toEqual([0, 1, 1])
     expect(runs[1]?.notes.at(-1)).toMatchInlineSnapshot(
-      `"drop notify(50) happens after step 20 instead of step 10"`,
-    )
-    expect(runs[2]?.notes.at(-1)).toMatchInlineSnapshot(
       `"drop notify(50) happens after step 15 instead of step 10"`,
     )
   })

@@ -6,7 +6,7 @@ import { tabOf, useSidebar } from '../store/sidebar.ts'
 import { useView } from '../store/view.ts'
 import { InvariantSlots } from '../ui/invariants/InvariantSummary.tsx'
 import { WhyThisStep } from '../ui/why/WhyThisStep.tsx'
-import styles from './Rail.module.css'
+import styles from './Sidebar.module.css'
 import { SidebarTabs } from './SidebarTabs.tsx'
 
 /** These panes get more height on a phone. */
@@ -19,7 +19,7 @@ interface Props {
 }
 
 /** The sidebar beside the figure. On a narrow screen it shows one of its panes at a time. */
-export function Rail({ panes, presenting, QuickSettings }: Props) {
+export function Sidebar({ panes, presenting, QuickSettings }: Props) {
   const { tab: chosenTab, pane: chosen, reveal } = useSidebar()
   const has = (pane: PaneId) => panes.some(({ id }) => id === pane)
   // The answer stands among the checks, wherever it was asked for.
@@ -113,7 +113,7 @@ function useInFront(sharing: readonly Pane[]): PaneId | undefined {
   return sharing.some(({ id }) => id === chosen) ? chosen : sharing[0]?.id
 }
 
-/** The names of the panes that share a place of the rail. */
+/** The names of the panes that share a place in the sidebar. */
 function SharedPlace({ panes, inFront }: { panes: readonly Pane[]; inFront: PaneId | undefined }) {
   const showPane = useView((view) => view.showPane)
   const hasChosen = useView((view) => panes.some(({ id }) => id === view.pane))
