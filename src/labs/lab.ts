@@ -145,7 +145,7 @@ export interface LabViews extends Explaining, LaneSource {
     /** The lab's messages are an implementation detail, which users cannot drop or reorder. */
     readonly hasNoNetwork?: true
     /** Built-in scenarios that an entry opens if it cannot start in the current run. */
-    readonly examples?: Readonly<Partial<Record<'disable' | 'orders', string>>>
+    readonly examples?: Readonly<Partial<Record<'disable', string>>>
   }
   /** A remedy for a stuck run that changes its settings. It replaces the remedy that the protocol offers. */
   readonly remedy?: (opened: Opened) => LabRemedy | undefined

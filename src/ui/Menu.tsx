@@ -1,6 +1,9 @@
 import { DropdownMenu } from 'radix-ui'
 import styles from './Menu.module.css'
 
+/** From this window width on, the widest menu fits on one side of any point. In pixels. */
+const MIN_WIDTH_FOR_SIDE = 900
+
 /** One entry of a menu. */
 export interface MenuItem {
   readonly label: string
@@ -36,6 +39,8 @@ export function PointMenu({
   items: readonly MenuItem[]
   onClose(): void
 }) {
+  // An instruction makes the menu so tall that it would flip upward and cover the narration.
+  const side = instruction !== undefined && window.innerWidth >= MIN_WIDTH_FOR_SIDE ? 'right' : 'bottom'
   return (
     <DropdownMenu.Root open modal={false} onOpenChange={(open) => !open && onClose()}>
       <DropdownMenu.Trigger asChild>
@@ -44,6 +49,7 @@ export function PointMenu({
       <DropdownMenu.Portal>
         <DropdownMenu.Content
           className={styles.menu}
+          side={side}
           sideOffset={6}
           align="start"
           collisionPadding={8}

@@ -31,7 +31,7 @@ test('Try it opens the menus of a message, a node and a line, and moves to anoth
 
   await open(page, '#/chord/chord-join-50/2')
   await start('orders')
-  await expect(page.locator('[data-pane="Futures"]')).toBeVisible()
+  await expect(page.locator('[data-futures="done"] [data-outcome]')).toHaveCount(2)
 })
 
 test('a run ends with a summary that leads to the next topic, also in presenter mode', async ({ page }) => {

@@ -24,6 +24,10 @@ test('of 24 orders half end with the old answer: one is previewed, watched and s
   await expect(old).toHaveAttribute('data-outcome', '12')
   await expect(old).toContainText(labelOf(model, 'Linearizable'))
   await expect(old.getByRole('heading')).toContainText('NIL')
+  await whatIf.showTable(page).click()
+  await expect(page.getByRole('row').filter({ hasText: labelOf(model, 'Linearizable') })).toContainText(
+    /NIL.*12/,
+  )
   await expectNoViolations(page, 'what could happen')
 
   // Pointing numbers the messages on the figure and on the timeline.
@@ -54,7 +58,9 @@ test('of 24 orders half end with the old answer: one is previewed, watched and s
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
 })
 
-test('by keyboard: W asks, Tab reaches another order, Enter plays it, Escape closes', async ({ page }) => {
+test('by keyboard: W asks, arrows, Home and End choose an order, Enter plays it, Escape closes', async ({
+  page,
+}) => {
   await open(page, RUN)
   await page.keyboard.press('w')
   await expect(page.locator('[data-futures="done"]')).toBeFocused()
@@ -63,13 +69,17 @@ test('by keyboard: W asks, Tab reaches another order, Enter plays it, Escape clo
   await expectNarration(page, await modelOf('quorum-new-then-old'), 12)
   await page.keyboard.press('w')
   await expect(page.locator('[data-futures="done"]')).toBeFocused()
-  for (const key of ['Tab', 'Tab', 'Tab', 'Enter', 'Tab']) await page.keyboard.press(key)
-  await expect(whatIf.anotherOrder(page)).toBeFocused()
+  for (const key of ['Tab', 'Tab']) await page.keyboard.press(key)
+  const select = whatIf.order(page).first()
+  await expect(select).toBeFocused()
   const order = page.locator('[data-order]').first()
   const before = await order.getAttribute('data-order')
-  await page.keyboard.press('Enter')
+  for (const [key, value] of Object.entries({ End: '11', Home: '0', ArrowDown: '1' })) {
+    await page.keyboard.press(key)
+    await expect(select).toHaveValue(value)
+  }
   await expect(order).not.toHaveAttribute('data-order', before)
-  for (const key of ['Shift+Tab', 'Shift+Tab', 'Enter']) await page.keyboard.press(key)
+  await page.keyboard.press('Enter')
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
 })
 

@@ -25,12 +25,23 @@ export interface FeatureContext extends ShownLab {
 /** How a feature starts in this run, or why it cannot start. Undefined if the lab does not have the feature. */
 export type Plan = { start(): void } | { readonly obstacle: string } | undefined
 
+/** A built-in scenario that an entry opens if it cannot start in the current run. */
+export interface Example {
+  readonly lab: string
+  readonly name: string
+  readonly step?: number
+  /** Tells the user that the entry leaves the current run. */
+  readonly notice: string
+}
+
 /** An entry of the Try it tab. */
 export interface Feature {
   readonly id: string
   readonly title: string
   readonly description: string
   readonly Icon: LucideIcon
+  /** Used by every lab that has no example of its own. */
+  readonly example?: Example
   plan(context: FeatureContext): Plan
 }
 
@@ -159,6 +170,12 @@ export const FEATURES: readonly Feature[] = [
     title: 'Try all delivery orders',
     description: 'See whether the order changes the result.',
     Icon: Split,
+    example: {
+      lab: 'quorum',
+      name: 'quorum-new-then-old',
+      step: 12,
+      notice: 'Opens an example from Quorums.',
+    },
     plan: planDeliveryOrders,
   },
   {

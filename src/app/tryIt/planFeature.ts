@@ -1,6 +1,6 @@
 import { useSession } from '../../store/session.ts'
 import { openPath } from '../openPath.ts'
-import type { Feature, FeatureContext } from './features.ts'
+import type { Example, Feature, FeatureContext } from './features.ts'
 
 /** An entry of the Try it tab as it appears in the current run. Without `start`, the description says why. */
 export interface Entry {
@@ -14,24 +14,28 @@ export function planFeature(feature: Feature, context: FeatureContext): Entry | 
   if (plan === undefined) return undefined
   if ('start' in plan) return { description: feature.description, start: plan.start }
   const examples: Readonly<Record<string, string>> = context.views.tryIt?.examples ?? {}
-  const example = examples[feature.id]
+  const name = examples[feature.id]
+  const example =
+    name === undefined
+      ? feature.example
+      : { lab: context.opened.scenario.lab, name, notice: 'Opens another scenario.' }
   if (example === undefined) return { description: plan.obstacle }
   return {
-    description: `${feature.description} Opens another scenario.`,
+    description: `${feature.description} ${example.notice}`,
     start: () => startInExample(feature, context, example),
   }
 }
 
-function startInExample(feature: Feature, context: FeatureContext, example: string): void {
+function startInExample(feature: Feature, context: FeatureContext, { lab, name, step }: Example): void {
   const unsubscribe = useSession.subscribe(({ opened }) => {
-    if (opened?.tree === context.opened.tree || opened?.recordingOn) return
+    if (opened === undefined || opened.tree === context.opened.tree || opened.recordingOn) return
     unsubscribe()
     // A run that has just opened still moves to its first key step.
     setTimeout(() => {
       const now = useSession.getState().opened
-      const plan = now?.source.builtIn === example ? feature.plan({ ...context, opened: now }) : undefined
+      const plan = now?.source.builtIn === name ? feature.plan({ ...context, opened: now }) : undefined
       if (plan !== undefined && 'start' in plan) plan.start()
     })
   })
-  openPath(`/${context.opened.scenario.lab}/${example}`)
+  openPath(`/${lab}/${name}${step === undefined ? '' : `/${step}`}`)
 }

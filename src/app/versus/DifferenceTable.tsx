@@ -42,7 +42,7 @@ export function DifferenceTable({
                   <code>{a}</code>
                 </td>
                 <th scope="row">
-                  <b>{formatNodeName(node)}</b> {what}
+                  <b>{formatNodeName(node)}:</b> {what}
                 </th>
                 <td>
                   <code>{b}</code>

@@ -35,16 +35,19 @@ export function summaryOf(
   const counts = [counted(checks.length, 'invariant'), counted(nodes.length, 'node')].flat().join(' and ')
   const none =
     isPartial || sides[0].lab.id !== sides[1].lab.id
-      ? 'At this step, the runs agree on every invariant that they both check.'
-      : 'At this step, no node or invariant differs.'
-  const now =
-    counts === ''
-      ? none
-      : `At this step, ${counts} ${nodes.length + checks.length === 1 ? 'differs' : 'differ'}.`
+      ? 'At the current step, the runs agree on every invariant that they both check.'
+      : 'At the current step, no node or invariant differs.'
+  const verb = nodes.length + checks.length === 1 ? 'differs' : 'differ'
+  const parting = apart[0]?.from
+  const now = counts === '' ? none : `At the current step, ${counts} ${verb}.`
+  const differsBeforeParting = counts !== '' && foretells && parting !== undefined && position < parting
+  const state = differsBeforeParting
+    ? `Both runs have the same events before step ${grouped(parting)}, but their states are not the same: ${counts} already ${verb}.`
+    : `${partingWords(parting, position, foretells)} ${now}`
   const cut = sides.every(({ recording }) => recording.complete)
     ? ''
     : ' The simulation stopped early, so later steps are not compared.'
-  return `${partingWords(apart[0]?.from, position, foretells)} ${now}${conclusionOf(checks)}${cut}`
+  return `${state}${conclusionOf(checks)}${cut}`
 }
 
 /** The first promise that one run keeps and the other breaks. */
@@ -61,7 +64,7 @@ function partingWords(parting: number | undefined, position: number, foretells: 
   if (!foretells) return 'Both runs have had the same events so far.'
   return parting === undefined
     ? 'Both runs have the same events.'
-    : `The runs diverge at step ${grouped(parting)}.`
+    : `The runs will diverge at step ${grouped(parting)}.`
 }
 
 const counted = (count: number, word: string) =>

@@ -31,7 +31,7 @@ export const chordViews: LabViews = {
     { id: 'Checks', label: 'Invariants', Content: ChordChecks, kind: 'state', projected: true },
   ],
   glossary,
-  tryIt: { examples: { disable: 'chord-join-50', orders: 'chord-broken-two-rings' } },
+  tryIt: { examples: { disable: 'chord-join-50' } },
   signs: chordSigns,
   commands: dhtCommands('chord', 'Run stabilization on all nodes'),
   lanes,

@@ -27,7 +27,7 @@ export const tiersViews: LabViews = {
     { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', projected: true },
   ],
   glossary,
-  tryIt: { examples: { disable: 'tiers-hedged', orders: 'tiers-stale' } },
+  tryIt: { examples: { disable: 'tiers-hedged' } },
   signs: tiersSigns,
   ...plainLanes,
 }

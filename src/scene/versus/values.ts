@@ -21,7 +21,9 @@ export function* differingValues(
   labels?: FieldLabels,
 ): Generator<DifferingValue> {
   if (isSameData(a ?? null, b ?? null)) return
-  if (isObject(a) && isObject(b)) {
+  if (path.at(-1) === 'keys' && isSmallStore(a) && isSmallStore(b)) {
+    yield { what: formatFieldPath(path, labels), values: both([a, b], formatStore) }
+  } else if (isObject(a) && isObject(b)) {
     for (const name of new Set([...Object.keys(a), ...Object.keys(b)])) {
       if (!INCIDENTAL.test(name)) yield* differingValues(a[name], b[name], [...path, name], labels)
     }
@@ -33,6 +35,15 @@ export function* differingValues(
 }
 
 const isShort = (list: readonly unknown[]) => list.length <= MOST_ENTRIES && !list.some(isObject)
+
+/** A key-value store that is small enough to be shown whole. */
+const isSmallStore = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  isObject(value) && isShort(Object.values(value))
+
+const formatStore = (store: Readonly<Record<string, unknown>>): string =>
+  Object.entries(store)
+    .map(([key, value]) => `key ${key} = ${valueWords(value)}`)
+    .join(', ') || 'none'
 
 export function valueWords(value: unknown, labels?: FieldLabels, depth = 0): string {
   if (value === undefined || value === null) return 'nil'

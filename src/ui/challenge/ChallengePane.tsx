@@ -13,8 +13,13 @@ import { PropertyIcon } from '../PropertyIcon.tsx'
 import { Attempts } from './Attempts.tsx'
 import styles from './ChallengePane.module.css'
 
-/** What can be done to a message in flight. */
-const TO_MESSAGES = ['drop', 'delay', 'duplicate', 'deliver']
+/** The actions on a message in flight, as its menu names them. */
+const MESSAGE_ACTIONS: Readonly<Record<string, string>> = {
+  drop: 'Drop',
+  delay: 'Delay',
+  duplicate: 'Duplicate',
+  deliver: 'Deliver now',
+}
 
 /** The goal of a challenge, how far the branch on screen comes towards it, the attempts, and help. */
 export function ChallengePane() {
@@ -33,6 +38,7 @@ export function ChallengePane() {
     <section className={styles.pane} aria-label="Challenge" data-projected={presenting || undefined}>
       <div className={styles.part}>
         <h2 className={styles.goal}>{goal.says}</h2>
+        <p className={styles.allowed}>At the end of the run, this must be true:</p>
         <ul className={styles.conditions} aria-label="Conditions to meet by the end of the run">
           {now.parts.map(({ says, met }) => {
             const state = met ? 'holds' : now.isOver ? 'violated' : 'pending'
@@ -61,20 +67,26 @@ export function ChallengePane() {
 /** What may be done by hand; messages in flight are at hand here, too. */
 function Allowed({ allowed = [], presenting }: { allowed?: Scenario['allowed']; presenting: boolean }) {
   if (allowed.length === 0) return null
-  const isForMessages = allowed.some(({ do: verb }) => TO_MESSAGES.includes(verb))
+  const items = allowed.flatMap(({ do: verb }) => MESSAGE_ACTIONS[verb] ?? []).map((item) => `“${item}”`)
   return (
     <>
       <p className={styles.allowed}>You may {allowedWords(allowed)}.</p>
-      {isForMessages && !presenting && (
-        <p className={styles.flying}>
-          In flight: <InFlight />
-        </p>
+      {items.length > 0 && !presenting && (
+        <>
+          <p className={styles.allowed}>
+            Step forward until the message is in flight. Then click the message and choose{' '}
+            {items.join(' or ')}.
+          </p>
+          <p className={styles.flying}>
+            In flight: <InFlight />
+          </p>
+        </>
       )}
     </>
   )
 }
 
-const WORDS = { holds: 'met', violated: 'not met', pending: 'not met yet' } as const
+const WORDS = { holds: 'met', violated: 'not met', pending: 'needs a move' } as const
 
 /** How the goal was reached, and whether fewer deeds are enough. */
 function solvedWords({ deeds, isShown }: Attempt, { solution }: Scenario): string {

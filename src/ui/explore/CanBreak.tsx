@@ -146,7 +146,6 @@ function StepButton({ way }: { way: WayShown }) {
 
 /** The way in words; while it is played, the step on screen is marked and kept in sight. */
 function Steps({ way }: { way: WayShown }) {
-  const numberOf = useStepNumber()
   const toneOf = useNodeTone()
   const cursor = useCursorOn(way)
   const list = useRef<HTMLOListElement>(null)
@@ -160,7 +159,7 @@ function Steps({ way }: { way: WayShown }) {
     <ol ref={list} className={styles.steps} tabIndex={0} aria-label="Steps of the counterexample">
       {way.steps.map(({ step, says }, i) => (
         <li key={step} aria-current={step === cursor ? 'step' : undefined}>
-          <span>{cursor === undefined ? i + 1 : numberOf(step)}</span>
+          <span>{i + 1}</span>
           <QuietNarration sentence={says} toneOf={toneOf} />
         </li>
       ))}

@@ -14,6 +14,7 @@ import { Button } from '../Button.tsx'
 import { LaneSourceContext } from '../useNodeTone.ts'
 import styles from './Futures.module.css'
 import { OutcomeCard } from './OutcomeCard.tsx'
+import { OutcomeTable } from './OutcomeTable.tsx'
 import { TryingProgress } from './TryingProgress.tsx'
 import { useFocusWhileOpen } from './useFocusWhileOpen.ts'
 
@@ -76,6 +77,7 @@ function FuturesOf({ opened }: { opened: Opened }) {
           />
         ))}
       </ul>
+      {tried && state === 'done' && <OutcomeTable outcomes={outcomes} travellers={tried.travellers} />}
       {tried && !presenting && (
         <p className={styles.note}>
           The simulator delivered {tried.travellers.length} messages in every possible order. All other

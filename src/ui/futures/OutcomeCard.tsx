@@ -1,10 +1,11 @@
 import { Play } from 'lucide-react'
-import { useState } from 'react'
+import { type KeyboardEvent, useState } from 'react'
 import type { Future, Traveller } from '../../engine/explore/futures.ts'
 import { formatOrderCount, headingOf, type Outcome } from '../../scene/futures.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { useAsked } from '../../store/futures/asked.ts'
 import { Button } from '../Button.tsx'
+import { Choice } from '../Choice.tsx'
 import styles from './OutcomeCard.module.css'
 
 interface Props {
@@ -21,10 +22,16 @@ export function OutcomeCard({ outcome, all, travellers, onWatch }: Props) {
   const future = futures[index] as Future
   const total = all.reduce((sum, other) => sum + other.futures.length, 0)
   const preview = () => useAsked.getState().point(future.order)
-  const showNextOrder = () => {
-    const next = (index + 1) % futures.length
-    setIndex(next)
-    useAsked.getState().point((futures[next] as Future).order)
+  const chooseOrder = (value: string) => {
+    setIndex(Number(value))
+    useAsked.getState().point((futures[Number(value)] as Future).order)
+  }
+  // The page's shortcuts ignore keys that are pressed in a select.
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (!(event.target instanceof HTMLSelectElement) || !['Enter', 'Escape'].includes(event.key)) return
+    event.preventDefault()
+    if (event.key === 'Enter') onWatch(future)
+    else useAsked.getState().close()
   }
   return (
     <li
@@ -33,6 +40,7 @@ export function OutcomeCard({ outcome, all, travellers, onWatch }: Props) {
       data-broken={broken.length > 0 || undefined}
       onPointerEnter={preview}
       onFocus={preview}
+      onKeyDown={onKeyDown}
     >
       <h3>{headingOf(outcome, all)}</h3>
       <p>{formatOrderCount(futures.length, total)}</p>
@@ -41,14 +49,20 @@ export function OutcomeCard({ outcome, all, travellers, onWatch }: Props) {
           The invariant “{label}” is violated.
         </p>
       ))}
+      {futures.length > 1 && (
+        <Choice
+          label="Delivery order"
+          options={Object.fromEntries(futures.map((_, i) => [String(i), `${i + 1} of ${futures.length}`]))}
+          value={String(index)}
+          onChange={chooseOrder}
+        />
+      )}
       <Button onClick={() => onWatch(future)}>
         <Play size={14} fill="currentColor" aria-hidden="true" />
         Watch this outcome
       </Button>
       <details>
-        <summary>
-          {futures.length === 1 ? 'Delivery order' : `Delivery order ${index + 1} of ${futures.length}`}
-        </summary>
+        <summary>Messages in this order</summary>
         <ol data-order={future.order.join()}>
           {future.order.map((id, i) => {
             const { label, from, to } = travellers.find((message) => message.id === id) as Traveller
@@ -60,7 +74,6 @@ export function OutcomeCard({ outcome, all, travellers, onWatch }: Props) {
             )
           })}
         </ol>
-        {futures.length > 1 && <Button onClick={showNextOrder}>Show another order</Button>}
       </details>
     </li>
   )

@@ -15,7 +15,8 @@ export const modelChecker = {
 export const whatIf = {
   open: button('What if?'),
   watch: button('Watch this outcome'),
-  anotherOrder: button('Show another order'),
+  order: byRole('combobox', 'Delivery order'),
+  showTable: byText('Table of outcomes'),
 }
 
 export const why = {
@@ -61,7 +62,7 @@ export const comparison = {
 /** Parts of the summary of two runs. */
 export const comparisonSummary = {
   divergesAt: (step: number) =>
-    `The runs diverge at step ${step}. At this step, no node or invariant differs.`,
+    `The runs will diverge at step ${step}. At the current step, no node or invariant differs.`,
   divergesHere: 'The runs diverge here.',
   identical: 'Runs A and B are identical.',
 }

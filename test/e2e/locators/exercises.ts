@@ -7,7 +7,7 @@ export const challenge = {
   nextHint: button('Next hint'),
   tryAgain: button('Try again'),
   showSolution: button('Show a solution'),
-  pendingCondition: byText('not met yet'),
+  pendingCondition: byText('needs a move'),
   failed: byText('This attempt does not reach the goal.'),
   solvedInOneMove: byText('Solved in one move, the minimum.'),
   shownSolution: (scope: Scope, moves: number) =>

@@ -2,8 +2,10 @@ import { beforeEach, expect, test, vi } from 'vitest'
 import { listLab } from '../../../src/app/labParts.ts'
 import { FEATURES } from '../../../src/app/tryIt/features.ts'
 import { planFeature } from '../../../src/app/tryIt/planFeature.ts'
+import { Futures } from '../../../src/engine/explore/futures.ts'
 import type { Lab } from '../../../src/labs/lab.ts'
 import { labs } from '../../../src/labs/registry.ts'
+import { outcomesOf } from '../../../src/scene/futures.ts'
 import { canAsk, useAsked } from '../../../src/store/futures/asked.ts'
 import { useMenuRequest } from '../../../src/store/menuRequest.ts'
 import { useSession } from '../../../src/store/session.ts'
@@ -54,6 +56,18 @@ test('Try all delivery orders opens What if? at a step with several messages in 
   entries.orders.start()
   expect(canAsk(opened())).toBe(true)
   expect(useAsked.getState().isOpen).toBe(true)
+})
+
+test('in the example of Try all delivery orders, the orders give different outcomes', async () => {
+  const { example, plan } = FEATURES.find(({ id }) => id === 'orders')
+  const { context } = await entriesAtEnd(example.name)
+  const planned = plan({ ...context, opened: { ...context.opened, cursor: example.step } })
+  if ('start' in planned) planned.start()
+  const { protocol, scenario, cursor } = opened()
+  const search = new Futures(protocol, scenario, cursor)
+  const futures = Array.from({ length: search.total }, () => search.next())
+  expect(scenario.lab).toBe(example.lab)
+  expect(outcomesOf(futures, protocol.suite.properties).map(({ broken }) => broken.length)).toEqual([0, 1])
 })
 
 test('a lab without a network does not offer to drop or reorder messages', async () => {

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import type { Side } from '../../../src/app/versus/useSide.ts'
+import { summaryOf } from '../../../src/app/versus/words.ts'
 import type { Action } from '../../../src/engine/scenario/scenario.ts'
 import { protocolOf } from '../../../src/protocols/registry.ts'
 import { twigsOf } from '../../../src/scene/branchDrawing.ts'
@@ -49,6 +51,31 @@ test('a crash that nobody notices is one step apart, and one value', () => {
   const b = run('chord-join-50', (actions) => [...actions, { do: 'crash', node: 8, at_step: 2 }])
   expect(pair([a, b]).apart).toEqual([{ from: 3, to: 3 }])
   expect(atEnd(a, b).values).toMatchObject([{ node: 8, what: 'status' }])
+})
+
+test('states that differ before the events do are reported as such, with one row for a key store', () => {
+  const sides = both(
+    ['chord-join-50', 'chord-lost-notify'],
+    (name) => ({ ...run(name), lab: { id: 'chord' } }) as Side,
+  )
+  const differences = differencesOf(
+    sides,
+    both(sides, ({ recording }) => recording.frame(3)),
+  )
+  expect(summaryOf(sides, pair(sides), 3, differences, true)).toMatchInlineSnapshot(
+    `"Both runs have the same events before step 11, but their states are not the same: 1 invariant and 7 nodes already differ."`,
+  )
+  expect(differences.values[0]).toMatchInlineSnapshot(`
+    {
+      "node": 4,
+      "rank": 0,
+      "values": [
+        "key 2 = V2, key 61 = V61",
+        "none",
+      ],
+      "what": "stored keys",
+    }
+  `)
 })
 
 test('runs of two labs meet at the marks that both have', () => {

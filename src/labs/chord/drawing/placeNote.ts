@@ -1,0 +1,32 @@
+import { range } from 'd3-array'
+import { CAPSULE } from '../../../scene/capsules.ts'
+import { pointAt } from '../../../scene/geometry.ts'
+import type { RingMarks } from './marks.ts'
+
+/** Half of the note's size, in pixels before zoom. */
+const HALF = { width: 72, height: 22 } as const
+/** Where the note may be, in radii below the center of the ring. */
+const PLACES = [0, 0.3, -0.3] as const
+
+/** The y coordinate at which a note inside the ring is clear of arrows and messages, if there is one. */
+export function placeNote({ scene, pointers, route, fingers, messages }: RingMarks): number | undefined {
+  const { centre, radius, zoom } = scene.layout
+  const scale = Math.max(1, zoom)
+  if (radius < 1.4 * HALF.width * scale) return undefined
+  const obstacles = [
+    ...[...pointers, ...route, ...fingers, ...messages].flatMap(({ curve }) =>
+      curve === undefined ? [] : range(0, 1, 0.05).map((t) => ({ ...pointAt(curve, t), dx: 0, dy: 0 })),
+    ),
+    ...messages.map(({ curve, rest, width }) => ({
+      ...pointAt(curve, rest),
+      dx: width / 2,
+      dy: (CAPSULE.height / 2) * zoom,
+    })),
+  ]
+  return PLACES.map((place) => centre.y + place * radius).find((middle) =>
+    obstacles.every(
+      ({ x, y, dx, dy }) =>
+        Math.abs(x - centre.x) > HALF.width * scale + dx || Math.abs(y - middle) > HALF.height * scale + dy,
+    ),
+  )
+}

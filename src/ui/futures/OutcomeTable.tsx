@@ -1,0 +1,34 @@
+import type { Future, Traveller } from '../../engine/explore/futures.ts'
+import { headingOf, type Outcome } from '../../scene/futures.ts'
+import { formatNodeName } from '../../scene/nodeName.ts'
+import { PlainTable } from '../TwinTable.tsx'
+import styles from './Futures.module.css'
+
+interface Props {
+  readonly outcomes: readonly Outcome[]
+  readonly travellers: readonly Traveller[]
+}
+
+/** All outcomes in one table, which is collapsed at first. */
+export function OutcomeTable({ outcomes, travellers }: Props) {
+  const formatOrder = ({ order }: Future) =>
+    order
+      .flatMap((id) => travellers.filter((message) => message.id === id))
+      .map(({ label, to }) => `${label} to ${formatNodeName(to)}`)
+      .join(', then ')
+  return (
+    <details className={styles.table}>
+      <summary>Table of outcomes</summary>
+      <PlainTable
+        caption="Outcomes of all delivery orders"
+        titles={['Outcome', 'Orders', 'Violated invariants', 'Example order']}
+        rows={outcomes.map((outcome) => [
+          headingOf(outcome, outcomes),
+          outcome.futures.length,
+          outcome.broken.join(', ') || 'none',
+          formatOrder(outcome.futures[0] as Future),
+        ])}
+      />
+    </details>
+  )
+}
