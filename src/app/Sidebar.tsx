@@ -40,6 +40,10 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
   const tab = tabPanes.some(({ id }) => id === chosen) ? chosen : tabPanes[0]?.id
   const sharing = presenting ? [] : panes.filter(({ id, tabbed }) => tabbed && tabOf(id) === 'step')
   const inFront = useInFront(sharing)
+  const heightOf = (pane: Pane) =>
+    sharing.includes(pane) ? 'tabbed' : TALL_PANES.includes(pane.id) ? 'full' : pane.kind
+  // A summary that opens by itself takes the height of the pane that it replaces, so that the figure keeps its size.
+  const replaced = tab === 'Summary' && chosen !== 'Summary' ? tabPanes[1] : undefined
   return (
     <aside className={styles.rail} aria-label="Code, state and invariants">
       {panes.length > 1 && (
@@ -70,9 +74,7 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
               {pane === sharing[0] && !isInClosedTab && <SharedPlace panes={sharing} inFront={inFront} />}
               <div
                 data-pane={id}
-                data-shown={
-                  tab === id ? (sharesPlace ? 'tabbed' : TALL_PANES.includes(id) ? 'full' : kind) : undefined
-                }
+                data-shown={tab === id ? heightOf(replaced ?? pane) : undefined}
                 className={[
                   styles[kind],
                   onlyNarrow && !presenting && styles.onlyNarrow,

@@ -4,10 +4,7 @@ import { expect, inEachBrowser, test } from './support/fixtures.ts'
 import { expectSameScreen } from './support/lookAlike.ts'
 
 inEachBrowser(() => {
-  test('the timeline, the Why tab, arrowheads and glossary terms look as in Chromium', async ({
-    app,
-    reference,
-  }) => {
+  test('the timeline, arrowheads and glossary terms look as in Chromium', async ({ app, reference }) => {
     await Promise.all([app, reference].map((one) => one.open('chord/chord-join-50/9/x')))
 
     await test.step('the hidden table of events draws nothing on the timeline', async () => {

@@ -31,6 +31,9 @@ const runs = samplesByLab<{ scenario: string; node?: string }>(
 /** Threads share one machine: no network drops their messages, and none of them crashes alone. */
 const LABS_WITHOUT_FAULTS = ['threads']
 
+/** The first key step of the exported run with its delayed message, where that is not step 0. */
+const FIRST_KEY_STEPS: Partial<Record<string, number>> = { mesos: 10, mapreduce: 35, stack: 124 }
+
 const step = async (page: Page) => Number(await page.locator('main').getAttribute('data-step'))
 const narration = (page: Page) => common.narration(page)
 
@@ -42,6 +45,9 @@ async function press(page: Page, key: string) {
 
 /** Steps forward until messages are in flight. */
 async function toMessages(page: Page) {
+  // MapReduce lists them only in the state of a selected node.
+  if ((await page.locator('main[data-lab=mapreduce]').count()) > 0)
+    await common.stage(page).press('ArrowDown')
   do await press(page, 'ArrowRight')
   while ((await page.locator('[data-flying]').count()) === 0)
 }
@@ -200,9 +206,12 @@ for (const [lab, { scenario, node }] of runs) {
       buffer: await readFile(file),
     })
     if (hasFaults) await expect(common.editedBadge(page)).toBeVisible()
-    await expectStep(page, 0)
-    // A long run opens in key steps, whose headlines replace the sentences of the steps.
+    await page.locator('main[data-recording=false]').waitFor()
+    // A long run opens at its first key step, and the headlines replace the sentences of the steps.
+    await expectStep(page, FIRST_KEY_STEPS[lab] ?? 0)
     if (await page.locator('main [data-pace="beats"]').count()) await page.keyboard.press('b')
+    await page.keyboard.press('Home')
+    await expectStep(page, 0)
     while ((await step(page)) < here) await press(page, '>')
     expect(await narration(page).innerText()).toBe(title)
   })

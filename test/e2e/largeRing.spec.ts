@@ -118,7 +118,7 @@ test('the large ring is zoomed by keys, wheel and buttons, in both themes and in
   await test.step('another theme paints the ring anew', async () => {
     const light = await painted(page)
     await common.moreMenu(page).click()
-    await dht.themeItem(page).click()
+    await common.themeItem(page).click()
     await expect.poll(() => painted(page)).not.toBe(light)
   })
 

@@ -2,7 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { GERMAN, GERMAN_FILES } from '../support/germanText.ts'
 import { job, result } from './locators/mapreduce.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { keySteps } from './locators/presenting.ts'
+import { expect, open, ready, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -24,6 +25,11 @@ async function drop(page: Page, name: string, bytes: Buffer) {
 
 async function expectGermanSplit(page: Page) {
   await expect(job.split(page, 0)).toContainText(/Für\s*große\s*Texte/)
+  // The mode decides whether the nodes are drawn, and thus how much text fits in a split.
+  await page.locator('main[data-recording=false]').waitFor()
+  await keySteps.switchOff(page).click()
+  await ready(page)
+  await expect(job.split(page, 0)).toContainText(job.splitTitle(0))
   return page.locator('[data-split]').allTextContents()
 }
 

@@ -22,7 +22,6 @@ export const dht = {
   startField: (form: Scope) => form.getByLabel('Start at'),
   nameList: byRole('list', 'Names'),
   scenarioPicker: (scope: Scope) => scope.getByTitle('Scenarios', { exact: true }),
-  themeItem: menuItem(/dark theme$/),
 }
 
 export const chord = {

@@ -44,6 +44,7 @@ export const common = {
   aboutRunItem: menuItem('About this run'),
   moreActions: button('More actions'),
   moreMenu: button('More'),
+  themeItem: menuItem(/dark theme$/),
   settings: button('Settings'),
   homeLink: byRole('link', /Clusterscope/),
   settingsMenu: byRole('dialog', 'Settings'),

@@ -19,5 +19,4 @@ export const experiments = {
   chartProbe: byRole('slider', /^Values of/),
   downloadCsv: button('Download CSV'),
   downloadSvg: button(/as SVG$/),
-  themeToggle: button(/theme$/),
 }

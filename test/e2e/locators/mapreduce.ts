@@ -39,6 +39,7 @@ export const jobActions = {
 export const job = {
   node: (scope: Scope, name: string) => scope.locator(`svg [data-node="${name}"][data-standing]`).first(),
   task: (scope: Scope, id: string) => scope.locator(`[data-task="${id}"]`),
+  splitTitle: (index: number) => `Split ${index}`,
   split: (scope: Scope, index: number) => scope.locator(`[data-split="${index}"]`),
   output: (scope: Scope, index: number) => scope.locator(`[data-output="${index}"]`),
   scenarioPicker: (scope: Scope) => scope.getByTitle('Scenarios'),

@@ -34,10 +34,27 @@ export function linesIn(box: Box, layout: JobLayout, wanted: number): { most: nu
   return { most, lead: Math.min(mono * LEAD.high, space / Math.max(1, Math.min(most, wanted))) }
 }
 
+/** The baseline of the line at the bottom of a split that says where it is stored. */
+export const footOf = (box: Box, { letters }: JobLayout) => box.y + box.height - letters.text * 0.6
+
+/** The lowest baseline of a split's text that leaves space for its location below. */
+export const lastLineAboveFoot = (box: Box, layout: JobLayout) =>
+  footOf(box, layout) - layout.letters.text * 1.2
+
+export const showsLocation = ({ hosts }: SplitPicture, { hasNodes }: JobLayout) =>
+  hasNodes || hosts.length === 0
+
+/** A split that has space for fewer lines above its location puts the location in its title instead. */
+const MIN_LINES_ABOVE_FOOT = 5
+
 /** The words of a split's text. */
-export function wordsOfSplit({ index, text }: SplitPicture, how: MapFunction, layout: JobLayout): Word[] {
-  const box = boxIn(layout, 'split', index)
-  return box === undefined ? [] : placed(tokensOf(text, how), box, layout)
+export function wordsOfSplit(split: SplitPicture, how: MapFunction, layout: JobLayout): Word[] {
+  const box = boxIn(layout, 'split', split.index)
+  if (box === undefined) return []
+  const { lead } = linesIn(box, layout, Number.POSITIVE_INFINITY)
+  const aboveFoot = Math.floor((lastLineAboveFoot(box, layout) - headOf(box, layout)) / lead)
+  const keepsFoot = showsLocation(split, layout) && aboveFoot >= MIN_LINES_ABOVE_FOOT
+  return placed(tokensOf(split.text, how), box, layout, keepsFoot ? aboveFoot : undefined)
 }
 
 /** The pairs that map emits, each line of the split beginning a line. */
@@ -99,14 +116,20 @@ export function placeWords(
   )
 }
 
-function placed(lines: readonly (readonly Token[])[], box: Box, layout: JobLayout): Word[] {
+function placed(
+  lines: readonly (readonly Token[])[],
+  box: Box,
+  layout: JobLayout,
+  maxLines?: number,
+): Word[] {
   const { mono } = layout.letters
   const pad = padOf(box, layout)
   // The same line height in every box keeps the pairs beside the text that they come from.
   const { most, lead } = linesIn(box, layout, Number.POSITIVE_INFINITY)
   if (most < 1) return []
   const wide = (box.width - 2 * pad) / monoWidth('0', mono)
-  return placeWords(flow(lines, wide, most), { x: box.x + pad, y: headOf(box, layout) + lead }, lead, mono)
+  const flowed = flow(lines, wide, maxLines ?? most)
+  return placeWords(flowed, { x: box.x + pad, y: headOf(box, layout) + lead }, lead, mono)
 }
 
 const known = new Map<string, readonly (readonly Token[])[]>()

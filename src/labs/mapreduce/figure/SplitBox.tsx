@@ -1,7 +1,7 @@
 import type { MapFunction } from '../../../protocols/mapreduce/state.ts'
 import { cutUi } from '../drawing/fit.ts'
 import type { Box, JobLayout } from '../drawing/layout.ts'
-import { headOf, padOf, wordsOfSplit } from '../drawing/words.ts'
+import { footOf, headOf, lastLineAboveFoot, padOf, showsLocation, wordsOfSplit } from '../drawing/words.ts'
 import { type SplitPicture, whereText } from '../picture/splits.ts'
 import styles from './boxes.module.css'
 import ink from './ink.module.css'
@@ -28,10 +28,12 @@ export function SplitBox({
   const pad = padOf(box, layout)
   const head = headOf(box, layout)
   const words = wordsOfSplit(split, map, layout)
-  const foot = box.y + box.height - letters.text * 0.6
-  const hasLocation = layout.hasNodes || !stored
+  const foot = footOf(box, layout)
+  const hasLocation = showsLocation(split, layout)
   const hasFoot =
-    hasLocation && foot - (words.at(-1)?.y ?? head) >= letters.text * 1.2 && box.height >= 7 * letters.text
+    hasLocation &&
+    (words.at(-1)?.y ?? head) <= lastLineAboveFoot(box, layout) &&
+    box.height >= 7 * letters.text
   const isInTitle = hasLocation && !hasFoot
   const numberWidth = isInTitle ? String(index).length * letters.text * 0.62 + 12 * zoom : 0
   const location = cutUi(whereText(split), box.width - pad - numberWidth, letters.text)
