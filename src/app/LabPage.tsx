@@ -4,7 +4,6 @@ import type { Lab, LabContents, LabViews } from '../labs/lab.ts'
 import { useAsked } from '../store/futures/asked.ts'
 import { usePlayer } from '../store/player.ts'
 import { useSession } from '../store/session.ts'
-import { isSummaryStop } from '../store/summary.ts'
 import { useView } from '../store/view.ts'
 import { useWhy } from '../store/why.ts'
 import { useZoom } from '../store/zoom.ts'
@@ -72,10 +71,8 @@ export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
   if (opened === undefined) return <main className={styles.page} />
   const { scenario } = opened
   const labPanes = panesOf(views, scenario, presenting, pane, isLayer)
-  // On a projector the last key step keeps the whole width. The summary follows with one more key press.
-  const hasSummary =
-    summaryPlace === 'sidebar' &&
-    (!presenting || pane === 'Summary' || (labPanes.length === 0 && isSummaryStop(opened, byBeats)))
+  // On a projector the last step keeps the whole width. The summary follows with one more key press.
+  const hasSummary = summaryPlace === 'sidebar' && (!presenting || pane === 'Summary')
   const panes = asksWhy ? [WHY] : asksFutures ? [FUTURES] : hasSummary ? [SUMMARY, ...labPanes] : labPanes
   const isAsking = predicting && !asksFutures && !asksWhy
   const Around = asksWhy || asksFutures ? Whole : Fragment

@@ -46,6 +46,7 @@ import { useStagePlan } from './useStagePlan.ts'
 const MAX_SURVEYED = 64
 /** In pixels before zoom. */
 const PLOT_WIDTH = 246
+const CRASH_ACTIONS: readonly string[] = ['crash', 'fail', 'failPart']
 
 /** The ring with its finger table or node cards, its actions and its View menu. */
 export function ChordStage() {
@@ -262,9 +263,15 @@ function Stage({ opened }: { opened: Opened }) {
           data-below-ring={side.panel.isBelowRing || undefined}
         >
           {fingers ? (
-            <FingerTablePanel view={fingers} frame={frame} panel={side.panel} notice={panelNotice} />
+            <FingerTablePanel
+              view={fingers}
+              frame={frame}
+              panel={side.panel}
+              notice={panelNotice}
+              expectsNotice={opened.scenario.actions.some((action) => CRASH_ACTIONS.includes(action.do))}
+            />
           ) : (
-            <div>
+            <div className={styles.lookups}>
               {lookups}
               {panelNotice}
             </div>

@@ -7,7 +7,7 @@ import type { Opened } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { nextStop } from '../../store/stops.ts'
-import { isSummaryStop, showSummary, useSummary } from '../../store/summary.ts'
+import { showSummary, useSummary } from '../../store/summary.ts'
 import { useView } from '../../store/view.ts'
 import { useSize } from '../useSize.ts'
 import { BeatTrack } from './BeatTrack.tsx'
@@ -36,13 +36,14 @@ export function PresenterBar() {
   const isOver = !player.isAhead() && (isAtEnd || player.beatsAreOver())
   const lectureStop = isOver ? besideStop(1) : undefined
   const continuesLecture = isOver && (lectureStop !== undefined || isLastStop())
-  const isSummaryNext = isSummaryAvailable && !isSummaryOpen && !isSummaryStop(opened, pace === 'beats')
+  const isSummaryNext = isSummaryAvailable && !isSummaryOpen
   const hasStopBefore = player.isAtStart() && besideStop(-1) !== undefined
   const question = beats.find(({ step }) => step === cursor)?.beat.question
+  const ending = isSummaryNext ? 'Summary' : isAtEnd ? undefined : 'Last step'
   const next =
     lectureStop?.question ??
     (beats.length > 0 ? formatNextKeyStep(beats, opened) : formatNextEvent(opened)) ??
-    (!continuesLecture && (isSummaryNext || !isAtEnd) && !player.isAhead() ? 'Summary' : undefined)
+    (continuesLecture || player.isAhead() ? undefined : ending)
   return (
     <section
       className={styles.bar}

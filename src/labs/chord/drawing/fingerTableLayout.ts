@@ -31,6 +31,7 @@ export interface FingerTableLayout {
 export const HEADING_HEIGHT = 68
 const ROW_HEIGHT = { min: 17, unmerged: 20, merged: 23, max: 35 } as const
 const DIGIT_WIDTH = 9
+const MIN_RESULT_WIDTH = 93
 const STRIP_HEADING_WIDTH = 42
 
 /** Drops the calculations, then the intervals, if width is short. Merges equal fingers if height is short. */
@@ -43,21 +44,55 @@ export function fingerTableLayout(table: FingerTableModel, { width, height }: Si
   const number = digits * DIGIT_WIDTH
   // Short identifiers always leave space for a change, so that the columns do not move between steps.
   const hasChange = table.rows.some(isChanged) || (digits <= 4 && table.search === undefined)
-  const columnsWith = (hasSums: boolean, hasIntervals: boolean): FingerTableLayout['columns'] => [
-    { name: 'index', width: lines.length < bits ? 70 : 30 },
-    { name: 'start', width: hasSums ? 2 * number + 96 : Math.max(56, number + 12) },
-    ...(hasIntervals ? [{ name: 'interval', width: 2 * number + (hasSums ? 62 : 36) } as const] : []),
+  const fitting = firstFitting(width, (hasSums, hasIntervals) => [
+    ...leadingColumns(number, lines.length < bits, hasSums, hasIntervals),
     { name: 'node', width: hasChange ? 2 * number + 52 : number + 30 },
     ...(table.search ? [{ name: 'result', width: 104 } as const] : []),
+  ])
+  if (fitting !== undefined && rowHeight >= ROW_HEIGHT.min)
+    return { shape: 'rows', lines, rowHeight, ...fitting }
+  return stripLayout(table, width, number + 10)
+}
+
+/**
+ * The layout for presenter mode, in which columns and rows keep their places from step to step. The results of a search
+ * take the space that is otherwise reserved for a changed entry.
+ */
+export function steadyFingerTableLayout(table: FingerTableModel, size: Size): FingerTableLayout {
+  const bits = table.rows.length
+  const number = String(2 ** bits - 1).length * DIGIT_WIDTH
+  const space = size.height - HEADING_HEIGHT
+  const capacity = Math.floor(space / ROW_HEIGHT.min)
+  const lines = linesOf(table, capacity)
+  const entry = Math.max(42, number + 12)
+  const result = Math.max(MIN_RESULT_WIDTH, number + 50)
+  const fitting = firstFitting(size.width, (hasSums, hasIntervals) => [
+    ...leadingColumns(number, capacity < bits, hasSums, hasIntervals),
+    { name: 'node', width: table.search ? entry : entry + result },
+    ...(table.search ? [{ name: 'result', width: result } as const] : []),
+  ])
+  if (fitting === undefined || lines.length > capacity) return fingerTableLayout(table, size)
+  const rowHeight = Math.min(ROW_HEIGHT.max, Math.floor(space / lines.length))
+  return { shape: 'rows', lines, rowHeight, ...fitting }
+}
+
+type Columns = FingerTableLayout['columns']
+
+/** The columns before the node. `number` is the width of an identifier. */
+function leadingColumns(number: number, isMerged: boolean, hasSums: boolean, hasIntervals: boolean): Columns {
+  return [
+    { name: 'index', width: isMerged ? 70 : 30 },
+    { name: 'start', width: hasSums ? 2 * number + 96 : Math.max(56, number + 12) },
+    ...(hasIntervals ? [{ name: 'interval', width: 2 * number + (hasSums ? 62 : 36) } as const] : []),
   ]
-  const fitting = [
+}
+
+function firstFitting(width: number, columnsWith: (hasSums: boolean, hasIntervals: boolean) => Columns) {
+  return [
     { hasSums: true, columns: columnsWith(true, true) },
     { hasSums: false, columns: columnsWith(false, true) },
     { hasSums: false, columns: columnsWith(false, false) },
   ].find(({ columns }) => columns.reduce((sum, column) => sum + column.width, 0) <= width)
-  if (fitting !== undefined && rowHeight >= ROW_HEIGHT.min)
-    return { shape: 'rows', lines, rowHeight, ...fitting }
-  return stripLayout(table, width, number + 10)
 }
 
 function stripLayout(table: FingerTableModel, width: number, cellWidth: number): FingerTableLayout {

@@ -54,7 +54,7 @@ export function FingerTable({
       </>
     ),
     interval: <>Interval{hasSums && <small>to the next start</small>}</>,
-    node: <>Node{hasSums && <small>successor(start)</small>}</>,
+    node: <>Node{hasSums && !search && <small>successor(start)</small>}</>,
     result: `In ${search?.interval}?`,
   }
   const cell = (name: FingerColumn, line: FingerLine): ReactNode => {

@@ -5,7 +5,7 @@ import { OnSide } from '../../../store/versus/side.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { InLayer } from '../../../ui/inLayer.ts'
-import { fingerTableLayout, HEADING_HEIGHT } from '../drawing/fingerTableLayout.ts'
+import { fingerTableLayout, HEADING_HEIGHT, steadyFingerTableLayout } from '../drawing/fingerTableLayout.ts'
 import type { SidePanel } from '../drawing/sidePanelLayout.ts'
 import { tableCompletionStep } from '../picture/fingerTable.ts'
 import { FingerTable } from './FingerTable.tsx'
@@ -23,11 +23,14 @@ export function FingerTablePanel({
   frame,
   panel: { width, height, scale, isBelowRing },
   notice,
+  expectsNotice,
 }: {
   view: FingerTableView
   frame: Frame<unknown>
   panel: SidePanel
   notice: ReactNode
+  /** Whether a later step will have a notice. Presenter mode reserves its space. */
+  expectsNotice: boolean
 }) {
   const { owner, rows, stale, search } = view.table
   const presenting = useView((state) => state.presenting)
@@ -39,17 +42,21 @@ export function FingerTablePanel({
     !presenting &&
     space.width >= EXPLAINED.width &&
     HEADING_HEIGHT + rows.length * EXPLAINED.rowHeight + FOOTER_HEIGHT <= space.height
-  const explainsStale = stale.size > 0 && !isBelowRing && !notice && completion === undefined
-  const hasFooter = explainsStale || Boolean(notice) || completion !== undefined || isExplained
-  const layout = fingerTableLayout(view.table, {
+  const explainsStale = stale.size > 0 && !presenting && !isBelowRing && !notice && completion === undefined
+  const isSteady = presenting && !isBelowRing
+  const hasFooter =
+    (isSteady && expectsNotice) || explainsStale || Boolean(notice) || completion !== undefined || isExplained
+  const layout = (isSteady ? steadyFingerTableLayout : fingerTableLayout)(view.table, {
     ...space,
     height: space.height - (hasFooter ? FOOTER_HEIGHT : 0),
   })
+  const steadyHeight =
+    HEADING_HEIGHT + layout.lines.length * layout.rowHeight + (hasFooter ? FOOTER_HEIGHT : 0)
   const explanation = search
     ? `Node ${owner} checks its fingers from the last row upward. It uses the first finger that lies in ${search.interval}.`
     : 'Each interval is twice as long as the previous one, so a lookup can skip far ahead. Click a node to see its table.'
   return (
-    <section className={styles.panel}>
+    <section className={styles.panel} style={isSteady ? { height: steadyHeight * scale } : undefined}>
       <h2>
         Finger table of node {owner}
         {stale.size > 0 && !explainsStale && ' (* stale)'}

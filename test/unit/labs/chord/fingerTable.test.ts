@@ -1,5 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { fingerTableLayout, HEADING_HEIGHT } from '../../../../src/labs/chord/drawing/fingerTableLayout.ts'
+import {
+  fingerTableLayout,
+  HEADING_HEIGHT,
+  steadyFingerTableLayout,
+} from '../../../../src/labs/chord/drawing/fingerTableLayout.ts'
 import { intervalLabels, intervalPath } from '../../../../src/labs/chord/drawing/intervalMarks.ts'
 import { sidePanelLayout } from '../../../../src/labs/chord/drawing/sidePanelLayout.ts'
 import { fingerTableAt, tableCompletionStep } from '../../../../src/labs/chord/picture/fingerTable.ts'
@@ -64,6 +68,17 @@ describe('the layout of a finger table', () => {
     const { width, height, scale } = sidePanelLayout(stage, 2 ** bits, 1, false).panel
     return { width: width / scale, height: height / scale }
   }
+
+  test('keeps its columns in place in presenter mode when a search begins', () => {
+    const lookup = recordedChord(publicScenario('chord-lookup-42'))
+    const [searching, idle] = [1, 0].map((step) =>
+      steadyFingerTableLayout(tableAt(lookup, step, 7), { width: 432, height: 370 }).columns.map(
+        ({ width }) => width,
+      ),
+    )
+    expect(searching).toHaveLength(5)
+    expect([...searching.slice(0, 3), searching[3] + searching[4]]).toEqual(idle)
+  })
 
   test.each(STAGES)('shows all 7 fingers of node 80 with their starts on a stage $width px wide', (stage) => {
     const { lines, columns } = fingerTableLayout(tableAt(fingers80, 17, 7), spaceOn(stage, 7))
