@@ -46,12 +46,16 @@ export function cardPlaces(
   const number = Math.floor(recording.placeOf(frame.cursor))
   const first = number - (number % LOOKED_BACK)
   let owners: CardPlaces = placesFor(0).map(() => undefined)
+  const lastPlace = new Map<Id | undefined, number>()
   for (let stop = first; stop < number; stop++) {
     const earlier = recording.frame(recording.stopAt(stop), frame.foretells)
-    owners = placed(owners, nodesOf(earlier, chosen), placesFor)
+    owners = placed(owners, nodesOf(earlier, chosen), placesFor, lastPlace)
+    for (const [place, id] of owners.entries()) lastPlace.set(id, place)
   }
   const ids = nodesOf(frame, chosen, focus)
-  return placed(owners, ids, placesFor).map((id) => (id !== undefined && ids.includes(id) ? id : undefined))
+  return placed(owners, ids, placesFor, lastPlace).map((id) =>
+    id !== undefined && ids.includes(id) ? id : undefined,
+  )
 }
 
 function nodesOf(frame: Frame<unknown>, chosen: Id | undefined, focus = focusOf(frame)): Id[] {
@@ -60,13 +64,24 @@ function nodesOf(frame: Frame<unknown>, chosen: Id | undefined, focus = focusOf(
   return [...new Set(hasChosen ? [chosen, ...inEvent] : inEvent)].slice(0, MOST)
 }
 
-/** Who had a place last owns it. The others take the best place that nobody owns, else one whose owner is away. */
-function placed(before: CardPlaces, ids: readonly Id[], placesFor: PlacesFor): CardPlaces {
+/**
+ * Who had a place last owns it. The others take their former place if its owner is away, else the best place that
+ * nobody owns, else the best one whose owner is away.
+ */
+function placed(
+  before: CardPlaces,
+  ids: readonly Id[],
+  placesFor: PlacesFor,
+  lastPlace: ReadonlyMap<Id | undefined, number>,
+): CardPlaces {
   const owners = [...before]
   for (const id of ids) {
     if (owners.includes(id)) continue
     const free = placesFor(id).filter((place) => !ids.includes(owners[place] as Id))
-    const place = free.find((one) => owners[one] === undefined) ?? free[0]
+    const place =
+      free.find((one) => one === lastPlace.get(id)) ??
+      free.find((one) => owners[one] === undefined) ??
+      free[0]
     if (place !== undefined) owners[place] = id
   }
   return owners

@@ -47,6 +47,14 @@ describe.each(names)('%s', (name) => {
   })
 })
 
+test('a card keeps its place while other nodes are shown briefly', () => {
+  const recording = recordedChord(publicScenario('chord-replicas-15'))
+  const places = [17, 25].map((step) =>
+    cardPlaces(recording.frame(step), undefined, aroundRing(64)).indexOf(8),
+  )
+  expect(places).toEqual([3, 3])
+})
+
 test('around the ring each card stands where its node is', () => {
   expect([60, 40, 8, 24].map((id) => aroundRing(64)(id)[0])).toEqual([0, 1, 2, 3])
 })
