@@ -15,13 +15,28 @@ const MAX_LABEL_LENGTH = 22
 
 /** The key steps with their labels, and a last mark at the end of a complete run. */
 export function keyStepMarks(opened: Opened): TrackMark[] {
-  const { recording, length, scenario } = opened
-  const labels = new Map(beatsOf(opened).map((placed) => [placed.step, labelOf(opened, placed)]))
-  if (recording.complete && length > 0 && scenario.goal === undefined) labels.set(length, 'Summary')
+  return labeledMarks(opened, beatsOf(opened), summaryStep(opened))
+}
+
+/** The step that shows the summary. A challenge has none, and neither has a run that is still being recorded. */
+export function summaryStep({ recording, length, scenario }: Opened): number | undefined {
+  return recording.complete && length > 0 && scenario.goal === undefined ? length : undefined
+}
+
+type RecordedRun = Pick<Opened, 'recording' | 'protocol'>
+
+/** The same marks from values that do not change with the cursor, so that a caller can memoize them. */
+export function labeledMarks(
+  run: RecordedRun,
+  keySteps: readonly PlacedBeat[],
+  summaryAt: number | undefined,
+): TrackMark[] {
+  const labels = new Map(keySteps.map((placed) => [placed.step, labelOf(run, placed)]))
+  if (summaryAt !== undefined) labels.set(summaryAt, 'Summary')
   return [...labels].map(([step, label]) => ({ step, label }))
 }
 
-function labelOf({ recording, protocol }: Opened, { step, beat }: PlacedBeat): string {
+function labelOf({ recording, protocol }: RecordedRun, { step, beat }: PlacedBeat): string {
   if (beat.label !== undefined) return beat.label
   const event = recording.step(step)
   if (event === undefined) return 'Start'

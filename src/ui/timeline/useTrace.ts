@@ -4,7 +4,7 @@ import { between, type StepAxis, type StepWindow, stepAxis } from '../../scene/s
 import { beatsOf } from '../../store/beats.ts'
 import type { Opened } from '../../store/opened.ts'
 import { textWidth } from './measureText.ts'
-import { keyStepMarks } from './trackMarks.ts'
+import { labeledMarks, summaryStep } from './trackMarks.ts'
 
 /** The font of the current mark's label, which is the widest, as in Scrubber.module.css. */
 const LABEL_FONT = '650 13.5px Inter, system-ui, sans-serif'
@@ -35,10 +35,10 @@ export function useMilestones(
   axis: StepAxis,
   { labels, dotGap, fonts }: { labels: boolean; dotGap: number; fonts: boolean },
 ): readonly PlacedMilestone[] {
-  const { recording, length, scenario } = opened
+  const { recording, protocol, length } = opened
   const recorded = Math.min(length, axis.last)
   const keySteps = beatsOf(opened)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the marks depend on the key steps, not on the cursor
+  const summaryAt = summaryStep(opened)
   return useMemo(() => {
     const isWhole = axis.first === 0 && axis.last >= length
     const keyStepsOnly = axis.keyStepInterval !== undefined || (labels && isWhole && keySteps.length > 0)
@@ -47,7 +47,14 @@ export function useMilestones(
       : milestonesIn(recording.milestones, { first: axis.first, last: recorded })
     // An embed and the presenter bar draw only the milestones of a run in All messages mode.
     const own =
-      keyStepsOnly || labels ? between(keyStepMarks(opened), axis.first, recorded, ({ step }) => step) : []
+      keyStepsOnly || labels
+        ? between(
+            labeledMarks({ recording, protocol }, keySteps, summaryAt),
+            axis.first,
+            recorded,
+            ({ step }) => step,
+          )
+        : []
     const marks = [...new Map([...milestones, ...own].map((mark) => [mark.step, mark])).values()]
     marks.sort((a, b) => a.step - b.step)
     const place = (maxWidth: number) =>
@@ -63,5 +70,5 @@ export function useMilestones(
     const maxWidth = (axis.keyStepInterval ?? 0) - LABEL_GAP
     const allFit = placed.every(({ labelX }) => labelX !== undefined)
     return allFit || maxWidth < MIN_LABEL_WIDTH ? placed : place(maxWidth)
-  }, [recording, recording.complete, scenario, keySteps, length, recorded, axis, labels, dotGap, fonts])
+  }, [recording, protocol, summaryAt, keySteps, length, recorded, axis, labels, dotGap, fonts])
 }

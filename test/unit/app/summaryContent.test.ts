@@ -4,7 +4,7 @@ import { lessons } from '../../../src/labs/mapreduce/lessons.ts'
 import type { Opened } from '../../../src/store/opened.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
-const contentOf = (name: string, { builtIn = undefined, basedOn = undefined, branch = 0 } = {}) =>
+const contentOf = (name: string, { builtIn, basedOn, branch = 0 } = {}) =>
   summaryContent(
     { source: { builtIn }, scenario: { ...publicScenario(name), basedOn }, branch } as Opened,
     lessons,

@@ -33,7 +33,8 @@ const squeezeOf = (character = '') => (NARROW.test(character) ? SQUEEZE : 0)
 export function kerningOf(text: string, size: number): string | undefined {
   if (!NARROW.test(text)) return undefined
   const half = monoWidth('0', size) / 2
-  return [...text]
+  // SVG's `dx` has one entry for each code point.
+  return Array.from(text)
     .map((character, i, all) => (-half * (squeezeOf(all[i - 1]) + squeezeOf(character))).toFixed(2))
     .join(' ')
 }

@@ -1,4 +1,4 @@
-import { useRef } from 'react'
+import { useLayoutEffect, useRef, useState } from 'react'
 import { useSize } from '../../../ui/useSize.ts'
 import tiles from '../orders/Orders.module.css'
 import type { Picture } from '../picture.ts'
@@ -11,9 +11,13 @@ const [ROW_HEIGHT, HEAD_HEIGHT] = [2.2, 4.6]
 /** The interleaving so far, one line per row. The latest lines that fit are shown. */
 export function Trace({ picture }: { picture: Picture }) {
   const box = useRef<HTMLElement>(null)
-  const height = useSize(box)?.height ?? 0
-  const fontSize = box.current === null ? 14 : Number.parseFloat(getComputedStyle(box.current).fontSize)
-  const rows = traceRows(picture, Math.max(1, Math.floor((height / fontSize - HEAD_HEIGHT) / ROW_HEIGHT)))
+  const size = useSize(box)
+  const [heightInEm, setHeightInEm] = useState(0)
+  useLayoutEffect(() => {
+    if (size === undefined || box.current === null) return
+    setHeightInEm(size.height / Number.parseFloat(getComputedStyle(box.current).fontSize))
+  }, [size])
+  const rows = traceRows(picture, Math.max(1, Math.floor((heightInEm - HEAD_HEIGHT) / ROW_HEIGHT)))
   const variable = watchedVariable(picture)
   const { threads } = picture.survey.code
   return (
