@@ -74,6 +74,8 @@ test('a long run opens at its first key step, and a reload keeps the mode and th
   await expectStep(page, steps[0])
   await page.keyboard.press('ArrowRight')
   await expectStep(page, steps[1])
+  // The URL follows after a short delay, and this change must not be mistaken for the change of mode.
+  await expect(page).toHaveURL(new RegExp(`/mesos-drf/${steps[1]}(/|$)`))
   for (const mode of [keySteps.switchOff, keySteps.switchOn]) {
     const before = page.url()
     await mode(page).click()
