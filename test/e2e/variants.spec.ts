@@ -67,9 +67,9 @@ async function expectSummary(page: Page, position: number) {
   await expect(page.getByTestId('summary')).toHaveText(summaryWords(saidAt(await modelOfPage(), position)))
 }
 
-async function expectAdjustments(page: Page, scenario) {
+async function expectAdjustments(page: Page, scenario, count: number) {
   const { notes } = (await comparisonOf(scenario)).columns[2]
-  expect(notes).toHaveLength(2)
+  expect(notes).toHaveLength(count)
   for (const note of notes)
     await expect(column(page, 'corrected').locator('[data-adjustments]')).toContainText(note)
 }
@@ -153,7 +153,7 @@ test('three variants at the end of one script: who waits, what broke and where, 
     await variants.scenarioChoice(page).click()
     await page.locator('[data-scenario="chord-lost-notify"]').click()
     await expect(page_(page)).toHaveAttribute('data-positions', '26')
-    await expectAdjustments(page, (await modelOf('chord-lost-notify')).scenario)
+    await expectAdjustments(page, (await modelOf('chord-lost-notify')).scenario, 1)
     // The focus is on the button of the menu: the keys are those of the page.
     await press(page, 'ArrowRight', 1)
   })
@@ -218,7 +218,7 @@ test('the picker leads to the page, which compares the branch that is open and k
   await variants.scenarioChoice(page).click()
   await variants.openScenarioItem(page).click()
   const branch = (await modelOf('chord-join-50')).withActions({ do: 'crash', node: 20, at_step: 16 })
-  await expectAdjustments(page, branch.scenario)
+  await expectAdjustments(page, branch.scenario, 2)
   await page.keyboard.press('End')
   for (const variant of VARIANTS) {
     await expect(column(page, variant).locator('[data-node="20"]')).toHaveAttribute('data-standing', 'down')
