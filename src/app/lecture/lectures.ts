@@ -2,7 +2,7 @@ import { LECTURE_1, LECTURE_2 } from './lectureTitles.ts'
 
 /** What of a lecture can be gone through at one place. */
 export interface Stop {
-  /** The rows of the lecture that it shows, by their names; `test/unit/app/lectures.test.ts` has all of them. */
+  /** The codes of the lecture figures that this stop shows, as listed in docs/lectures.md. */
   readonly rows: readonly string[]
   /** Where it is in the slides: "slide 13"; absent where these have no numbers. */
   readonly slides?: string

@@ -112,7 +112,7 @@ export interface Protocol<S, M, T, C> {
   isLossRoutine?(message: M): boolean
   /** What a result says of the scenario itself, such as the names behind its numbers. */
   legend?(scenario: Scenario): Record<string, unknown>
-  /** What the command line prints of the lab, by the names of SCENARIOS. */
+  /** What the command line prints of the lab, with the field names in docs/scenarios.md. */
   result(world: World<S>): Record<string, unknown>
 }
 

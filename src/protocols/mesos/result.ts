@@ -31,7 +31,7 @@ function operationsOf<K extends Description['of']>(
   >[]
 }
 
-/** What the command line prints of the lab, by the names of SCENARIOS. */
+/** What the command line prints of the lab, with the field names in docs/mesos.md. */
 export function result(world: World<MesosState>): Record<string, unknown> {
   const master = bookOf(world)
   // What another master had offered is void.

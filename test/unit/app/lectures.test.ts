@@ -3,7 +3,7 @@ import { listLabs } from '../../../src/app/labParts.ts'
 import { lectures } from '../../../src/app/lecture/lectures.ts'
 import { labs } from '../../../src/labs/registry.ts'
 
-/** The rows of the two lectures in the order of their slides (CS162 lecture 24; Extreme Computing). */
+/** The figure codes of the two lectures, as listed in docs/lectures.md. */
 const rows = {
   'lecture-1': 'Q1 Q2 Q3 Q4 D1 D2 D3 D4 D5 C1 C2 C3 C4 C5 C6 C7 M1 M2 M3 M4 M5 M6 M7 M8 M9 M10 S1 S2'.split(
     ' ',

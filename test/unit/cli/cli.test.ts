@@ -29,7 +29,7 @@ function cli(args: readonly string[], input = '', options = {}, program = [injec
 
 const join50 = publicFile('chord-join-50')
 
-describe('the command line (SCENARIOS, Command line)', { timeout: 0 }, () => {
+describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
   test('run FILE prints one JSON object, the result of the simulation, and exits with 0', () => {
     const { status, stdout, stderr, lines } = cli(['run', join50])
     expect([status, stderr, lines.length]).toEqual([0, '', 1])
@@ -308,7 +308,7 @@ describe('the command line (SCENARIOS, Command line)', { timeout: 0 }, () => {
     }
   })
 
-  test('experiment NAME prints the result of an experiment; without NAME it lists them (SCENARIOS)', () => {
+  test('experiment NAME prints the result of an experiment; without NAME it lists them', () => {
     const { status, lines, stderr } = cli(['experiment'])
     expect([status, stderr]).toEqual([0, ''])
     const listed = lines.map((line) => JSON.parse(line) as { name: string; parameters: object })

@@ -34,7 +34,7 @@ const get = (value: unknown, call: number, end: number | null, more: Given = {})
   ...more,
 })
 
-describe('linearizable FILE (SCENARIOS, Command line)', { timeout: 0 }, () => {
+describe('linearizable FILE (docs/command-line.md)', { timeout: 0 }, () => {
   test('put [0,10], get → NIL [20,30] is violated, and the witness is the two operations', () => {
     const history = [put('1', 0, 10), get(null, 20, 30)]
     const { status, output, stderr } = judge(history)

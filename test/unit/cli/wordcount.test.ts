@@ -33,7 +33,7 @@ function directly(text: string): [string, number][] {
 
 const shape = { map: 'words', combiner: true, partitioner: 'hash', reducers: 3 } as const
 
-describe('wordcount FILE (SCENARIOS, Command line)', { timeout: 0 }, () => {
+describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
   test('prints the top words, the counters and MB/s as one JSON object', () => {
     const { status, stdout, stderr } = wordcount([declaration, '--reducers', '4', '--top', '3'])
     expect([status, stderr, stdout.split('\n').length]).toEqual([0, '', 2])

@@ -14,7 +14,7 @@ function drained(queue: EventQueue): [number, number, unknown][] {
 }
 
 describe('the event queue', () => {
-  test('pops in the order (dueAt, seq), whatever the order of pushing (ARCHITECTURE, kernel contract)', () => {
+  test('pops in the order (dueAt, seq), whatever the order of pushing', () => {
     const queue = new EventQueue()
     for (const [dueAt, seq] of [
       [30, 1],

@@ -102,7 +102,7 @@ describe('timers', () => {
     expect([kernel.settled, kernel.pending]).toEqual([true, 0])
   })
 
-  test('settled: no message in flight and no foreground timer; background timers do not count (SCENARIOS)', () => {
+  test('settled: no message in flight and no foreground timer; background timers do not count', () => {
     const { kernel, command } = testKernel(['A', 'B'])
     const states: boolean[] = [kernel.settled]
     command('A', (ctx) => void ctx.setTimer('background', 90_000, 'background'))
@@ -373,7 +373,7 @@ describe('interventions on a message', () => {
 })
 
 describe('explaining', () => {
-  test('what a handler says is not evaluated at full speed, and reaches a tap that listens (ARCHITECTURE)', () => {
+  test('what a handler says is not evaluated at full speed, and reaches a tap that listens', () => {
     const heard: unknown[] = []
     let atFullSpeed: unknown = 'unset'
     const plain = testKernel(['A'])

@@ -143,7 +143,7 @@ describe('messages in the network', () => {
     expect(log('C')).toEqual(['late from A @10'])
   })
 
-  test('faults do not move the delays of the messages that arrive (ARCHITECTURE: streams are split)', () => {
+  test('faults do not move the delays of the messages that arrive (each purpose has its own random stream)', () => {
     const arrivals = (faults: object) => {
       const { command, drain, log } = testKernel(['A', 'B'], {
         network: { ...faults, latency_ms: { kind: 'uniform', min: 1, max: 100 } },

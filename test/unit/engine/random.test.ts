@@ -39,7 +39,7 @@ describe('random streams', () => {
     expect(new Set(first).size).toBe(first.length)
   })
 
-  test('a draw from loss or choices does not move latency (ARCHITECTURE: streams are split by purpose)', () => {
+  test('a draw from loss or choices does not move latency (each purpose has its own random stream)', () => {
     const plain = new RandomStreams(3)
     const disturbed = new RandomStreams(3)
     const expected = draws(plain.latency, 50)

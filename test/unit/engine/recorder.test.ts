@@ -92,7 +92,7 @@ describe('steps', () => {
     ])
   })
 
-  test('causedBy leads from a message to its sending and from a timer to its setting (ARCHITECTURE)', () => {
+  test('causedBy leads from a message to its sending and from a timer to its setting', () => {
     const recording = record([
       { do: 'wait', node: 'A', ms: 3, kind: 'background' },
       tell('A', 'B', 'one'),

@@ -51,7 +51,7 @@ const marks = (scenario: Scenario) =>
     )
     .map((step) => `${step.index} ${step.kind} ${step.milestone?.label}`)
 
-describe('actions without a time (SCENARIOS: an action happens when the one before has settled)', () => {
+describe('an action without a time starts when the previous action has settled', () => {
   test('the first happens at the start, each other when nothing is in flight', () => {
     expect(story(relayScenario([tell('A', 'B', 'one'), tell('B', 'C', 'two')]))).toEqual([
       '0 command A say',
@@ -196,7 +196,7 @@ describe('advance', () => {
 })
 
 describe('the end of a run', () => {
-  test('work that only background timers move is finished first (SCENARIOS: no job unfinished)', () => {
+  test('work that only background timers move is finished first, so that no job stays unfinished', () => {
     expect(story(relayScenario([{ do: 'work', node: 'A', ticks: 2 }]))).toEqual([
       '0 command A work',
       '3 timer A work',

@@ -127,7 +127,7 @@ describe('what is right is read', () => {
   })
 })
 
-describe('what is wrong is said, with the path of the field (SCENARIOS: all faults at once)', () => {
+describe('what is wrong is said, with the path of the field, for all errors at once', () => {
   test('six mistakes in six places give six lines', () => {
     expect(
       rejectedPaths({

@@ -34,7 +34,7 @@ describe('what a scenario of Chord may say', () => {
     expect(refused(config)).toMatchSnapshot()
   })
 
-  test('`state` gives a node its own pointers (SCENARIOS)', () => {
+  test('`state` gives a node its own pointers', () => {
     const state = { 58: { successors: [4, 8], predecessor: 35 }, 4: { successors: [8] } }
     const { node } = chordResult(chordScenario([], { config: { successors: 2, state } }))
     expect(node(58)).toMatchObject({ successor: 4, predecessor: 35, successors: [4, 8] })

@@ -114,7 +114,7 @@ describe('record append (GFS, SOSP 2003, section 3.3)', () => {
   })
 })
 
-describe('the lease of a primary (GFS, SOSP 2003, section 3.1; FACTS: 60 s)', () => {
+describe('the 60 s lease of a primary (GFS, SOSP 2003, section 3.1)', () => {
   const leases = (recording: Recording<MapReduceState>) =>
     messagesOf(recording).flatMap(({ message, to, sentStep }) =>
       message.kind === 'lease' ? [{ to, stamp: message.stamp, sentStep }] : [],
@@ -205,7 +205,7 @@ describe('what a read of appended records may return', () => {
   })
 })
 
-describe('files whose writers are gone (FACTS: lease 60 s)', () => {
+describe('files whose writers are gone (the soft lease limit of HDFS is 60 s)', () => {
   test('a writer that goes on writes its file', () => {
     const { blocks, properties } = resultOf(hdfs([write('log', 2e6, 'd0')], { costs: { net_mb_s: 0.02 } }))
     expect(blocks).toHaveLength(2)

@@ -27,7 +27,7 @@ function filled(blocks: Readonly<Record<string, number>>, bytes = 5): NamenodeSt
 
 const ways = (n: NamenodeState) => [...new Set(planRound(n, 1).map(({ from, to }) => `${from} to ${to}`))]
 
-describe('the balancer (FACTS, Balancer.java)', () => {
+describe('the balancer (Hadoop’s Balancer.java)', () => {
   test('who is within 10 points of the cluster is balanced', () => {
     const { mean, datanodes } = groupsOf(filled({ d0: 12, d1: 8, d2: 7, d3: 7, d4: 7, d5: 1 }))
     expect(mean).toBeCloseTo(0.35)

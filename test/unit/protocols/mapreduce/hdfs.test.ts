@@ -19,7 +19,7 @@ const places = (wanted: Partial<Wanted>, full?: readonly string[]) =>
     ({ datanode }) => datanode,
   )
 
-describe('placement (FACTS, BlockPlacementPolicyDefault and TestReplicationPolicy)', () => {
+describe('placement (Hadoop’s BlockPlacementPolicyDefault and TestReplicationPolicy)', () => {
   test('the first copy is with the writer, the second off its rack, the third on the rack of the second', () => {
     expect(places({ count: 1 })).toEqual(['d0'])
     expect(places({ count: 2 })).toEqual(['d0', 'd2'])
@@ -72,7 +72,7 @@ describe('placement (FACTS, BlockPlacementPolicyDefault and TestReplicationPolic
   })
 })
 
-describe('the write pipeline (FACTS, DFSOutputStream)', () => {
+describe('the write pipeline (Hadoop’s DFSOutputStream)', () => {
   test('a megabyte at 1 MB/s is on three datanodes after about 1 s, not 3', () => {
     for (const client of ['client', 'd0']) {
       const { time_us, blocks } = resultOf(hdfs([write('log.txt', 1e6, client)]))
@@ -102,7 +102,7 @@ describe('the write pipeline (FACTS, DFSOutputStream)', () => {
   })
 })
 
-describe('lost copies are made up for (H3; FACTS, LowRedundancyBlocks)', () => {
+describe('lost copies are made up for (H3; Hadoop’s LowRedundancyBlocks)', () => {
   test.each([
     [1, 3, 0],
     [2, 3, 2],
@@ -166,7 +166,7 @@ describe('lost copies are made up for (H3; FACTS, LowRedundancyBlocks)', () => {
     for (const { from, to } of data) expect([from, to]).not.toContain('namenode')
   })
 
-  test('a datanode that comes back: 4, 3, 2 and 0.5 MB free on {0,1,2,5}: 5 goes first, then 1 (FACTS)', () => {
+  test('a datanode that comes back: 4, 3, 2 and 0.5 MB free on {0,1,2,5}: 5 goes first, then 1', () => {
     const free = { d0: 4, d1: 3, d2: 2, d5: 0.5 } as Record<string, number>
     const surplus = surplusOf(namenode(), ['d0', 'd1', 'd2', 'd5'], 2, (name) => free[name] as number)
     expect(surplus.map(({ datanode }) => datanode)).toEqual(['d5', 'd1'])
@@ -196,7 +196,7 @@ describe('lost copies are made up for (H3; FACTS, LowRedundancyBlocks)', () => {
   })
 })
 
-describe('users of HDFS (H1, H2; SCENARIOS)', () => {
+describe('users of HDFS (H1, H2)', () => {
   test('a scenario needs no input; what was read stands in the result', () => {
     const { reads, properties, blocks } = resultOf(
       hdfs([write('log.txt', 2_500_000), { do: 'read', file: 'log.txt', offset: 999_984, length: 32 }]),

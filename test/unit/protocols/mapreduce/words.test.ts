@@ -60,7 +60,7 @@ describe('every step of the scenarios that come with the page', () => {
 })
 
 describe('words', () => {
-  test('the mock-up’s capsule: a piece on its way shows its pairs', () => {
+  test('a shuffle message in flight shows its pairs', () => {
     const pieces = messagesOf(record(publicJob('word-count'))).filter(
       ({ message }) => message.kind === 'piece',
     )
