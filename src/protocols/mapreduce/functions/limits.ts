@@ -1,5 +1,5 @@
 // The limits on one task of a job with user functions. Sizes are characters of the task's input or output as JSON.
-// docs/sandbox.md lists these values.
+// docs/own-jobs.md lists these values.
 
 interface Limit {
   readonly base: number
