@@ -28,8 +28,11 @@ const positive = v.pipe(
 
 type Fields = Record<string, v.GenericSchema>
 
-const ms = about('A delay in milliseconds.', atLeast(0))
-const uniform = { kind: v.literal('uniform'), min: ms, max: ms }
+const uniform = {
+  kind: v.literal('uniform'),
+  min: about('The shortest delay in milliseconds.', atLeast(0)),
+  max: about('The longest delay in milliseconds.', atLeast(0)),
+}
 const exponential = {
   kind: v.literal('exponential'),
   mean: about('The mean delay in milliseconds.', positive),
@@ -153,7 +156,7 @@ export function commonActions<A extends Schema, B extends Schema = A>(address: A
     action('fire', 'Fires one of the node’s timers immediately.', {
       node,
       timer: about(
-        'The timer to fire, as shown in the trace.',
+        'The timer to fire, such as `{"kind": "heartbeat"}` for a Raft leader. The model checker writes this field in counterexamples.',
         v.record(
           v.pipe(v.string(), v.maxLength(60, 'at most 60 characters')),
           v.union([v.string(), v.number()]),
@@ -215,7 +218,10 @@ const beat = fields({
     name,
   ),
   label: v.optional(about('A short name for the key step, shown on the timeline.', text(40))),
-  claim: about('The headline of the key step. *…* highlights a phrase, and […] draws a node.', text(200)),
+  claim: about(
+    'The headline of the key step. Write `*phrase*` to highlight a phrase, and `[N3]` to draw node N3.',
+    text(200),
+  ),
   check: checks(
     'Conditions that the run must meet for the headline to be true. If a condition is not met, the headline is not shown.',
   ),
@@ -233,7 +239,10 @@ const goal = fields({
           says: about('A short description of the condition.', text(100)),
           check: checks('The checks that decide whether the condition is met.'),
           ever: v.optional(
-            about('If true, the condition only needs to hold after at least one step.', v.boolean()),
+            about(
+              'If true, the condition is met if it holds at any step of the run, not only at the end.',
+              v.boolean(),
+            ),
           ),
         }),
       ),

@@ -126,16 +126,16 @@ const job = choice(
       'Your own functions, in JavaScript. They run in a sandbox without a clock, random numbers or network access.',
       fields({
         map: about(
-          'The map function: (file, line) → [[key, value], …]. If the input is pairs: (key, value) → [[key, value], …].',
+          'The map function: `(file, line) → [[key, value], …]`. If the input is pairs: `(key, value) → [[key, value], …]`.',
           source,
         ),
         combine: v.optional(
           about(
-            'The combine function: (key, values) → value. It runs on the output of one map task. Defaults to the reduce function.',
+            'The combine function: `(key, values) → value`. It runs on the output of one map task. Defaults to the reduce function.',
             source,
           ),
         ),
-        reduce: about('The reduce function: (key, values) → value.', source),
+        reduce: about('The reduce function: `(key, values) → value`.', source),
       }),
     ),
   ],
@@ -197,7 +197,7 @@ export const mapReduceConfigSchema = fields({
   job: v.optional(about('The job to run: word count, or your own functions.', job), 'wordcount'),
   words: v.optional(
     about(
-      'How the word count divides text into words. With "asTheyStand", it divides at whitespace, so "It" and "it," are different words. With "plain", it ignores case and punctuation. "plain" also handles languages without spaces, such as Chinese, but the result can depend on the browser or Node.js version.',
+      'How the word count divides text into words. With "asTheyStand" (the default), it divides at whitespace, so "It" and "it," are different words. With "plain", it ignores case and punctuation. "plain" also handles languages without spaces, such as Chinese, but the result can depend on the browser or Node.js version.',
       v.picklist(['asTheyStand', 'plain']),
     ),
   ),

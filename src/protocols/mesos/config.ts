@@ -165,7 +165,7 @@ const framework = fields({
   weight: v.optional(weight, 1),
   policy: v.optional(
     about(
-      'How the framework answers offers. greedy: uses a preferred agent if one is offered, otherwise any agent. delay: waits up to wait_s for a preferred agent. manual: the user answers.',
+      'How the framework answers offers. "greedy": uses a preferred agent if one is offered, otherwise any agent. "delay": waits up to wait_s for a preferred agent. "manual": the user answers.',
       v.picklist(['greedy', 'delay', 'manual']),
     ),
     'greedy',
@@ -209,7 +209,7 @@ export const mesosConfigSchema = fields({
   ),
   allocator: v.optional(
     about(
-      'The allocation module, which picks the framework that gets the next offer. drf: lowest dominant share. fair: lowest CPU share. priority: first in the list of frameworks.',
+      'The allocation module, which picks the framework that gets the next offer. "drf": lowest dominant share. "fair": lowest CPU share. "priority": first in the list of frameworks.',
       v.picklist(['drf', 'fair', 'priority']),
     ),
     'drf',
@@ -249,7 +249,7 @@ export const mesosConfigSchema = fields({
   ),
   scheduler: v.optional(
     about(
-      'The scheduler architecture. mesos: the master offers resources, and the frameworks place their tasks. static: each framework has its own partition of the agents. global: the master knows all tasks in advance and places them. sharedState: all frameworks see all free resources, and the first framework to claim a resource gets it.',
+      'The scheduler architecture. "mesos": the master offers resources, and the frameworks place their tasks. "static": each framework has its own partition of the agents. "global": the master knows all tasks in advance and places them. "sharedState": all frameworks see all free resources, and the first framework to claim a resource gets it.',
       v.picklist(['mesos', 'static', 'global', 'sharedState']),
     ),
     'mesos',

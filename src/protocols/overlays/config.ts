@@ -26,8 +26,14 @@ export const MOST_JOINED = 64
 export const overlayConfigSchema = fields({
   overlay: about('The DHT protocol that the nodes run.', v.picklist(OVERLAY_NAMES)),
   bits: about('The number of bits in an ID. IDs range from 0 to 2^bits - 1.', integer(3, 32)),
-  nodes: about('The initial nodes, in the order in which they joined.', nodes),
-  keys: v.optional(about('The keys and values that are stored at the start.', keys), {}),
+  nodes: about(
+    'The initial nodes, in the order in which they joined. There can be at most 4,096 nodes.',
+    nodes,
+  ),
+  keys: v.optional(
+    about('The keys and values that are stored at the start. There can be at most 1,000 keys.', keys),
+    {},
+  ),
   names,
   tables: v.optional(
     about(
@@ -41,7 +47,7 @@ export const overlayConfigSchema = fields({
   ),
   digitBits: v.optional(
     about(
-      'Pastry and Tapestry: b, the number of bits per digit. The field "bits" must be a multiple of this number.',
+      'Pastry and Tapestry: b, the number of bits per digit. The field `bits` must be a multiple of this number.',
       integer(1, 4),
     ),
     2,

@@ -18,7 +18,7 @@ const seconds = (meaning: string, usual: number, most: number) =>
 
 export const stackConfigSchema = fields({
   machines: about(
-    'The machines w1, w2, …. Each runs a MapReduce worker, a datanode, a Mesos agent, a Chord node and a replica of the store.',
+    'The machines, named w1, w2 and so on. Each runs a MapReduce worker, a datanode, a Mesos agent, a Chord node and a replica of the store.',
     fields({
       count: about('Number of machines.', integer(4, 8)),
       cpus: v.optional(
@@ -106,7 +106,7 @@ export const stackActionSchema = v.variant('do', [
     'The client submits its job. The action is complete when the results are in the key-value store.',
     {},
   ),
-  action('get', 'Read the count of a word from the key-value store.', {
+  action('get', 'Reads the count of a word from the key-value store.', {
     key: about('The word to look up.', word),
   }),
   ...commonActions(v.union([word, v.number()], 'the name of a machine or a node')),

@@ -49,7 +49,7 @@ export const threadsActionSchema = v.variant('do', [
       node: about('The name of the thread.', name),
     },
   ),
-  action('chance', 'Schedule the threads at random from now on.', {}),
+  action('chance', 'Schedules the threads at random from now on.', {}),
   ...commonActions(name),
 ])
 
