@@ -31,7 +31,11 @@ export default mergeConfig(
             environment: 'node',
             // These tests change no global state, so their files can share loaded modules.
             isolate: false,
-            include: ['test/{unit,property,golden,architecture,released}/**/*.test.ts'],
+            include: [
+              'test/{unit,property,golden,architecture,released}/**/*.test.ts',
+              // The manual quotes the product's real wording.
+              ...(process.env.REWORD === '1' ? [] : ['test/docs/**/*.test.ts']),
+            ],
             globalSetup: ['test/support/vitest-build-cli.ts'],
             setupFiles,
           },

@@ -1,0 +1,78 @@
+import { listLab } from '../../../src/app/labParts.ts'
+import { lectures } from '../../../src/app/lecture/lectures.ts'
+import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
+import type { ListedLab } from '../../../src/labs/lab.ts'
+import { labs } from '../../../src/labs/registry.ts'
+import { stepWithMark } from '../../../src/store/eventMark.ts'
+import { type Link, parseLink } from '../../../src/store/link.ts'
+import { placeOf } from '../../../src/store/linkedPlace.ts'
+import { attached, publicScenario } from '../../support/scenarios.ts'
+import { checkLabPage } from './labPages.ts'
+import { linksOf } from './links.ts'
+import { codeOf, type Page } from './pages.ts'
+
+/** A pattern such as `#/LAB/SCENARIO` or `#/chord/…` describes URLs and is not a URL itself. */
+const isPattern = (path: string) => /…|\.\.\.|\$\{|(?:^|[/=-])[A-Z_]{3,}(?:$|[/&=[])/.test(path)
+
+/** The part after `#` of each URL of the app, in links and in code. */
+export function appPathsOf(page: Page): string[] {
+  const linked = linksOf(page).flatMap((href) => /#(\/.*)/.exec(href)?.[1] ?? [])
+  const quoted = codeOf(page)
+    .flatMap((code) => [...code.matchAll(/#(\/[^\s"'`<>)]*)/g)])
+    .map(([, path = '']) => path.replaceAll('&amp;', '&'))
+  return [...new Set([...linked, ...quoted.filter((path) => !isPattern(path))])]
+}
+
+export async function checkAppUrls(page: Page): Promise<string[]> {
+  const problems: string[] = []
+  for (const path of appPathsOf(page)) {
+    const found = await checkAppPath(path)
+    if (found.length > 0) problems.push(`#${path}: ${found.join(' ')}`)
+  }
+  return problems
+}
+
+/** Tries the routes in the app's order: the home page, a lecture, a page of a lab, and a run. */
+async function checkAppPath(path: string): Promise<readonly string[]> {
+  if (path === '/' || lectures.some(({ id }) => path === `/${id}`)) return []
+  const [, labId, pageId = '', ...rest] = path.split('/')
+  const named = labs.find(({ id }) => id === labId)
+  if (named === undefined) return ['no such lab']
+  const lab = await listLab(named)
+  if (lab.pages.some(({ id }) => id === pageId)) return checkLabPage(lab.id, pageId, rest.join('/'))
+  const parsed = parseLink(path)
+  return parsed.ok ? checkRun(lab, parsed.link) : parsed.problem.lines
+}
+
+async function checkRun(lab: ListedLab, link: Link): Promise<readonly string[]> {
+  if (link.layer !== undefined) {
+    const layers = (await lab.loadLenses?.()) ?? []
+    if (!layers.some(({ id }) => id === link.layer)) return ['no such layer']
+  }
+  if (link.scenario.kind === 'own') return checkStep(link, attached(link.scenario.scenario), undefined)
+  const name = link.scenario.kind === 'first' ? lab.first : link.scenario.name
+  const exists = lab.scenarios.some((scenario) => scenario.name === name)
+  return exists ? checkStep(link, publicScenario(name), name) : ['no such scenario or page']
+}
+
+async function checkStep(
+  link: Link,
+  written: Scenario,
+  name: string | undefined,
+): Promise<readonly string[]> {
+  if (link.cursor === 0 && link.branches.length === 0) return []
+  const place = await placeOf(link, written, name)
+  if ('kind' in place) return place.lines
+  if (place.hasStrays) return ['a manual action no longer fits the run']
+  const recorder = place.tree.recorder(place.branch)
+  const { recording } = recorder
+  const { cursor, event = 'x' } = place
+  const findStep = () => (event === 'x' ? cursor : stepWithMark(recording, event, cursor))
+  recorder.advance(cursor)
+  if (findStep() === undefined) recorder.advance(Number.POSITIVE_INFINITY)
+  const step = findStep()
+  if (step === undefined) return ['no such event']
+  if (step > recording.length) return [`the run has only ${recording.length} steps`]
+  // The app reads a bare step number as a number of the first release, which can be another step today.
+  return step === link.cursor ? [] : [`opens step ${step}; copy the link from the app again`]
+}
