@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
+import { manual } from './scripts/manual/plugin.ts'
 import { homePictures } from './src/app/home/picturesPlugin.ts'
 import { player } from './src/app/player/playerPlugin.ts'
 
@@ -63,6 +64,7 @@ export default defineConfig({
     react(),
     strictContentSecurityPolicy(),
     homePictures(),
+    manual(),
     licencesOfServiceWorker(),
     player(['LICENSES', 'OFL'].map((name) => readFileSync(`public/fonts/${name}.txt`, 'utf8'))),
     VitePWA({
@@ -86,7 +88,7 @@ export default defineConfig({
         ],
       },
       workbox: {
-        globPatterns: ['**/*.{html,js,css,woff2,svg,png,wasm}', '{scenarios,texts}/**/*.{json,txt}'],
+        globPatterns: ['**/*.{html,js,css,woff2,svg,png,webp,wasm}', '{scenarios,texts}/**/*.{json,txt}'],
         maximumFileSizeToCacheInBytes: 8 * 1024 * 1024,
         // Large, and few ever take a run along: it is kept from the first time on.
         globIgnores: ['player.html', 'keep-open-tabs.js'],

@@ -6,6 +6,7 @@ import { useDialogs } from './dialogs.ts'
 import styles from './HelpDialog.module.css'
 import { Keys } from './Keys.tsx'
 import { keyCommands } from './keyCommands.ts'
+import { ManualLinks } from './ManualLinks.tsx'
 import { Signs } from './Signs.tsx'
 
 const GROUPS: readonly { readonly group: CommandGroup; readonly title: string }[] = [
@@ -20,6 +21,7 @@ export function HelpDialog({ signs }: { signs: readonly Sign[] }) {
   if (!isOpen) return null
   return (
     <Dialog title="Shortcuts and legend" className={styles.dialog} onClose={close}>
+      <ManualLinks className={styles.manual} />
       <div className={styles.columns}>
         <div>
           {GROUPS.map(({ group, title }) => (

@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs'
 import { readFile, stat } from 'node:fs/promises'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { extname, join, relative, sep } from 'node:path'
+import { basename, extname, join, relative, sep } from 'node:path'
 import { fault } from '../engine/scenario/fault.ts'
 import type { Option, Options } from './arguments.ts'
 import { InputError } from './input.ts'
@@ -30,6 +30,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.txt': 'text/plain; charset=utf-8',
   '.wasm': 'application/wasm',
   '.webmanifest': 'application/manifest+json',
+  '.webp': 'image/webp',
   '.woff2': 'font/woff2',
 }
 
@@ -76,6 +77,11 @@ export function answersFrom(
       return
     }
     const path = (request.url ?? '').replace(/\?.*$/, '')
+    if (files.has(`${path}/index.html`)) {
+      // The relative links of a folder's index page need the final slash.
+      response.writeHead(302, { Location: `${basename(path)}/` }).end()
+      return
+    }
     const file = files.get(path.endsWith('/') ? `${path}index.html` : path)
     try {
       if (file === undefined) throw new Error('File not found')

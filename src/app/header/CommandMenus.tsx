@@ -7,6 +7,7 @@ import menu from '../../ui/Menu.module.css'
 import type { MenuItem } from '../../ui/Menu.tsx'
 import { type DialogName, useDialogs } from '../dialogs.ts'
 import { exportScenario, pickFile } from '../files.ts'
+import { manualUrl } from '../manualUrl.ts'
 import { openSpeaker } from '../speaker/open.ts'
 import { copyEmbedCode, copyLink } from '../useLink.ts'
 import { toggleTheme } from '../useTheme.ts'
@@ -30,6 +31,7 @@ const PAGE_ITEMS: readonly MenuItem[] = [
   dialogItem('Search commands… (/)', 'palette'),
   dialogItem('Shortcuts and legend (?)', 'help'),
   dialogItem('Glossary', 'glossary'),
+  { label: 'Manual', run: () => window.open(manualUrl()) },
   { label: 'Switch light/dark theme', run: toggleTheme },
   { label: 'Open a file…', run: pickFile },
   { label: 'Speaker view (S)', run: openSpeaker },

@@ -4,6 +4,7 @@ import { TOPICS } from '../../labs/topics.ts'
 import { FigureDefs } from '../../ui/FigureDefs.tsx'
 import { useStepKeys } from '../../ui/useStepKeys.ts'
 import { lectures } from '../lecture/lectures.ts'
+import { manualUrl } from '../manualUrl.ts'
 import { Activities } from './Activities.tsx'
 import { CARDS, START_SCENARIO, SUBTITLES } from './entries.ts'
 import styles from './Home.module.css'
@@ -46,6 +47,10 @@ export function Home() {
       </section>
       <section className={styles.core}>
         <h2>Core topics</h2>
+        <p className={styles.manual}>
+          New here? Follow the <a href={manualUrl('tutorial')}>tutorial</a> or read the{' '}
+          <a href={manualUrl()}>manual</a>.
+        </p>
         <ul>
           {Object.entries(CARDS).map(([id, text]) => {
             const topic = TOPICS.find((candidate) => candidate.id === id)

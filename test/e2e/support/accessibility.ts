@@ -22,7 +22,8 @@ export async function expectNoViolations(page: Page, where: string) {
 
 async function expectNone(page: Page, where: string, colorScheme: 'light' | 'dark', runOnly: axe.RunOnly) {
   await page.emulateMedia({ colorScheme })
-  await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
+  // The app switches its theme with a script. The manual uses CSS only, and has no such attribute.
+  await expect(page.locator(`html:is([data-theme="${colorScheme}"], :not([data-theme]))`)).toBeAttached()
   // Once a load: to read axe takes the browser as long as to check a page.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(readFileSync(AXE_SCRIPT, 'utf8'))
   const found = await page.evaluate(async (rules) => {

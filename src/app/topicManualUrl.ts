@@ -1,0 +1,12 @@
+import type { Topic } from '../labs/topics.ts'
+import { manualUrl } from './manualUrl.ts'
+
+/** The topics whose page in the manual is not named after the topic's ID. */
+const TOPIC_PAGES: Readonly<Record<string, string>> = {
+  quorum: 'quorums',
+  overlays: 'other-dhts',
+  threads: 'concurrency',
+  tiers: 'cloud-tiers',
+}
+
+export const topicManualUrl = ({ id }: Topic): string => manualUrl(TOPIC_PAGES[id] ?? id)
