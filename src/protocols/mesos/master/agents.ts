@@ -22,7 +22,7 @@ type From<K extends MesosMessage['kind']> = Extract<MesosMessage, { kind: K }>
 
 /** Reports that may be missing before an agent is given up: every 15 s, so 75 s (master/constants.hpp). */
 export const MISSING_REPORTS = 5
-/** Agents have so long to come back to a new master (docs/high-availability.md). */
+/** Agents have so long to come back to a new master (Apache Mesos docs, "High Availability"). */
 const RETURN_us = fromSeconds(600)
 /** Clusters larger than this join without a stop at every machine. */
 const SMALL = 6

@@ -120,7 +120,7 @@ function setWeight(m: MasterState, role: string, weight: number, ctx: MesosConte
 
 /**
  * Takes effect at the next allocation. Tasks that run keep what they have: a limit below that is refused, and offers that
- * would lead beyond it are taken back (docs/quota.md).
+ * would lead beyond it are taken back (Apache Mesos docs, "Quota").
  */
 function setQuota(m: MasterState, role: string, quota: Quota, ctx: MesosContext): void {
   const members = Object.entries(m.frameworks).filter(([, { group }]) => `${group}/`.startsWith(`${role}/`))

@@ -248,7 +248,7 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
     expect(takers({ frameworks }, actions)).toEqual(['f1', 'f2', 'f2', 'f2', 'f1'])
   })
 
-  test('a limit below what the role’s tasks hold is refused; one below what it is offered takes offers back (docs/quota.md)', () => {
+  test('a limit below what the role’s tasks hold is refused; one below what it is offered takes offers back (Apache Mesos docs, "Quota")', () => {
     const worker = { name: 'f1', role: 'role1/sub', tasks: [{ cpus: 2, mem_gb: 2 }] }
     const limit = (cpus) => ({ do: 'setQuota', role: 'role1', limit: { cpus } })
     const config = {
