@@ -1,0 +1,49 @@
+// The states that a reader of docs/tutorial.md reaches. Each state builds on the previous state.
+import type { Page } from '@playwright/test'
+import { chord, dht } from '../../e2e/locators/chord.ts'
+import { common } from '../../e2e/locators/common.ts'
+import { expect, open, showInvariants } from '../../e2e/support/fixtures.ts'
+import { goToEnd } from './navigation.ts'
+import type { Picture } from './picture.ts'
+
+const NOTIFY_IN_FLIGHT = '#/chord/chord-join-50/10'
+
+async function openNotifyMenu(page: Page) {
+  await open(page, NOTIFY_IN_FLIGHT)
+  await page.locator('[data-figure] [data-message]').getByText('notify(50)').click({ force: true })
+  await expect(common.dropItem(page)).toBeVisible()
+}
+
+async function dropNotify(page: Page) {
+  await openNotifyMenu(page)
+  await common.dropItem(page).click()
+  await expect(common.branchMenu(page, 2, 2)).toBeVisible()
+  await goToEnd(page)
+}
+
+async function repairRing(page: Page) {
+  await dropNotify(page)
+  await showInvariants(page)
+  for (const node of [50, 44]) {
+    const steps = await page.locator('main').getAttribute('data-steps')
+    await dht.node(page, node).click({ button: 'right' })
+    await chord.stabilizeItem(page).click()
+    await expect(page.locator('main')).not.toHaveAttribute('data-steps', steps)
+    await goToEnd(page)
+  }
+  await expect(page.locator('[data-pointer="successor 44 50"]')).toBeAttached()
+}
+
+async function openShareMenu(page: Page) {
+  await repairRing(page)
+  await common.shareMenu(page).click()
+  await expect(page.getByRole('menu')).toBeVisible()
+}
+
+export const TUTORIAL_PICTURES: readonly Picture[] = [
+  { name: 'tutorial-1', show: (page) => open(page, '#/chord/chord-join-50') },
+  { name: 'tutorial-2', show: openNotifyMenu },
+  { name: 'tutorial-3', show: dropNotify },
+  { name: 'tutorial-4', show: repairRing },
+  { name: 'tutorial-5', show: openShareMenu },
+]
