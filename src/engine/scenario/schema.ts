@@ -96,7 +96,7 @@ const name = v.pipe(v.string(), v.maxLength(300, 'at most 300 characters'))
 export const actionFields = {
   at_ms: v.optional(
     about(
-      'The simulated time at which the action starts. By default, it starts when the previous action has finished. If at_step is also given, the clock advances to this time.',
+      'The simulated time at which the action starts. By default, it starts when the previous action has finished. If at_step is also given, the action happens after that step, and the clock first advances to this time.',
       atLeast(0),
     ),
   ),
@@ -379,7 +379,7 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     ),
     choices: v.optional(
       about(
-        'Sets the outcomes of the first random choices that nodes make. Each entry is the index of an outcome, starting at 0. Later choices depend on the seed.',
+        'Fixes the first random choices that nodes make. For example, [0, 2] selects the first option of the first choice and the third option of the second choice. Later choices depend on the seed.',
         v.pipe(
           v.array(integer(0, 1_000_000)),
           v.maxLength(LIMITS.actions, `at most ${LIMITS.actions} choices`),

@@ -167,7 +167,7 @@ export const quorumConfigSchema = fields({
 
 const beside = v.optional(
   about(
-    'If a network partition does not list this client, the client joins the same side as the replica named here. Without this field, an unlisted client cannot reach any node.',
+    'The name of a replica. If the client is in no group of a network partition, it joins the group of this replica. Without this field, such a client cannot reach any node.',
     replica,
   ),
 )
