@@ -19,13 +19,17 @@ export const targetOf = (href: string, source: string): string =>
  * @param source the path of the file that contains the link.
  * @param published the paths of the Markdown files and images that the manual can contain.
  * @returns undefined if the link points to a file that is not part of the site.
+ * @throws if the link is neither relative nor an http(s) URL.
  */
 export function resolveLink(
   href: string,
   source: string,
   published: ReadonlySet<string>,
 ): string | undefined {
-  if (/^(#|[a-z][a-z\d+.-]*:)/i.test(href)) return href
+  if (/^(#|https?:\/\/)/i.test(href)) return href
+  // Other schemes can run code, and an absolute path breaks when the site is hosted in a subfolder.
+  if (/^([/\\]|[a-z][a-z\d+.-]*:)/i.test(href))
+    throw new Error(`${source}: a link must be relative or use http(s): ${href}`)
   const target = targetOf(href, source)
   const suffix = /[?#].*/.exec(href)?.[0] ?? ''
   // The app is one folder above the manual, as the repository's root is one folder above docs/.

@@ -15,6 +15,9 @@ export interface Article {
   readonly images: readonly string[]
 }
 
+/** Browsers also end a comment at `<!-->`, `<!--->` and `--!>`, so a comment must not contain these. */
+const ALLOWED_HTML = /<br>|<!--(?!-?>)(?:(?!--!?>).)*-->/gs
+
 /** The anchor that GitHub gives a heading, so that the same link works in the repository and in the manual. */
 function anchorOf(text: string, earlier: readonly Heading[]): string {
   const base = text
@@ -41,6 +44,12 @@ export function renderArticle(markdown: string, source: string, published: Reado
 
   const marked = new Marked({
     renderer: {
+      // The manual has the same origin as the app, so a page must not bring its own scripts or frames.
+      html({ text }) {
+        if (text.replace(ALLOWED_HTML, '').includes('<'))
+          throw new Error(`${source}: the only HTML allowed is <br> and comments: ${text.trim()}`)
+        return text
+      },
       heading({ tokens, depth }) {
         const text = plainTextOf(tokens)
         const id = anchorOf(text, headings)

@@ -31,6 +31,17 @@ describe('links', () => {
     expect(resolveLink(href, source, published)).toBe(expected)
   })
 
+  test.each([
+    '[text](javascript:void(0))',
+    '![text](data:image/png;base64,AAAA)',
+    '<mailto:someone@example.org>',
+    '[text](//example.org/)',
+    '[text](/docs/raft.md)',
+    '[text][1]\n\n[1]: FTP://example.org/',
+  ])('%j is refused, because it is neither relative nor http(s)', (markdown) => {
+    expect(() => render(markdown)).toThrow('docs/chord.md: a link must be relative or use http(s)')
+  })
+
   test('a link to a file outside the site becomes plain text', () => {
     expect(render('[the *README*](../README.md)').html).toBe('<p>the <em>README</em></p>\n')
   })
@@ -52,6 +63,22 @@ describe('articles', () => {
     expect(render('[![A "ring"](images/ring.webp)](raft.md)').html).toBe(
       `<p><a href="raft.html">${image}</a></p>\n`,
     )
+  })
+
+  test.each([
+    '<script></script>',
+    'Some <b>bold</b> text',
+    '| Cell |\n| --- |\n| <br class="wide"> |',
+    '<!-- note --><hr><!-- note -->',
+    '<!--><hr>-->',
+    '<!-- note --!><hr>-->',
+  ])('the raw HTML in %j is refused', (markdown) => {
+    expect(() => render(markdown)).toThrow('docs/chord.md: the only HTML allowed is <br> and comments')
+  })
+
+  test('line breaks, comments and tags inside code are allowed', () => {
+    const { html } = render('<!-- W + R > N -->\n\nOne<br>two `<b>`')
+    expect(html).toContain('<p>One<br>two <code>&lt;b&gt;</code></p>')
   })
 
   test('a code block is escaped and shows its file name', () => {
