@@ -33,7 +33,7 @@ const PART_LINKS: Readonly<Record<string, string>> = {
 
 const FIELD_HELP = 'See also [how to read this table](scenarios.md#how-to-read-the-tables).'
 const ACTION_HELP =
-  'The [shared actions](scenarios.md#shared-actions), such as `crash` and `partition`, also work in this lab.\n' +
+  'The [shared actions](scenarios.md#shared-actions), such as `crash` and `recover`, also work in this lab.\n' +
   'Every action accepts the [timing fields](scenarios.md#timing).'
 
 /** The Markdown of every generated region, by the name in its marker, such as "config chord". */
