@@ -2,10 +2,7 @@ import { defineConfig, mergeConfig } from 'vitest/config'
 import { rewordPlugin } from './test/reword/plugin.ts'
 import viteConfig from './vite.config.ts'
 
-const setupFiles = [
-  'test/support/vitest-setup.ts',
-  ...(process.env.REWORD === '1' ? ['test/reword/setup.ts'] : []),
-]
+const setupFiles = ['test/support/vitest-setup.ts', ...(process.env.REWORD === '1' ? ['test/reword/setup.ts'] : [])]
 
 // Snapshots are ignored in this mode, so an update would delete them as obsolete.
 if (process.env.REWORD === '1' && process.argv.some((argument) => /^(-u|--update)/.test(argument))) {

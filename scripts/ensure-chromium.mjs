@@ -5,13 +5,7 @@ import { delimiter, join } from 'node:path'
 import { root } from './install.mjs'
 
 // The shell has no windows and starts and loads pages in half the time, so it comes first.
-const names = [
-  'chromium-headless-shell',
-  'chromium',
-  'chromium-browser',
-  'google-chrome',
-  'google-chrome-stable',
-]
+const names = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']
 
 const outsideThePath = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
@@ -35,9 +29,7 @@ export function findChromium() {
     return given
   }
   const folders = (process.env.PATH ?? '').split(delimiter).filter(Boolean)
-  return [...names.flatMap((name) => folders.map((folder) => join(folder, name))), ...outsideThePath].find(
-    starts,
-  )
+  return [...names.flatMap((name) => folders.map((folder) => join(folder, name))), ...outsideThePath].find(starts)
 }
 
 function isDebianRoot() {

@@ -12,16 +12,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { install } from './install.mjs'
 import { installOtherBrowsers } from './other-browsers.mjs'
-import {
-  asOneCheck,
-  build,
-  checkTypes,
-  lint,
-  playwright,
-  print,
-  reportFolder,
-  vitest,
-} from './test-stages.mjs'
+import { asOneCheck, build, checkTypes, lint, playwright, print, reportFolder, vitest } from './test-stages.mjs'
 
 /**
  * @typedef {import('./test-stages.mjs').Counts} Counts
@@ -88,8 +79,7 @@ function formatResult({ name, passed, failed, skipped, seconds }) {
 }
 
 const stages = TIERS[tier]
-if (stages === undefined)
-  throw new Error(`Unknown tier "${tier}". Use one of: ${Object.keys(TIERS).join(', ')}.`)
+if (stages === undefined) throw new Error(`Unknown tier "${tier}". Use one of: ${Object.keys(TIERS).join(', ')}.`)
 
 /** @type {StageResult[]} */
 const results = isAfterQuick ? JSON.parse(readFileSync(resultsFile, 'utf8')) : []

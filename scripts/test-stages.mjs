@@ -71,11 +71,7 @@ async function runAndCount(report, start, count) {
 
 export async function lint() {
   const isFormatted = await runTool('@biomejs/biome/bin/biome', ['check', '.'])
-  const isClean = await runTool('oxlint/bin/oxlint', [
-    '--type-aware',
-    '-D',
-    'typescript/no-floating-promises',
-  ])
+  const isClean = await runTool('oxlint/bin/oxlint', ['--type-aware', '-D', 'typescript/no-floating-promises'])
   return asOneCheck(isFormatted && isClean)
 }
 

@@ -12,11 +12,7 @@ const MAX_REPEATED_LENGTH = 100
  * @param omitted the fields that scenarios.md describes for all actions.
  * @param config the lab's configuration. An object that also occurs there is not described again.
  */
-export function formatActionTable(
-  actions: readonly Schema[],
-  omitted: readonly string[],
-  config: Schema = {},
-): string {
+export function formatActionTable(actions: readonly Schema[], omitted: readonly string[], config: Schema = {}): string {
   const configRows = fieldRows(config)
   const firstUses = new Map<string, string>()
   const formatOnce = (field: FieldRow, action: string) => {
@@ -40,15 +36,11 @@ function referToConfig(fields: readonly FieldRow[], configRows: readonly FieldRo
     if (collapsed.some((path) => field.path.startsWith(`${path}.`))) return []
     const { properties } = field.schema
     const list = configRows.find(({ schema }) =>
-      alternativesOf(schema).some(
-        ({ items }) => properties && isDeepStrictEqual(items?.properties, properties),
-      ),
+      alternativesOf(schema).some(({ items }) => properties && isDeepStrictEqual(items?.properties, properties)),
     )
     if (list === undefined) return [field]
     collapsed.push(field.path)
-    return [
-      { ...field, type: `object like ${code(`${list.path}[]`)} in the [configuration](#configuration)` },
-    ]
+    return [{ ...field, type: `object like ${code(`${list.path}[]`)} in the [configuration](#configuration)` }]
   })
 }
 

@@ -56,8 +56,7 @@ function describe(schema: Schema): string {
   const lines = (hasForms ? alternatives.slice(isIdentifier(schema) ? 2 : 0) : [])
     .filter(({ description }) => description !== undefined)
     .map((form) => `${formatFormName(form)}: ${formatProse(form.description)}`)
-  if (schema.description === undefined)
-    return [formatProse(schema.anyOf?.[0]?.description), ...lines].join(' ')
+  if (schema.description === undefined) return [formatProse(schema.anyOf?.[0]?.description), ...lines].join(' ')
   return [formatProse(schema.description), ...lines].join('<br>')
 }
 

@@ -33,9 +33,7 @@ export function formatType(schema: Schema): string {
 export function formatAlternative(schema: Schema): string {
   if (schema.properties === undefined) return formatSingleType(schema)
   const { required = [] } = schema
-  return required.length === 0
-    ? 'object'
-    : `object with ${new Intl.ListFormat('en-US').format(required.map(code))}`
+  return required.length === 0 ? 'object' : `object with ${new Intl.ListFormat('en-US').format(required.map(code))}`
 }
 
 function formatSingleType(schema: Schema): string {

@@ -95,17 +95,14 @@ function delayTable(delay: Schema): string {
 }
 
 function isShared(root: Schema, action: Schema): boolean {
-  return alternativesOf(root).every((lab) =>
-    actionsOf(lab).some((other) => actionName(other) === actionName(action)),
-  )
+  return alternativesOf(root).every((lab) => actionsOf(lab).some((other) => actionName(other) === actionName(action)))
 }
 
 const labOfTopic = (root: Schema, topic: string) => labOf(root, topic === 'hdfs' ? 'mapreduce' : topic)
 
 function configRegion(root: Schema, topic: string): string {
   const config = fieldOf(labOfTopic(root, topic), 'config')
-  const table = (isKept: (name: string) => boolean) =>
-    formatFieldTable(fieldRows(filterFields(config, isKept)))
+  const table = (isKept: (name: string) => boolean) => formatFieldTable(fieldRows(filterFields(config, isKept)))
   switch (topic) {
     case 'hdfs':
       return `${table((name) => HDFS_FIELDS.includes(name))}\n\nThe [MapReduce page](mapreduce.md#configuration) lists the other fields of this lab.\n${FIELD_HELP}`
@@ -125,9 +122,7 @@ function stackTable(root: Schema, config: Schema): string {
     fieldNames(parts).map((lab) => {
       const part = fieldOf(parts, lab)
       const original = fieldOf(labOf(root, lab), 'config').properties
-      const names = fieldNames(part).filter((name) =>
-        isDeepStrictEqual(fieldOf(part, name), original?.[name]),
-      )
+      const names = fieldNames(part).filter((name) => isDeepStrictEqual(fieldOf(part, name), original?.[name]))
       return [lab, names]
     }),
   )
@@ -136,9 +131,7 @@ function stackTable(root: Schema, config: Schema): string {
     const names = (top === 'parts' && inherited.get(lab)) || []
     if (name !== undefined) return names.includes(name) ? [] : [row]
     if (names.length === 0) return [row]
-    return [
-      { ...row, description: `${row.description} See ${PART_LINKS[lab]} for the fields ${codeList(names)}.` },
-    ]
+    return [{ ...row, description: `${row.description} See ${PART_LINKS[lab]} for the fields ${codeList(names)}.` }]
   })
   return formatFieldTable(rows)
 }

@@ -12,10 +12,7 @@ const MANUAL_STYLES = 'scripts/manual/manual.css'
 const adaptTokens = (css: string): string =>
   css
     .replaceAll('url(/fonts/', 'url(../fonts/')
-    .replace(
-      /@media not print \{\s*\[data-theme="dark"\]/,
-      '@media screen and (prefers-color-scheme: dark) {\n  :root',
-    )
+    .replace(/@media not print \{\s*\[data-theme="dark"\]/, '@media screen and (prefers-color-scheme: dark) {\n  :root')
 
 /** Builds the manual of the repository at `root`. The keys are paths inside the manual's folder. */
 export function buildManual(root: string): Map<string, string | Uint8Array> {
@@ -34,8 +31,7 @@ export function buildManual(root: string): Map<string, string | Uint8Array> {
     const page = pageNameOf(source)
     files.set(page, renderPage(page, article, navigation))
     // Every visitor downloads the manual for offline use, so images that no page shows are left out.
-    for (const image of article.images)
-      files.set(posix.relative('docs', image), readFileSync(join(root, image)))
+    for (const image of article.images) files.set(posix.relative('docs', image), readFileSync(join(root, image)))
   }
   return files
 }

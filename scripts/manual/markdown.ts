@@ -75,9 +75,7 @@ export function renderArticle(markdown: string, source: string, published: Reado
         const fileName = /\btitle="([^"]+)"/.exec(lang)?.[1]
         const caption = fileName ?? (/\boutput\b/.test(lang) ? 'Output' : undefined)
         const block = `<pre tabindex="0"><code>${escapeHtml(text)}</code></pre>`
-        return caption
-          ? `<figure><figcaption>${escapeHtml(caption)}</figcaption>${block}</figure>\n`
-          : `${block}\n`
+        return caption ? `<figure><figcaption>${escapeHtml(caption)}</figcaption>${block}</figure>\n` : `${block}\n`
       },
       table(token) {
         return `<div class="table" tabindex="0">${Renderer.prototype.table.call(this, token)}</div>\n`

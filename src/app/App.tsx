@@ -106,10 +106,7 @@ function Page() {
       {!isMirror && <FirstMinute />}
       <DropZone />
       <Keyboard />
-      <Palette
-        labs={labs}
-        commands={views && [...paneCommands(panes ?? views.panes), ...(views.commands ?? [])]}
-      />
+      <Palette labs={labs} commands={views && [...paneCommands(panes ?? views.panes), ...(views.commands ?? [])]} />
       <Suspense>
         {dialog !== undefined && SMALL_DIALOGS.includes(dialog) && (
           <SmallDialogs signs={views ? (layer?.views ?? views).signs : NO_SIGNS} />

@@ -65,13 +65,7 @@ export function Dialog({
         ) : (
           <header className={styles.header}>
             <h2 id={titleId}>{title}</h2>
-            <Button
-              weight="quiet"
-              className={styles.close}
-              aria-label="Close"
-              title="Close (Esc)"
-              onClick={onClose}
-            >
+            <Button weight="quiet" className={styles.close} aria-label="Close" title="Close (Esc)" onClick={onClose}>
               <X size={18} aria-hidden="true" />
             </Button>
           </header>

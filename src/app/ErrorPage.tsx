@@ -31,8 +31,8 @@ export class ErrorPage extends Component<{ readonly children: ReactNode }, State
       <main className={styles.page}>
         <h1>Something went wrong</h1>
         <p role="alert">
-          Clusterscope stopped because of an error: {messageOf(error)}. Reload the page to return to the step
-          that you were viewing.
+          Clusterscope stopped because of an error: {messageOf(error)}. Reload the page to return to the step that you
+          were viewing.
         </p>
         <p className={styles.buttons}>
           <Button weight="solid" onClick={() => location.reload()}>
@@ -44,8 +44,7 @@ export class ErrorPage extends Component<{ readonly children: ReactNode }, State
           <p role="status">The browser blocked access to the clipboard. Select the text below and copy it.</p>
         )}
         <p>
-          If the error happens again, <a href="./">go to the start page</a>. This is the link to the step that
-          failed:
+          If the error happens again, <a href="./">go to the start page</a>. This is the link to the step that failed:
         </p>
         <pre>{linkOf()}</pre>
         <details>

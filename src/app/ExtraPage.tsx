@@ -12,8 +12,7 @@ import { PageClaim } from '../ui/Narration.tsx'
 import styles from './ExtraPage.module.css'
 import { keepInAddress } from './useLink.ts'
 
-const loadVersus = async (): Promise<ComponentType<PageProps>> =>
-  (await import('./versus/VersusPage.tsx')).VersusPage
+const loadVersus = async (): Promise<ComponentType<PageProps>> => (await import('./versus/VersusPage.tsx')).VersusPage
 
 /** A page of a lab that is no run: it is loaded when it is shown, and fills the room under the header. */
 export function ExtraPage({ lab, page }: { lab: ListedLab; page: Extract<Page, { kind: 'lab' }> }) {

@@ -41,8 +41,8 @@ export function HelpDialog({ signs }: { signs: readonly Sign[] }) {
               </dl>
               {group === 'steps' && (
                 <p>
-                  After you click a slider, the arrow keys still step through the run. To move a slider with
-                  the arrow keys, select it with Tab.
+                  After you click a slider, the arrow keys still step through the run. To move a slider with the arrow
+                  keys, select it with Tab.
                 </p>
               )}
             </section>
@@ -57,27 +57,23 @@ export function HelpDialog({ signs }: { signs: readonly Sign[] }) {
           <section className={styles.part}>
             <h3>Dragging</h3>
             <p>
-              To drop a message, drag it off its path. To reorder two messages, drag one past the other. You
-              can also move a node along the Chord ring, or move a read quorum to other replicas. When you
-              answer a Mesos offer, you can drag a task onto an agent.
+              To drop a message, drag it off its path. To reorder two messages, drag one past the other. You can also
+              move a node along the Chord ring, or move a read quorum to other replicas. When you answer a Mesos offer,
+              you can drag a task onto an agent.
             </p>
             <p>
-              While you drag, the text above the figure previews the result. Press Esc to cancel. To use the
-              keyboard instead, choose Reorder or Move in the menu of a message or node, then press the arrow
-              keys and Enter.
+              While you drag, the text above the figure previews the result. Press Esc to cancel. To use the keyboard
+              instead, choose Reorder or Move in the menu of a message or node, then press the arrow keys and Enter.
             </p>
           </section>
           <section className={styles.part}>
             <h3>Files</h3>
             <p>
-              To open a scenario file, drop it anywhere on the page. “Save scenario as a file” saves the
-              current branch, including your own actions. Opening that file reproduces the same run.
+              To open a scenario file, drop it anywhere on the page. “Save scenario as a file” saves the current branch,
+              including your own actions. Opening that file reproduces the same run.
             </p>
             <p>Drop a text file on the page to count its words with MapReduce.</p>
-            <p>
-              Your data never leaves this device. When you share a link, the scenario is stored in the link
-              itself.
-            </p>
+            <p>Your data never leaves this device. When you share a link, the scenario is stored in the link itself.</p>
             <p>
               <a href="licenses.txt">Licenses</a> of the open-source packages that Clusterscope uses.
             </p>
@@ -97,8 +93,8 @@ function LetterKeys() {
       <span>
         Enable single-key shortcuts
         <small>
-          Turn this off if you use voice control and it triggers shortcuts by mistake. The arrow keys, Space
-          and Esc always work.
+          Turn this off if you use voice control and it triggers shortcuts by mistake. The arrow keys, Space and Esc
+          always work.
         </small>
       </span>
     </label>

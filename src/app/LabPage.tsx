@@ -78,8 +78,7 @@ export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
   const Around = asksWhy || asksFutures ? Whole : Fragment
   const isAlone = panes.length === 0
   const zoom = pageZoom * (isAlone ? ALONE : presenting && (asksFutures || asksWhy) ? BESIDE_ORDERS : 1)
-  const hasIntro =
-    opened.cursor === 0 && !predicting && !asksWhy && !asksFutures && views.intro?.isFor(opened)
+  const hasIntro = opened.cursor === 0 && !predicting && !asksWhy && !asksFutures && views.intro?.isFor(opened)
   const Intro = hasIntro ? views.intro?.Screen : undefined
   const topicLine = <TopicLine opened={opened} lessons={views.lessons} />
   return (
@@ -134,12 +133,7 @@ export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
           )}
           {summaryPlace instanceof HTMLElement && createPortal(<SummaryCard />, summaryPlace)}
           {isAsking && (
-            <LazyPredict
-              opened={opened}
-              figure={figure}
-              railClass={sidebar.rail}
-              loadQuestions={views.loadQuestions}
-            />
+            <LazyPredict opened={opened} figure={figure} railClass={sidebar.rail} loadQuestions={views.loadQuestions} />
           )}
           {!Intro && !isAlone && (presenting || !isAsking) && (
             <Around>

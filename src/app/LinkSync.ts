@@ -189,9 +189,7 @@ export class LinkSync {
     const named = this.#labs.find((one) => one.id === lab)
     // What cannot be loaded is said by who loads the rest of the lab.
     const contents = named && (await listLab(named).catch(() => undefined))
-    return contents?.pages.some((page) => page.id === id)
-      ? { kind: 'lab', lab, id, rest: rest.join('/') }
-      : undefined
+    return contents?.pages.some((page) => page.id === id) ? { kind: 'lab', lab, id, rest: rest.join('/') } : undefined
   }
 
   /** Writes what the page of a lab shows into the address; nothing where another page is shown by now. */

@@ -74,12 +74,7 @@ function Card({ notice }: { notice: Notice }) {
           </Button>
         )}
       </div>
-      <Button
-        weight="quiet"
-        className={styles.dismiss}
-        aria-label={`Dismiss: ${title}`}
-        onClick={() => dismiss(id)}
-      >
+      <Button weight="quiet" className={styles.dismiss} aria-label={`Dismiss: ${title}`} onClick={() => dismiss(id)}>
         <X size={18} aria-hidden="true" />
       </Button>
     </article>

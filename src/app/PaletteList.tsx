@@ -23,10 +23,7 @@ export function PaletteList({ labs, ofLab, onDone }: PaletteListProps) {
   const input = useRef<HTMLInputElement>(null)
   // Not `autoFocus`, which comes before the dialog is shown, and so to nothing.
   useEffect(() => input.current?.focus(), [])
-  const commands = useMemo(
-    () => listCommands(labs, ofLab).filter(({ id }) => id !== 'palette'),
-    [labs, ofLab],
-  )
+  const commands = useMemo(() => listCommands(labs, ofLab).filter(({ id }) => id !== 'palette'), [labs, ofLab])
   const found = searchCommands(commands, query)
   const groups = groupsOf(found, query)
 
@@ -82,7 +79,5 @@ function groupsOf(commands: readonly Command[], query: string): readonly GroupNa
 }
 
 function nothingFound(query: string): string {
-  return /^\s*\d+\s*$/.test(query)
-    ? `This run has no step ${query.trim()}.`
-    : `No command matches “${query.trim()}”.`
+  return /^\s*\d+\s*$/.test(query) ? `This run has no step ${query.trim()}.` : `No command matches “${query.trim()}”.`
 }

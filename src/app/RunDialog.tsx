@@ -23,9 +23,9 @@ function OpenRunDialog() {
     <Dialog title="About this run" onClose={close}>
       {opened.scenario.summary !== '' && <p className={styles.words}>{opened.scenario.summary}</p>}
       <p className={styles.words}>
-        The same scenario and random seed produce exactly this run on every computer. The fingerprint is a
-        hash of all steps, so you can use it to check that two runs are identical. The command-line tool
-        prints the same fingerprint.
+        The same scenario and random seed produce exactly this run on every computer. The fingerprint is a hash of all
+        steps, so you can use it to check that two runs are identical. The command-line tool prints the same
+        fingerprint.
       </p>
       <dl className={styles.facts}>
         <dt>Scenario</dt>

@@ -20,8 +20,7 @@ export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: Page | und
   const source = entry?.id ?? openedFrom
   // A scenario of the user's own has a name of its own.
   const isEdited =
-    source === undefined &&
-    (basedOn !== undefined || lab.scenarios.some((builtIn) => builtIn.title === title))
+    source === undefined && (basedOn !== undefined || lab.scenarios.some((builtIn) => builtIn.title === title))
   const [isOpen, setOpen] = useState(false)
   const [Menu, setMenu] = useState<ComponentType<ScenarioMenuProps>>()
   // React.lazy would remember a failure and never try again.
@@ -50,12 +49,7 @@ export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: Page | und
         </Button>
       </DropdownMenu.Trigger>
       {isOpen && Menu && (
-        <Menu
-          lab={lab}
-          topic={topicOf(lab.id, source ?? basedOn)}
-          current={source}
-          isRun={entry === undefined}
-        />
+        <Menu lab={lab} topic={topicOf(lab.id, source ?? basedOn)} current={source} isRun={entry === undefined} />
       )}
     </DropdownMenu.Root>
   )

@@ -56,10 +56,7 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
         </div>
       )}
       {QuickSettings && has('Settings') && (
-        <div
-          className={`${styles.quickSettings} ${tab === 'Settings' ? styles.shown : ''}`}
-          data-quick-settings
-        >
+        <div className={`${styles.quickSettings} ${tab === 'Settings' ? styles.shown : ''}`} data-quick-settings>
           <QuickSettings />
         </div>
       )}

@@ -22,13 +22,7 @@ export function SidebarTabs({ tabs, openTab, badgeRef }: Props) {
   return (
     <div className={styles.tabs} role="group" aria-label="Sidebar tabs">
       {TABS.filter(({ id }) => tabs.includes(id)).map(({ id, label }) => (
-        <button
-          key={id}
-          type="button"
-          aria-pressed={id === openTab}
-          onClick={() => showTab(id)}
-          data-sidebar-tab={id}
-        >
+        <button key={id} type="button" aria-pressed={id === openTab} onClick={() => showTab(id)} data-sidebar-tab={id}>
           {label} {id === 'invariants' && <span ref={badgeRef} />}
         </button>
       ))}

@@ -12,15 +12,7 @@ import { useBreach } from './useBreach.ts'
  * At the end of a run: what broke, what waits, why, and the way on. Says nothing where all is done. What the user's own part of the
  * scenario did wrong is said at every step.
  */
-export function Stuck({
-  opened,
-  views,
-  presenting,
-}: {
-  opened: Opened
-  views: LabViews
-  presenting: boolean
-}) {
+export function Stuck({ opened, views, presenting }: { opened: Opened; views: LabViews; presenting: boolean }) {
   const { frame, recording, protocol, tree, branch, cursor } = opened
   const isAtEnd = recording.complete && recording.stopAfter(cursor) <= cursor
   const { scenario } = tree.branch(branch)

@@ -41,8 +41,7 @@ export function useInertWhileAwaited<Part extends HTMLElement>(): RefObject<Part
       if (part.current === null || part.current.inert === awaited) return
       if (awaited) focused = part.current.contains(document.activeElement) ? document.activeElement : null
       part.current.inert = awaited
-      if (!awaited && document.activeElement === document.body && focused instanceof HTMLElement)
-        focused.focus()
+      if (!awaited && document.activeElement === document.body && focused instanceof HTMLElement) focused.focus()
     })
   }, [])
   return part

@@ -137,10 +137,7 @@ const topicCommands = TOPICS.map(
  *
  * @param ofLab those of the lab that is shown.
  */
-export function listCommands(
-  labs: readonly ListedLab[],
-  ofLab: readonly LabCommand[] = [],
-): readonly Command[] {
+export function listCommands(labs: readonly ListedLab[], ofLab: readonly LabCommand[] = []): readonly Command[] {
   const session = opened()
   return [
     ...keyCommands,

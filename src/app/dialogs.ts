@@ -2,15 +2,7 @@ import { create } from 'zustand'
 import { usePlayer } from '../store/player.ts'
 
 /** The dialogs of the page; at most one is open. */
-export type DialogName =
-  | 'palette'
-  | 'help'
-  | 'glossary'
-  | 'run'
-  | 'rename'
-  | 'qr'
-  | 'take-along'
-  | `slides:${string}`
+export type DialogName = 'palette' | 'help' | 'glossary' | 'run' | 'rename' | 'qr' | 'take-along' | `slides:${string}`
 
 interface Dialogs {
   readonly open: DialogName | undefined

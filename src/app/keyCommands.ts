@@ -67,11 +67,7 @@ export function seek(step: number | undefined): void {
 }
 
 /** Moves along the timeline of the page of a lab where that is shown and has one, else along that of the run. */
-function stepping(
-  move: StepMove | 'play',
-  run: () => void,
-  enabled: () => boolean,
-): Pick<Command, 'run' | 'enabled'> {
+function stepping(move: StepMove | 'play', run: () => void, enabled: () => boolean): Pick<Command, 'run' | 'enabled'> {
   return {
     run() {
       const page = pageSteps()

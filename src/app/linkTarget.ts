@@ -58,8 +58,7 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<Target | Wro
   const named = labs.find(({ id }) => id === path.split('/')[1])
   let lab: ListedLab | undefined
   try {
-    if (named !== undefined)
-      [lab] = await Promise.all([listLab(named), loadProtocol(named.id), loadLabViews(named)])
+    if (named !== undefined) [lab] = await Promise.all([listLab(named), loadProtocol(named.id), loadLabViews(named)])
   } catch {
     return NOT_LOADED
   }

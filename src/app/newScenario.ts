@@ -12,9 +12,7 @@ export function newScenario({ blank }: Pick<LabContents, 'blank'>): Promise<void
     const loaded = await loadBuiltIn(blank)
     if (!isWanted()) return
     if (!loaded.ok) {
-      useNotices
-        .getState()
-        .show({ kind: 'error', title: 'Could not create a new scenario', lines: loaded.lines })
+      useNotices.getState().show({ kind: 'error', title: 'Could not create a new scenario', lines: loaded.lines })
       return
     }
     usePlayer.getState().setPace('events')

@@ -24,8 +24,7 @@ export function paneCommands(panes: readonly Pane[]): readonly LabCommand[] {
       useSidebar.getState().reveal(pane.id)
     },
     enabled: () =>
-      canShow(pane) &&
-      (view().presenting ? pane.projected === true : pane.tabbed === true || pane.id === 'Checks'),
+      canShow(pane) && (view().presenting ? pane.projected === true : pane.tabbed === true || pane.id === 'Checks'),
   })
   return panes.filter(({ tabbed, projected }) => tabbed || projected).map(show)
 }

@@ -17,8 +17,7 @@ export function panesOf(
   isLayer: boolean,
 ): readonly Pane[] {
   const own = views.panes.filter(({ isFor }) => isFor?.(scenario) ?? true)
-  if (presenting)
-    return own.filter(({ id, kind, projected }) => id === wanted && (projected || kind === 'code'))
+  if (presenting) return own.filter(({ id, kind, projected }) => id === wanted && (projected || kind === 'code'))
   // In a challenge the goal fills the sidebar, and the parameters are fixed.
   if (scenario.goal !== undefined) return own.map((pane) => ({ ...pane, tabbed: true }))
   return [

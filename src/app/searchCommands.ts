@@ -13,10 +13,7 @@ export function searchCommands(commands: readonly Command[], query: string): rea
     .filter((command) => hasEveryWord(command, words))
     .map((command) => ({
       command,
-      score: defaultFilter(command.title, words, [
-        COMMAND_GROUP_LABELS[command.group],
-        command.keywords ?? '',
-      ]),
+      score: defaultFilter(command.title, words, [COMMAND_GROUP_LABELS[command.group], command.keywords ?? '']),
     }))
     .sort((a, b) => b.score - a.score)
   return [...step, ...scored.map(({ command }) => command)]

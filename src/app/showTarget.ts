@@ -27,10 +27,7 @@ export interface Followed {
  * @param change does what it is given, which changes what is shown, unless something else is wanted by now; says
  *   whether it did.
  */
-export async function showTarget(
-  target: Target,
-  change: (show: () => void) => boolean,
-): Promise<Followed | Wrong> {
+export async function showTarget(target: Target, change: (show: () => void) => boolean): Promise<Followed | Wrong> {
   const { link, scenario, source } = target
   const isMeant = (state: Snapshot) => isPartOf(target, state)
   const { opened, deeds } = useSession.getState()
@@ -65,8 +62,7 @@ export async function showTarget(
   const now = useSession.getState().opened
   // Who has gone elsewhere meanwhile wants to hear nothing of it.
   if (now?.recording !== recording) return { hasMoved: false }
-  if (found !== undefined && found !== cursor && now.cursor === reached)
-    change(() => useSession.getState().goTo(found))
+  if (found !== undefined && found !== cursor && now.cursor === reached) change(() => useSession.getState().goTo(found))
   await setMode(target)
   if (found === undefined || hasStrays) sayThatRunHasChanged(found === undefined ? cursor : undefined)
   else if (found > recording.length) sayThatStepIsMissing(found)

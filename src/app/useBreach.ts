@@ -25,8 +25,7 @@ export function useBreach(
         }
       : undefined
   const { property, step } = breach
-  const more =
-    step !== cursor && breaches.length > 1 ? ` In total, ${breaches.length} invariants were violated.` : ''
+  const more = step !== cursor && breaches.length > 1 ? ` In total, ${breaches.length} invariants were violated.` : ''
   const why = breachWords(property.name, recording.frame(step))
   return {
     isBroken: true,

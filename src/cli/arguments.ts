@@ -28,9 +28,7 @@ export function argumentsOf(args: readonly string[], switches: readonly string[]
     args: [...args],
     strict: false,
     tokens: true,
-    options: Object.fromEntries(
-      named.map((name) => [name, { type: switches.includes(name) ? 'boolean' : 'string' }]),
-    ),
+    options: Object.fromEntries(named.map((name) => [name, { type: switches.includes(name) ? 'boolean' : 'string' }])),
   })
   const operands: string[] = []
   const options: Record<string, string | undefined> = Object.create(null)
@@ -45,15 +43,10 @@ export function argumentsOf(args: readonly string[], switches: readonly string[]
 }
 
 /** What is wrong with options: a name that is unknown, with the one that was probably meant; a missing value. */
-export function optionFaults(
-  options: Options,
-  known: readonly string[],
-  switches: readonly string[] = [],
-): Fault[] {
+export function optionFaults(options: Options, known: readonly string[], switches: readonly string[] = []): Fault[] {
   return Object.entries(options).flatMap(([name, value]): Fault[] => {
     const path = name.startsWith('-') ? name : `--${name}`
-    if (switches.includes(name))
-      return value === undefined ? [] : [{ path, text: 'this option does not take a value' }]
+    if (switches.includes(name)) return value === undefined ? [] : [{ path, text: 'this option does not take a value' }]
     if (known.includes(name)) return value === undefined ? [{ path, text: 'this option needs a value' }] : []
     const all = [...known, ...switches]
     const others = all.length === 0 ? 'This command has no options.' : `The options are ${dashed(all)}.`

@@ -1,12 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 import { parentPort } from 'node:worker_threads'
-import {
-  type Counted,
-  type CountTask,
-  type Done,
-  type How,
-  PieceCounter,
-} from '../protocols/mapreduce/countPieces.ts'
+import { type Counted, type CountTask, type Done, type How, PieceCounter } from '../protocols/mapreduce/countPieces.ts'
 
 /** A piece to count: the message to a thread. */
 export interface ThreadTask extends CountTask {

@@ -14,10 +14,7 @@ const capacityOf = (heapLimit: number) => heapLimit - YOUNG_GENERATION_BYTES
 /** The memory that a search can plan to retain, besides what the process holds now. */
 export function availableHeapMegabytes(): number {
   const { heap_size_limit, used_heap_size } = getHeapStatistics()
-  return Math.max(
-    0,
-    Math.floor((PLANNED_SHARE * (capacityOf(heap_size_limit) - used_heap_size)) / BYTES_PER_MB),
-  )
+  return Math.max(0, Math.floor((PLANNED_SHARE * (capacityOf(heap_size_limit) - used_heap_size)) / BYTES_PER_MB))
 }
 
 /** Returns a function that throws when the heap is nearly full, in case the search's own estimate is too low. */

@@ -10,9 +10,7 @@ const MAX_CHECKED_STEPS = 20_000
 export function warnOfUnresolvedKeySteps(scenario: Scenario, steps: number): void {
   if (scenario.beats === undefined) return
   if (steps > MAX_CHECKED_STEPS) {
-    console.error(
-      `beats: the key steps were not checked, because the run has more than ${MAX_CHECKED_STEPS} steps.`,
-    )
+    console.error(`beats: the key steps were not checked, because the run has more than ${MAX_CHECKED_STEPS} steps.`)
     return
   }
   const recorder = new Recorder(protocolOf(scenario.lab), scenario)

@@ -45,10 +45,7 @@ export async function run(scenario: string | object, { violations }: RunOptions 
 }
 
 /** Runs a scenario, given as to `run`, and remembers every step. */
-export async function record(
-  scenario: string | object,
-  { violations }: RunOptions = {},
-): Promise<RecordedRun> {
+export async function record(scenario: string | object, { violations }: RunOptions = {}): Promise<RecordedRun> {
   const checked = await scenarioFrom(textOf(scenario), { printsWarnings: false })
   const protocol = protocolOf(checked.lab)
   const tell = stepTeller(protocol, checked, true)

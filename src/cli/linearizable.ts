@@ -1,9 +1,4 @@
-import {
-  type GivenOperation,
-  type PlacedOperation,
-  type Scalar,
-  scalarFrom,
-} from '../engine/check/historyOperation.ts'
+import { type GivenOperation, type PlacedOperation, type Scalar, scalarFrom } from '../engine/check/historyOperation.ts'
 import { contentOf, judgeHistory } from '../engine/check/judgeHistory.ts'
 import type { Judging } from '../engine/check/linearizability.ts'
 import { HISTORY_LIMITS, readHistory } from '../engine/check/readHistory.ts'

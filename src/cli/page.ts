@@ -64,9 +64,7 @@ async function listen(server: Server, port: number): Promise<void> {
 }
 
 /** Answers with the files that are in a folder now, and with nothing else. */
-export function answersFrom(
-  folder: string,
-): (request: IncomingMessage, response: ServerResponse) => Promise<void> {
+export function answersFrom(folder: string): (request: IncomingMessage, response: ServerResponse) => Promise<void> {
   const files = new Map(filesIn(folder).map((file) => [addressOf(folder, file), file]))
   return async (request, response) => {
     response.setHeader('X-Content-Type-Options', 'nosniff')
@@ -102,9 +100,7 @@ export function answersFrom(
       })
       response.end(request.method === 'HEAD' ? undefined : content)
     } catch {
-      response
-        .writeHead(404, { 'Content-Type': 'text/plain', 'Cache-Control': 'no-cache' })
-        .end('Not found\n')
+      response.writeHead(404, { 'Content-Type': 'text/plain', 'Cache-Control': 'no-cache' }).end('Not found\n')
     }
   }
 }
@@ -115,9 +111,7 @@ function filesIn(folder: string): string[] {
       .filter((entry) => entry.isFile())
       .map((entry) => join(entry.parentPath, entry.name))
   } catch {
-    throw new InputError([
-      { path: folder, text: 'this folder does not exist; run npm run build to create it' },
-    ])
+    throw new InputError([{ path: folder, text: 'this folder does not exist; run npm run build to create it' }])
   }
 }
 

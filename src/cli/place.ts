@@ -24,8 +24,7 @@ export function version(): string {
 export const publicFile = (name: string): string => resolve(publicFolder, name)
 
 /** The scenarios that come with Clusterscope, as `run` knows them. */
-export const scenarioNames = (): string[] =>
-  readdirSync(publicFile('scenarios')).map((file) => basename(file, '.json'))
+export const scenarioNames = (): string[] => readdirSync(publicFile('scenarios')).map((file) => basename(file, '.json'))
 
 /**
  * The file that a name on the command line means: one of the user's, else one that comes with Clusterscope, such as

@@ -37,9 +37,7 @@ export function stepTeller(
       node: step.node,
       from: step.from,
       message:
-        messageId === null
-          ? null
-          : { id: messageId, label: protocol.label(step.input), ...(step.input as object) },
+        messageId === null ? null : { id: messageId, label: protocol.label(step.input), ...(step.input as object) },
       command: step.kind === 'command' ? step.input : null,
       listing: found?.procedure.name ?? null,
       line: found?.line.text ?? null,

@@ -25,16 +25,14 @@ const violations: Option = {
   means: `report the first violation of each invariant, even in runs with more than ${MAX_NODES_CHECKED_BY_DEFAULT.toLocaleString('en')} nodes`,
 }
 
-const violationOptions = (options: Options): ViolationOptions =>
-  'violations' in options ? { violations: true } : {}
+const violationOptions = (options: Options): ViolationOptions => ('violations' in options ? { violations: true } : {})
 
 export const verbs: Readonly<Record<string, Verb>> = {
   run: {
     ...ofFile,
     does: ['runs a scenario and prints the result as one JSON object'],
     switches: { violations },
-    run: async (file, options) =>
-      (await import('./run.ts')).run(await readInput(file), violationOptions(options)),
+    run: async (file, options) => (await import('./run.ts')).run(await readInput(file), violationOptions(options)),
   },
   trace: {
     ...ofFile,
@@ -75,9 +73,7 @@ export const verbs: Readonly<Record<string, Verb>> = {
   experiment: {
     operand: 'NAME',
     needsOperand: false,
-    does: [
-      'runs an experiment and prints its result; without NAME, lists all experiments and their parameters',
-    ],
+    does: ['runs an experiment and prints its result; without NAME, lists all experiments and their parameters'],
     options: async (name) => (await import('./experiment.ts')).experimentOptions(name),
     run: async (name, options) => (await import('./experiment.ts')).experiment(name, options),
   },

@@ -94,20 +94,14 @@ function readWhole(file: number, target: Uint8Array, position: number): void {
 }
 
 async function countHeld(data: Uint8Array, job: Job): Promise<WordCount> {
-  const read = (target: Uint8Array, offset: number) =>
-    target.set(data.subarray(offset, offset + target.length))
+  const read = (target: Uint8Array, offset: number) => target.set(data.subarray(offset, offset + target.length))
   return (await countSource({ size: data.length, isText: true, read }, job)) as WordCount
 }
 
-async function countSource(
-  source: Source,
-  { reducers, top, splitBytes, words }: Job,
-): Promise<WordCount | undefined> {
+async function countSource(source: Source, { reducers, top, splitBytes, words }: Job): Promise<WordCount | undefined> {
   const splits = splitCount(source.size, splitBytes)
   if (splits * reducers > LIMITS.partitions) {
-    throw new InputError([
-      fault('--split-bytes', `at most ${LIMITS.partitions} partitions`, splits * reducers),
-    ])
+    throw new InputError([fault('--split-bytes', `at most ${LIMITS.partitions} partitions`, splits * reducers)])
   }
   const progress = new Progress()
   const table = await countParallel(source, { splitBytes, splits, words }, (share) => progress.share(share))

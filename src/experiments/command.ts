@@ -6,11 +6,7 @@ import { isFree } from './sweeps.ts'
  *
  * @param index which sweep; undefined for a single run.
  */
-export function commandFor(
-  { name, sweeps = [] }: Experiment,
-  values: Values,
-  index: number | undefined,
-): string {
+export function commandFor({ name, sweeps = [] }: Experiment, values: Values, index: number | undefined): string {
   const sweep = index === undefined ? undefined : sweeps[index]
   const options = Object.entries(values)
     .filter(([parameter]) => sweep === undefined || isFree(sweep, parameter))

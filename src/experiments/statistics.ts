@@ -43,8 +43,5 @@ export function interval95(hits: number, trials: number): readonly [low: number,
   const reach = z * Math.sqrt((share * (1 - share)) / trials + (z * z) / (4 * trials * trials))
   const whole = 1 + (z * z) / trials
   // Rounding may leave the ends of nothing and of all a little beside 0 and 1.
-  return [
-    hits === 0 ? 0 : (middle - reach) / whole,
-    hits === trials ? 1 : Math.min(1, (middle + reach) / whole),
-  ]
+  return [hits === 0 ? 0 : (middle - reach) / whole, hits === trials ? 1 : Math.min(1, (middle + reach) / whole)]
 }

@@ -7,11 +7,7 @@ export function pointsOf(sweep: Sweep, values: Values): readonly Values[] {
 }
 
 /** What is wrong with the points of a sweep: values that are right by themselves need not fit its own. */
-export function faultsOfPoints(
-  experiment: Experiment,
-  sweep: Sweep,
-  values: Values,
-): readonly ParameterFault[] {
+export function faultsOfPoints(experiment: Experiment, sweep: Sweep, values: Values): readonly ParameterFault[] {
   for (const point of pointsOf(sweep, values)) {
     const checked = checkValues(experiment, point)
     if ('faults' in checked) return checked.faults

@@ -17,9 +17,7 @@ export function checkValues(
     )
   const values: Record<string, Value> = {}
   for (const parameter of experiment.parameters) {
-    const value = Object.hasOwn(given, parameter.name)
-      ? read(parameter, given[parameter.name])
-      : parameter.default
+    const value = Object.hasOwn(given, parameter.name) ? read(parameter, given[parameter.name]) : parameter.default
     if (value === undefined)
       faults.push({
         ...fault(parameter.name, expected(parameter), given[parameter.name]),
@@ -57,11 +55,7 @@ function read(parameter: Parameter, given: Value | undefined): Value | undefined
     case 'choice':
       return typeof given === 'string' && parameter.options.includes(given) ? given : undefined
     case 'switch':
-      return given === true || given === 'true'
-        ? true
-        : given === false || given === 'false'
-          ? false
-          : undefined
+      return given === true || given === 'true' ? true : given === false || given === 'false' ? false : undefined
     case 'file':
       return typeof given === 'string' ? given : undefined
   }

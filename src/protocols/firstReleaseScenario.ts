@@ -18,10 +18,7 @@ export async function findFirstReleaseScenario(
   for (const [name, document] of Object.entries(documents)) {
     if (document.lab !== scenario.lab) continue
     const oldDefaults = CHANGED_DEFAULTS[document.lab]
-    for (const config of [
-      document.config,
-      ...(oldDefaults ? [{ ...oldDefaults, ...document.config }] : []),
-    ]) {
+    for (const config of [document.config, ...(oldDefaults ? [{ ...oldDefaults, ...document.config }] : [])]) {
       const checked = checkScenario({ schema: SCHEMA, title: name, ...document, config }, formats)
       if (checked.ok && formatRunInputs(checked.scenario) === wanted) {
         return { name, scenario: withFiles(checked.scenario, scenario.files) }
@@ -31,16 +28,7 @@ export async function findFirstReleaseScenario(
   return undefined
 }
 
-function formatRunInputs({
-  seed,
-  network,
-  config,
-  actions,
-  until_ms,
-  without,
-  instead,
-  choices,
-}: Scenario): string {
+function formatRunInputs({ seed, network, config, actions, until_ms, without, instead, choices }: Scenario): string {
   const script = actions
     .filter(({ at_step }) => at_step === undefined)
     .map((action) => ({ ...action, mark: undefined, mark_id: undefined }))

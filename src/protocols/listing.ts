@@ -1,11 +1,7 @@
 import type { Procedure } from '../engine/run/protocol.ts'
 
 /** A procedure of a listing from its lines by their names; two spaces before a text indent it. */
-export function procedure(
-  name: string,
-  signature: string,
-  lines: Readonly<Record<string, string>>,
-): Procedure {
+export function procedure(name: string, signature: string, lines: Readonly<Record<string, string>>): Procedure {
   return {
     name,
     signature,

@@ -49,8 +49,7 @@ export async function migrateBranch(scenario: Scenario): Promise<Migration> {
   if (candidates.length === 0 || candidates.length > MAX_ACTIONS) return unchanged
   const builtIn = await findFirstReleaseScenario(scenario)
   const trunk = builtIn && (await releasedNames(builtIn.name))
-  if (builtIn === undefined || trunk === undefined || !haveNumbersMoved(builtIn.scenario, trunk))
-    return unchanged
+  if (builtIn === undefined || trunk === undefined || !haveNumbersMoved(builtIn.scenario, trunk)) return unchanged
 
   const script = scenario.actions.filter(({ at_step }) => at_step === undefined)
   const withActions = (actions: readonly Action[]) => ({ ...scenario, actions: [...script, ...actions] })
@@ -175,8 +174,7 @@ function nearestPossibleStep(
   run.toEnd(earliest)
   do {
     if (nearest !== undefined && kernel.steps - expected > Math.abs(nearest - expected)) break
-    const isPossible =
-      !protocol.skipsAction?.(action, kernel) && !protocol.objections?.(action, kernel).length
+    const isPossible = !protocol.skipsAction?.(action, kernel) && !protocol.objections?.(action, kernel).length
     if (isPossible) nearest = kernel.steps
   } while (kernel.steps < MAX_STEPS && run.step())
   return nearest
@@ -185,8 +183,7 @@ function nearestPossibleStep(
 /** A translated action at the same event and on the same message in the run that will be shown. */
 function carryOver(action: Action, scenario: Scenario): Action | undefined {
   const run = outline(scenario)
-  const at_step =
-    eventNames(run).indexOf(action.at_event ?? '') + 1 || Math.min(stepOf(action), run.steps.length)
+  const at_step = eventNames(run).indexOf(action.at_event ?? '') + 1 || Math.min(stepOf(action), run.steps.length)
   if (action.message === undefined) return named({ ...action, at_step }, run)
   const message = findMessage(run, action.message_name)
   return message && onMessage(action, message, at_step, run)
@@ -197,11 +194,6 @@ function findMessage(run: Traced, name: unknown): TracedMessage | undefined {
 }
 
 /** The action on a message, at the step nearest to `step` at which the message is in flight. */
-function onMessage(
-  action: Action,
-  { id, sentStep, endStep }: TracedMessage,
-  step: number,
-  run: Traced,
-): Action {
+function onMessage(action: Action, { id, sentStep, endStep }: TracedMessage, step: number, run: Traced): Action {
   return named({ ...action, message: id, at_step: Math.max(sentStep, Math.min(step, endStep - 1)) }, run)
 }

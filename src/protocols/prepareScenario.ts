@@ -12,10 +12,7 @@ export interface Environment {
  * Loads everything that a run needs, because a run is synchronous: the protocol, the sandbox for user functions, and the
  * files that the scenario names. The page, every worker, the command line and the library call this before they run.
  */
-export async function prepareScenario(
-  scenario: Scenario,
-  { readFile, now }: Environment = {},
-): Promise<Scenario> {
+export async function prepareScenario(scenario: Scenario, { readFile, now }: Environment = {}): Promise<Scenario> {
   await loadProtocol(scenario.lab)
   const { format } = protocolOf(scenario.lab)
   await format.prepare?.(scenario, now)

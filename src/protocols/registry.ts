@@ -41,7 +41,5 @@ export function protocolOf(lab: string): AnyProtocol {
 /** How each lab reads its scenarios. Names every lab; a format can be had once its protocol is loaded. */
 export const formats: Readonly<Record<string, ScenarioFormat>> = Object.create(
   null,
-  Object.fromEntries(
-    Object.keys(loaders).map((lab) => [lab, { enumerable: true, get: () => protocolOf(lab).format }]),
-  ),
+  Object.fromEntries(Object.keys(loaders).map((lab) => [lab, { enumerable: true, get: () => protocolOf(lab).format }])),
 )

@@ -17,11 +17,7 @@ export interface PlacedBeat {
  *
  * @param byEvent whether to look for events, too: all of them are named for it.
  */
-export function placeBeats(
-  recording: Recording<unknown>,
-  beats: readonly Beat[],
-  byEvent: boolean,
-): PlacedBeat[] {
+export function placeBeats(recording: Recording<unknown>, beats: readonly Beat[], byEvent: boolean): PlacedBeat[] {
   const steps = resolveKeySteps(recording, beats, byEvent)
   return beats
     .flatMap((beat, i) => {

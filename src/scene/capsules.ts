@@ -51,18 +51,14 @@ export function placeCapsules<W extends Way>(
   return requests.map(({ curveAt, width }) => {
     const isFree = (at: Point) =>
       (area === undefined || contains(area, at)) &&
-      taken.every(
-        (o) => Math.abs(o.at.x - at.x) > (o.width + width) / 2 + 4 || Math.abs(o.at.y - at.y) > height + 4,
-      ) &&
+      taken.every((o) => Math.abs(o.at.x - at.x) > (o.width + width) / 2 + 4 || Math.abs(o.at.y - at.y) > height + 4) &&
       nodes.every(
         (o) =>
-          Math.abs(o.at.x - at.x) > o.radius + width / 2 + 2 ||
-          Math.abs(o.at.y - at.y) > o.radius + height / 2 + 2,
+          Math.abs(o.at.x - at.x) > o.radius + width / 2 + 2 || Math.abs(o.at.y - at.y) > o.radius + height / 2 + 2,
       )
     const isInside = ({ x, y }: Point) =>
       ring === undefined ||
-      Math.hypot(Math.abs(x - ring.centre.x) + width / 2, Math.abs(y - ring.centre.y) + height / 2) <
-        ring.radius
+      Math.hypot(Math.abs(x - ring.centre.x) + width / 2, Math.abs(y - ring.centre.y) + height / 2) < ring.radius
     const find = (rests: readonly number[], isGood: (at: Point) => boolean): CapsulePlace<W> | undefined => {
       for (const depth of DEPTHS) {
         const curve = curveAt(depth)
@@ -73,11 +69,8 @@ export function placeCapsules<W extends Way>(
     }
     const isBest = (at: Point) => isInside(at) && isFree(at)
     const place =
-      find(area === undefined ? RESTS : further, isBest) ??
-      (ring && find(further, isBest)) ??
-      find(further, isFree)
-    if (place === undefined)
-      return { curve: curveAt(DEPTHS[0]), rest: 0.5, small: neverCovers || taken.length > 0 }
+      find(area === undefined ? RESTS : further, isBest) ?? (ring && find(further, isBest)) ?? find(further, isFree)
+    if (place === undefined) return { curve: curveAt(DEPTHS[0]), rest: 0.5, small: neverCovers || taken.length > 0 }
     taken.push({ at: wayPoint(place.curve, place.rest), width })
     return place
   })

@@ -9,11 +9,7 @@ const TWO_LINES = 140
 function withQuestion(told: Sentence, { next }: Frame<unknown>): Sentence {
   const question: Sentence =
     next?.kind === 'message'
-      ? [
-          typeof next.node === 'number' ? ' What does node ' : ' What does ',
-          node(next.node as Address),
-          ' do next?',
-        ]
+      ? [typeof next.node === 'number' ? ' What does node ' : ' What does ', node(next.node as Address), ' do next?']
       : next === undefined
         ? []
         : [' What happens next?']

@@ -33,9 +33,7 @@ export function deriveKeySteps(recording: Recording<unknown>, plan: KeyStepPlan)
   const sorted = () => [...chosen].sort((a, b) => a - b)
   const midpoints = () =>
     sorted().map((step, i, steps) =>
-      recording.stopAt(
-        Math.round((recording.placeOf(step) + recording.placeOf(steps[i + 1] ?? recording.length)) / 2),
-      ),
+      recording.stopAt(Math.round((recording.placeOf(step) + recording.placeOf(steps[i + 1] ?? recording.length)) / 2)),
     )
   for (const candidates of [plan.preferred, all.slice(-1), [...firstOfKind.values()], all]) {
     while (chosen.size < plan.target && addMostDistant(candidates));
@@ -48,7 +46,5 @@ export function deriveKeySteps(recording: Recording<unknown>, plan: KeyStepPlan)
 export function effectSteps(recording: Recording<unknown>, action: number): number[] {
   const milestones = recording.milestones.filter(({ step }) => step > action).slice(0, 2)
   const returned = recording.operationRecords.find(({ invokedStep }) => invokedStep === action)?.returnedStep
-  return [action, ...milestones.map(({ step }) => step), returned ?? action].filter(
-    (step) => step <= recording.length,
-  )
+  return [action, ...milestones.map(({ step }) => step), returned ?? action].filter((step) => step <= recording.length)
 }

@@ -22,13 +22,10 @@ export function focusOf(frame: Frame<unknown>): Focus {
   const changes =
     done === undefined
       ? []
-      : shownChanges(done, frame.recording).filter(
-          (change) => change.before !== null || change.field !== 'status',
-        )
+      : shownChanges(done, frame.recording).filter((change) => change.before !== null || change.field !== 'status')
   const nodes = new Set<Address>()
   const add = (value: unknown) => {
-    if ((typeof value === 'number' || typeof value === 'string') && frame.status(value) !== undefined)
-      nodes.add(value)
+    if ((typeof value === 'number' || typeof value === 'string') && frame.status(value) !== undefined) nodes.add(value)
   }
   add(done?.node)
   // A step that only forwards or answers a message is about its receivers, not about its sender.
@@ -43,10 +40,7 @@ export function focusOf(frame: Frame<unknown>): Focus {
 }
 
 /** What a step changed, without the protocol's bookkeeping: that a request waits for its answer is no news. */
-export function shownChanges(
-  step: Step<unknown>,
-  { bookkeeping }: Pick<Recorded<unknown>, 'bookkeeping'>,
-): Change[] {
+export function shownChanges(step: Step<unknown>, { bookkeeping }: Pick<Recorded<unknown>, 'bookkeeping'>): Change[] {
   return changesOf(step).filter(({ field }) => !bookkeeping.includes(field))
 }
 

@@ -26,9 +26,7 @@ export function outcomesOf(
   const undone = properties
     .filter(({ name, kind }) => kind === 'eventually' && futures.every(({ broken }) => broken.includes(name)))
     .map(({ name }) => name)
-  const milestoneLabels = new Map(
-    futures.flatMap(({ milestones }) => milestones.map(({ id, label }) => [id, label])),
-  )
+  const milestoneLabels = new Map(futures.flatMap(({ milestones }) => milestones.map(({ id, label }) => [id, label])))
   const groups = new Map<string, { futures: Future[]; milestones: string[]; broken: string[] }>()
   for (const future of futures) {
     // What happens at all counts, not when or how often.

@@ -39,10 +39,7 @@ export function formatInvariantStatus(property: Property, verdict: Verdict, stat
 function formatOffenders(offenders: readonly Address[], noun: string | undefined): string {
   if (offenders.length === 0) return ''
   const hidden = offenders.length - MAX_LISTED
-  const names = LIST.format([
-    ...offenders.slice(0, MAX_LISTED).map(String),
-    ...(hidden > 0 ? [`${hidden} more`] : []),
-  ])
+  const names = LIST.format([...offenders.slice(0, MAX_LISTED).map(String), ...(hidden > 0 ? [`${hidden} more`] : [])])
   const plural = offenders.length === 1 ? '' : 's'
   if (noun !== undefined) return ` for ${noun}${plural} ${names}`
   return typeof offenders[0] === 'number' ? ` at node${plural} ${names}` : ` for ${names}`

@@ -22,10 +22,7 @@ export interface LaneRoom {
 }
 
 /** The node at which a step happens. For a drop it is the receiver, whose lane is needed to draw the lost message. */
-export function nodeOfStep(
-  recording: Recording<unknown>,
-  { kind, node, messageId }: Step<unknown>,
-): Address | null {
+export function nodeOfStep(recording: Recording<unknown>, { kind, node, messageId }: Step<unknown>): Address | null {
   return kind === 'drop' && messageId !== null ? (recording.message(messageId)?.to ?? null) : node
 }
 
@@ -85,8 +82,7 @@ export function foldLanes(
     const filled = room.hideIdle ? active : fillUp(active, lanes, room.lanes)
     return sameOr(held, filled, lanes, active)
   }
-  if (held !== undefined && stillServes(held, lanes, [...present(recording, cursor)].filter(tells), room))
-    return held
+  if (held !== undefined && stillServes(held, lanes, [...present(recording, cursor)].filter(tells), room)) return held
   const known = new Set(lanes)
   const nearest = new Set([...taking].filter((address) => known.has(address)).slice(0, room.lanes))
   return sameOr(
@@ -104,12 +100,7 @@ function fillUp(active: readonly Address[], lanes: readonly Address[], room: num
   return lanes.filter((address) => kept.has(address))
 }
 
-function stillServes(
-  held: ShownLanes,
-  lanes: readonly Address[],
-  needed: readonly Address[],
-  room: LaneRoom,
-): boolean {
+function stillServes(held: ShownLanes, lanes: readonly Address[], needed: readonly Address[], room: LaneRoom): boolean {
   if (held.addresses.length !== room.lanes || held.folded + room.lanes !== lanes.length) return false
   const known = new Set(lanes)
   return (

@@ -21,8 +21,7 @@ export interface Meant {
   readonly origin?: number | undefined
 }
 
-const hasWord = (text: string | undefined, word: string) =>
-  text?.split(/[\s,:()[\]]+/).includes(word) === true
+const hasWord = (text: string | undefined, word: string) => text?.split(/[\s,:()[\]]+/).includes(word) === true
 
 /** What a mention in the sentence of a frame stands for. */
 export function meantBy({ kind, text }: Mention, frame: Frame<unknown>, names: Names): Meant {
@@ -53,12 +52,8 @@ export function meantBy({ kind, text }: Mention, frame: Frame<unknown>, names: N
     }
   }
   const step = done
-  const handled = [...(step?.sent ?? []), step?.messageId ?? -1].flatMap(
-    (id) => frame.recording.message(id) ?? [],
-  )
-  const named = handled.filter(
-    ({ message }) => names.label(message) === text || hasWord(names.label(message), text),
-  )
+  const handled = [...(step?.sent ?? []), step?.messageId ?? -1].flatMap((id) => frame.recording.message(id) ?? [])
+  const named = handled.filter(({ message }) => names.label(message) === text || hasWord(names.label(message), text))
   // A call that is no message's name, such as a user's get, stands for what it sends.
   const messages =
     kind === 'change'

@@ -49,11 +49,8 @@ export function shownMessages(frame: Frame<unknown>): ShownMessage[] {
 export function toldMessages({ last, inFlight, recording }: Frame<unknown>): MessageRecord[] {
   if (last === undefined) return []
   const sends =
-    last.notes.some((note) => note.sends !== undefined || note.says !== undefined) ||
-    last.kind === 'duplicate'
-  const quotes = last.notes.some((note) =>
-    note.sends?.some((part) => typeof part === 'object' && 'call' in part),
-  )
+    last.notes.some((note) => note.sends !== undefined || note.says !== undefined) || last.kind === 'duplicate'
+  const quotes = last.notes.some((note) => note.sends?.some((part) => typeof part === 'object' && 'call' in part))
   const isQuoted = quotes && new Set(last.sent.map((id) => wordOf(recording.message(id)?.message))).size === 1
   return inFlight.filter(({ id, sentStep, endStep }) => {
     if (id === last.messageId) return true

@@ -101,11 +101,7 @@ function centre(kept: readonly Candidate[], gap: number): void {
   }
 }
 
-function thinDots(
-  candidates: readonly Candidate[],
-  labelled: ReadonlySet<number>,
-  dotGap: number,
-): Candidate[] {
+function thinDots(candidates: readonly Candidate[], labelled: ReadonlySet<number>, dotGap: number): Candidate[] {
   const kept: Candidate[] = []
   for (const dot of candidates) {
     const before = kept.at(-1)

@@ -32,11 +32,7 @@ export function outerHop(layout: RingLayout, from: number, to: number, rFrom: nu
   const at = (t: number) => {
     const lift = Math.sin(Math.PI * t) ** 0.7
     const foot = 0.7 * (rFrom * (1 - t) + rTo * t)
-    return pointOf(
-      layout,
-      (from + steps * (first + (last - first) * t)) % size,
-      foot + (height - foot) * lift,
-    )
+    return pointOf(layout, (from + steps * (first + (last - first) * t)) % size, foot + (height - foot) * lift)
   }
   const points = Array.from({ length: SAMPLES + 1 }, (_, i) => at(i / SAMPLES))
   return { path: smooth(points) ?? '', crest: at(0.5) }

@@ -11,13 +11,7 @@ const outside = line<Point>()
   .curve(curveBasis)
 
 /** A successor pointer: clockwise, outside the ring, higher the further it reaches; to the node itself a small loop. */
-export function successorPath(
-  layout: RingLayout,
-  from: number,
-  to: number,
-  rFrom: number,
-  rTo: number,
-): string {
+export function successorPath(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): string {
   if (from === to) return curvePath(selfLoop(layout, from, rFrom))
   const { start, sweep, offsetAt } = successorWay(layout, from, to, rFrom, rTo)
   const points = PARTS.map((t) => polar(layout, start + sweep * t, offsetAt(t)))
@@ -95,13 +89,7 @@ function onCircle(layout: RingLayout, r: number, slant: number): { offset: numbe
 }
 
 /** A predecessor pointer: inside the ring, nearly straight. */
-export function predecessorCurve(
-  layout: RingLayout,
-  from: number,
-  to: number,
-  rFrom: number,
-  rTo: number,
-): Curve {
+export function predecessorCurve(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): Curve {
   return between(layout, from, to, rFrom + 2, rTo + 6 * layout.zoom, 0.22)
 }
 
@@ -137,14 +125,7 @@ export function messageCurve(
  * A curve between two nodes whose middle is pulled towards the centre by `depth` (0: straight, 1: to it). Where the
  * centre is far away, a short one is not pulled further than on the whole ring: it would be a spike.
  */
-function between(
-  layout: RingLayout,
-  a: number,
-  b: number,
-  cutFrom: number,
-  cutTo: number,
-  depth: number,
-): Curve {
+function between(layout: RingLayout, a: number, b: number, cutFrom: number, cutTo: number, depth: number): Curve {
   const from = pointOf(layout, a)
   const to = pointOf(layout, b)
   const { centre, radius, home = radius } = layout

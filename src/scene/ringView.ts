@@ -109,12 +109,7 @@ export function indicesOn(pieces: readonly Piece[], sorted: readonly number[], s
 const { center: nearestIndex } = bisector((id: number) => id)
 
 /** The node that is nearest to a point, if it is within `reach` pixels of it or on the band beside it. */
-export function nodeNear(
-  layout: RingLayout,
-  sorted: readonly number[],
-  at: Point,
-  reach: number,
-): number | undefined {
+export function nodeNear(layout: RingLayout, sorted: readonly number[], at: Point, reach: number): number | undefined {
   const away = Math.abs(distance(at, layout.centre) - layout.radius)
   if (sorted.length === 0 || away > Math.max(reach, (BAND / 2) * layout.zoom)) return undefined
   const id = idAt(layout, at)

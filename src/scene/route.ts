@@ -43,10 +43,7 @@ function isMessage(step: Step<unknown>): boolean {
 }
 
 /** The step that sent a message. Where it sent it again after a timeout, the one that set the timer. */
-function askedBy(
-  { recording }: Frame<unknown>,
-  sentStep: number | null | undefined,
-): Step<unknown> | undefined {
+function askedBy({ recording }: Frame<unknown>, sentStep: number | null | undefined): Step<unknown> | undefined {
   const found = sentStep == null ? undefined : recording.step(sentStep)
   if (found?.kind !== 'timer' || found.causedBy === null) return found
   return recording.step(found.causedBy)

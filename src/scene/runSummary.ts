@@ -6,8 +6,7 @@ import type { AnyProtocol } from '../protocols/registry.ts'
 
 const LIST = new Intl.ListFormat('en-US')
 
-const formatCount = (count: number, noun: string) =>
-  `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
+const formatCount = (count: number, noun: string) => `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
 
 /** A lab's exceptions to the summary. */
 interface SummaryOptions {
@@ -31,10 +30,7 @@ export function summarizeRun(
   ].join(' ')
 }
 
-function formatCodeChanges(
-  protocol: AnyProtocol,
-  { without = [], instead = {}, ...original }: Scenario,
-): string[] {
+function formatCodeChanges(protocol: AnyProtocol, { without = [], instead = {}, ...original }: Scenario): string[] {
   const formatLines = ([first, ...others]: readonly string[], change: string) => {
     if (first === undefined) return []
     if (others.length > 0) return [`${others.length + 1} lines of code were ${change}.`]
@@ -66,14 +62,11 @@ function formatInvariants(
   const { verdicts: final, config } = recording.frame(recording.length)
   const history = [final, ...recording.judged.map(({ verdicts }) => verdicts)]
   const labelsWhere = (test: (property: Property, index: number) => boolean) =>
-    properties
-      .filter((property, i) => !hidden.includes(property.name) && test(property, i))
-      .map(({ label }) => label)
+    properties.filter((property, i) => !hidden.includes(property.name) && test(property, i)).map(({ label }) => label)
   const violated = labelsWhere((property, i) =>
     history.some((verdicts) => verdicts[i] !== undefined && isBroken(property, verdicts[i], config)),
   )
-  if (violated.length > 0)
-    return `${formatLabels(violated)} ${violated.length === 1 ? 'was' : 'were'} violated.`
+  if (violated.length > 0) return `${formatLabels(violated)} ${violated.length === 1 ? 'was' : 'were'} violated.`
   const unrestored = labelsWhere((_, i) => final[i]?.holds === false && final[i].outside === undefined)
   if (unrestored.length === 0) return 'No invariant was violated.'
   return `${formatLabels(unrestored)} ${unrestored.length === 1 ? 'is' : 'are'} still false at the end.`

@@ -171,9 +171,7 @@ export function layOutSpaceTime(
   source: Pick<LaneSource, 'laneState' | 'shared'>,
 ): SpaceTime {
   const heights = laneHeights(addresses.length, band)
-  const levels = new Map<Address | null, number>(
-    addresses.map((address, i) => [address, heights[i] as number]),
-  )
+  const levels = new Map<Address | null, number>(addresses.map((address, i) => [address, heights[i] as number]))
   const heightOf = (node: Address, input: unknown) => levels.get(laneOf(source, node, input))
   const spacing = heights.length > 1 ? (heights[1] as number) - (heights[0] as number) : WIDEST_SPACING
   const last = Math.min(axis.last, extent.recorded)
@@ -199,8 +197,7 @@ export function layOutSpaceTime(
     if (glyph === undefined || y === undefined) continue
     events.push({ step: index, glyph, changed: isChange(step, recording), x: axis.x(index), y })
   }
-  const states = (address: Address) =>
-    stretchesOf(recording, address, { first: axis.first, last }, axis, source)
+  const states = (address: Address) => stretchesOf(recording, address, { first: axis.first, last }, axis, source)
   const lanes = addresses.map((address, i) => ({
     address,
     y: heights[i] as number,
@@ -222,9 +219,7 @@ function isRoutineAt(recording: Recording<unknown>, index: number): boolean {
 
 /** The messages of which something lies in a window: those on their way at its start, then those sent in it. */
 export function messagesIn(recording: Recording<unknown>, { first, last }: StepWindow): MessageRecord[] {
-  const before = recording
-    .inFlightAt(Math.min(first, recording.length))
-    .filter(({ sentStep }) => sentStep < first)
+  const before = recording.inFlightAt(Math.min(first, recording.length)).filter(({ sentStep }) => sentStep < first)
   return [...before, ...between(recording.messages, first, last, ({ sentStep }) => sentStep)]
 }
 
@@ -342,10 +337,7 @@ function partOfWay(from: Point, to: Point, atItsEnd: boolean): Point {
   }
 }
 
-function linePath(
-  { from, to, bump, lost }: Pick<MessageMark, 'from' | 'to' | 'bump' | 'lost'>,
-  scale: number,
-): string {
+function linePath({ from, to, bump, lost }: Pick<MessageMark, 'from' | 'to' | 'bump' | 'lost'>, scale: number): string {
   if (bump > 0) {
     return `M${pair(from)}Q${pair({ x: (from.x + to.x) / 2, y: from.y - 2 * bump })} ${pair(to)}`
   }
@@ -388,8 +380,7 @@ function stretchesOf(
       found.push({ state, from, to, x1: axis.x(from), x2: axis.x(to) })
   }
   for (let step = window.first; step <= window.last; step++) {
-    const next =
-      source.shared?.stateAt(recording, step, address) ?? source.laneState(recording.frame(step), address)
+    const next = source.shared?.stateAt(recording, step, address) ?? source.laneState(recording.frame(step), address)
     if (next === state) continue
     end(step)
     state = next

@@ -42,8 +42,7 @@ export function lineToDisable(
 ): string | undefined {
   const running = last && runningLine(last)
   const procedure = listing.find((candidate) => candidate.lines.some(({ id }) => id === running))
-  return procedure?.lines.find(({ id }) => lines.includes(id) && last?.notes.some(({ line }) => line === id))
-    ?.id
+  return procedure?.lines.find(({ id }) => lines.includes(id) && last?.notes.some(({ line }) => line === id))?.id
 }
 
 /** The cursor, or the middle of the run if too little follows the cursor to show the effect of a fault. */

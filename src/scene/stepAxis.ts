@@ -93,8 +93,7 @@ export function stepAxis(
     width,
     spacing,
     x,
-    stepAt: (at) =>
-      Math.max(first, Math.min(last, places.stopAt(Math.max(0, Math.round(start + at / spacing))))),
+    stepAt: (at) => Math.max(first, Math.min(last, places.stopAt(Math.max(0, Math.round(start + at / spacing))))),
     ticks: (every) => {
       const found: number[] = []
       for (let place = Math.ceil(start / every) * every; place <= lastPlace; place += every) {
@@ -118,11 +117,6 @@ function firstAtLeast<I>(items: readonly I[], key: number, keyOf: (item: I) => n
 }
 
 /** The items with a key between `first` and `last`, both included; its cost does not grow with the list. */
-export function between<I>(
-  items: readonly I[],
-  first: number,
-  last: number,
-  keyOf: (item: I) => number,
-): readonly I[] {
+export function between<I>(items: readonly I[], first: number, last: number, keyOf: (item: I) => number): readonly I[] {
   return items.slice(firstAtLeast(items, first, keyOf), firstAtLeast(items, last + 1, keyOf))
 }

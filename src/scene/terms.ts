@@ -9,9 +9,7 @@ export function withTerms(
   glossary: Glossary,
 ): { readonly text: string; readonly term?: string | undefined }[] {
   const terms = new Map(
-    Object.keys(glossary).flatMap((term) =>
-      term.split('|').map((form) => [form.toLowerCase(), term] as const),
-    ),
+    Object.keys(glossary).flatMap((term) => term.split('|').map((form) => [form.toLowerCase(), term] as const)),
   )
   if (terms.size === 0) return [{ text }]
   const forms = [...terms.keys()].sort((a, b) => b.length - a.length)

@@ -1,14 +1,4 @@
-import {
-  type Curve,
-  curvePath,
-  distance,
-  lerp,
-  type Point,
-  pair,
-  pointAt,
-  section,
-  shortOf,
-} from './geometry.ts'
+import { type Curve, curvePath, distance, lerp, type Point, pair, pointAt, section, shortOf } from './geometry.ts'
 
 /** A way of straight parts, whose corners are rounded where it is drawn. */
 export interface Bends {

@@ -76,11 +76,7 @@ function adapt(opened: Opened, written: readonly PlacedBeat[]): readonly PlacedB
     0
   const minimum = length > MAX_SHORT_RUN ? MIN_KEY_STEPS : 0
   const steps = deriveKeySteps(recording, {
-    required: [
-      start,
-      ...kept.map(({ step }) => step),
-      ...actions.flatMap((at) => effectSteps(recording, at)),
-    ],
+    required: [start, ...kept.map(({ step }) => step), ...actions.flatMap((at) => effectSteps(recording, at))],
     preferred: written.map(({ step }) => step),
     target: Math.max(minimum, scenario.beats?.length || DEFAULT_KEY_STEPS),
     minimum,

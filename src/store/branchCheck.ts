@@ -19,15 +19,13 @@ export function checkIsBounded(scenario: Scenario, branches: readonly BranchOrig
 
 /** The origins of branches as they stand in a link, or what is wrong with their shape. */
 export function readOrigins(found: unknown): readonly BranchOrigin[] | string {
-  if (!Array.isArray(found))
-    return 'The link is damaged: its list of branches (alternative runs) cannot be read.'
+  if (!Array.isArray(found)) return 'The link is damaged: its list of branches (alternative runs) cannot be read.'
   if (found.length > MAX_BRANCHES)
     return `The link has ${found.length} branches (alternative runs), but the limit is ${MAX_BRANCHES}.`
   const origins: BranchOrigin[] = []
   for (const [i, entry] of found.entries()) {
     const { parent, action, later = [], way, ...rest } = Object(entry) as Record<string, unknown>
-    if (!isInteger(parent, i))
-      return `The link is damaged: branch ${i + 1} does not start from an earlier branch.`
+    if (!isInteger(parent, i)) return `The link is damaged: branch ${i + 1} does not start from an earlier branch.`
     if (!hasStep(action)) return `The link is damaged: it does not say at which step branch ${i + 1} starts.`
     if (!Array.isArray(later) || later.length > MAX_BRANCHES || !later.every(hasStep)) {
       return `The link is damaged: the actions of branch ${i + 1} cannot be read.`

@@ -58,11 +58,7 @@ export class BranchTree {
   /** Of every version of a branch: what is undone need not be recorded again. */
   readonly #recorders: WeakMap<Branch, AnyRecorder>
 
-  private constructor(
-    protocol: AnyProtocol,
-    branches: readonly Branch[],
-    recorders: WeakMap<Branch, AnyRecorder>,
-  ) {
+  private constructor(protocol: AnyProtocol, branches: readonly Branch[], recorders: WeakMap<Branch, AnyRecorder>) {
     this.#protocol = protocol
     this.branches = branches
     this.#recorders = recorders
@@ -94,9 +90,7 @@ export class BranchTree {
   extend(id: BranchId, actions: readonly Action[]): BranchTree {
     const before = this.branch(id)
     if (before.origin === undefined)
-      throw new RangeError(
-        'Cannot add actions to the original run (the first branch). Edit the scenario instead.',
-      )
+      throw new RangeError('Cannot add actions to the original run (the first branch). Edit the scenario instead.')
     const longer: Branch = {
       id,
       origin: { ...before.origin, later: [...(before.origin.later ?? []), ...actions] },

@@ -36,10 +36,7 @@ async function load(address: URL): Promise<Loaded> {
   try {
     const response = await fetch(address)
     if (!response.ok) {
-      return refuse(
-        `The server returned status ${response.status} for ${address.pathname}.`,
-        'Reload the page.',
-      )
+      return refuse(`The server returned status ${response.status} for ${address.pathname}.`, 'Reload the page.')
     }
     text = await readBounded(response, MAX_CHARACTERS)
   } catch {

@@ -54,9 +54,7 @@ export function act(opened: Opened, actions: readonly Action[], steps: number): 
   if (objections.length > 0) return { ok: false, faults: objections }
   const { action } = checked
   const branch = goesOn ? opened.branch : opened.tree.branches.length
-  const tree = goesOn
-    ? opened.tree.extend(branch, [action])
-    : opened.tree.grow({ parent: opened.branch, action })
+  const tree = goesOn ? opened.tree.extend(branch, [action]) : opened.tree.grow({ parent: opened.branch, action })
   const next = { ...snapshotOf(opened), tree, branch, cursor: cursor + steps }
   return others.length === 0 ? { ok: true, next } : actWhenSettled(next, others)
 }
@@ -111,16 +109,10 @@ export function edit(opened: Opened, change: (scenario: Scenario) => Scenario, c
   const changed = change(withWholeScript({ ...shown, actions }, script))
   const checked = checkScenario(documentOf(changed), formats)
   if (!checked.ok) return checked
-  const { scenario: placed, strays } = placeActions(
-    protocol,
-    withFiles(checked.scenario, changed.files),
-    shown,
-  )
+  const { scenario: placed, strays } = placeActions(protocol, withFiles(checked.scenario, changed.files), shown)
   const gone = strays.filter(({ message }) => message !== undefined)
   const scenario =
-    gone.length === 0
-      ? placed
-      : { ...placed, actions: placed.actions.filter((action) => !gone.includes(action)) }
+    gone.length === 0 ? placed : { ...placed, actions: placed.actions.filter((action) => !gone.includes(action)) }
   const next = (edited: Scenario, from: Source): Snapshot => ({
     source: from,
     protocol,
@@ -139,8 +131,7 @@ export function edit(opened: Opened, change: (scenario: Scenario) => Scenario, c
   // With all values as they were, it is the original again, and says what that says.
   if (runsAs(scenario, original)) return { ok: true, next: next(original, { builtIn: basedOn }) }
   // Generated key steps describe one run. Inherited ones are adapted to any run.
-  const isOutdated =
-    withGeneratedKeySteps.has(basedOn) && changed.beats === shown.beats && !runsAs(scenario, shown)
+  const isOutdated = withGeneratedKeySteps.has(basedOn) && changed.beats === shown.beats && !runsAs(scenario, shown)
   const edited = isOutdated ? { ...scenario, beats: original.beats ?? [] } : scenario
   return { ok: true, next: next(inWords(protocol, edited, original), { builtIn: undefined }), leftOut }
 }

@@ -28,15 +28,11 @@ export function lendEdits(to: Borrower): () => void {
 /** The run that parameters change. */
 export const editedRun = (): Opened | undefined => (borrower ?? useSession.getState()).opened
 
-function editBorrowed(
-  { opened, take }: Borrower,
-  change: (scenario: Scenario) => Scenario,
-): readonly Fault[] {
+function editBorrowed({ opened, take }: Borrower, change: (scenario: Scenario) => Scenario): readonly Fault[] {
   const outcome = edit(opened, change)
   if (!outcome.ok) return outcome.faults
   take(outcome.next)
-  if (outcome.leftOut !== undefined)
-    sayWhatIsLeftOut(outcome.leftOut, 'Click the run’s title to choose another run.')
+  if (outcome.leftOut !== undefined) sayWhatIsLeftOut(outcome.leftOut, 'Click the run’s title to choose another run.')
   return []
 }
 
@@ -59,8 +55,7 @@ export function editScenario(what: string, change: (scenario: Scenario) => Scena
   if (borrower === undefined) usePlayer.getState().seek(opened?.cursor ?? 0)
   const builtIn = opened?.source.builtIn
   const edited = (old: Scenario) => asEdited(old, change(old), builtIn)
-  const restarts =
-    !borrower && !cursor && usePlayer.getState().pace === 'beats' && opened && hasKeySteps(opened)
+  const restarts = !borrower && !cursor && usePlayer.getState().pace === 'beats' && opened && hasKeySteps(opened)
   const faults = borrower
     ? editBorrowed(borrower, edited)
     : useSession.getState().edit(edited, restarts ? 0 : cursor, what)

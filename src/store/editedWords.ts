@@ -41,9 +41,7 @@ export function inWords(protocol: AnyProtocol, edited: Scenario, original: Scena
 function withAndWithout(changes: readonly Change[], { without = [] }: Scenario): string {
   const lacking = changes.filter(({ name }) => without.includes(name)).map(changeText)
   const having = changes.filter(({ name }) => !without.includes(name)).map(changeText)
-  return [having.length > 0 && `with ${LIST.format(having)}`, LIST.format(lacking)]
-    .filter(Boolean)
-    .join(', and ')
+  return [having.length > 0 && `with ${LIST.format(having)}`, LIST.format(lacking)].filter(Boolean).join(', and ')
 }
 
 /** Lines that the original leaves out or bends, and that are as written again. */
@@ -78,10 +76,7 @@ function parametersOf(protocol: AnyProtocol, scenario: Scenario): Readonly<Recor
 }
 
 /** Lines that are left out or have another form: "without “succ.notify(n)”". */
-function bentLines(
-  protocol: AnyProtocol,
-  { without = [], instead = {}, ...whole }: Scenario,
-): Record<string, string> {
+function bentLines(protocol: AnyProtocol, { without = [], instead = {}, ...whole }: Scenario): Record<string, string> {
   const bends = protocol.format.bends ?? []
   if (without.length + Object.keys(instead).length === 0) return {}
   const lines = new Map(protocol.listing(whole).flatMap((one) => one.lines.map(({ id, text }) => [id, text])))

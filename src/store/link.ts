@@ -92,10 +92,7 @@ export function formatLink(place: Linkable, layer?: string, pace?: Pace): string
 export function parseLink(path: string): LinkResult {
   if (path.length > MAX_LINK) {
     const found = path.length.toLocaleString('en')
-    return refuse(
-      'tooLarge',
-      `The link has ${found} characters, but the limit is ${MAX_LINK.toLocaleString('en')}.`,
-    )
+    return refuse('tooLarge', `The link has ${found} characters, but the limit is ${MAX_LINK.toLocaleString('en')}.`)
   }
   try {
     const [, place = path, mode] = /^((?:\/[^/]*){3,5})\/(key-steps|all-messages)$/.exec(path) ?? []
@@ -125,8 +122,7 @@ function read(path: string): LinkResult {
   if (before !== '' || rest.length > 0)
     throw new Refusal(problem('invalid', 'The link does not point to a page of Clusterscope.'))
   if (lab === undefined || lab === '') return place(undefined, { kind: 'first' })
-  if (!/^[a-z][a-z0-9-]{0,39}$/.test(lab))
-    throw new Refusal(problem('invalid', 'The lab name in the link is invalid.'))
+  if (!/^[a-z][a-z0-9-]{0,39}$/.test(lab)) throw new Refusal(problem('invalid', 'The lab name in the link is invalid.'))
   if (name === undefined || name === '') return place(lab, { kind: 'first' })
   const { scenario, isOld } = readScenario(lab, name)
   const cursor = readCursor(step)
@@ -155,9 +151,7 @@ function readScenario(lab: string, name: string): { scenario: LinkedScenario; is
   }
   const { scenario, v } = readPacked(packed, 'scenario', ['scenario'])
   if (isObject(scenario) && typeof scenario.lab === 'string' && scenario.lab !== lab) {
-    throw new Refusal(
-      problem('invalid', `The link is for the lab “${lab}”, but its scenario belongs to another lab.`),
-    )
+    throw new Refusal(problem('invalid', `The link is for the lab “${lab}”, but its scenario belongs to another lab.`))
   }
   const checked = checkScenario(scenario, formats)
   if (!checked.ok) {
@@ -179,10 +173,7 @@ function readBranches(packed: string): Pick<Link, 'branches' | 'branch' | 'event
   if (typeof origins === 'string') throw new Refusal(problem('invalid', origins))
   if (!Number.isInteger(current) || (current as number) < 0 || (current as number) > origins.length) {
     throw new Refusal(
-      problem(
-        'invalid',
-        'The link points to a branch (an alternative run), but that branch is missing from the link.',
-      ),
+      problem('invalid', 'The link points to a branch (an alternative run), but that branch is missing from the link.'),
     )
   }
   return {
@@ -210,8 +201,7 @@ function readPacked(
     throw new Refusal(problem(unpacked.reason, said[unpacked.reason]))
   }
   const { value } = unpacked
-  if (typeof value !== 'object' || value === null || Array.isArray(value))
-    throw new Refusal(problem('invalid'))
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) throw new Refusal(problem('invalid'))
   const found = value as Record<string, unknown>
   if (typeof found.v === 'number' && found.v > VERSION) throw new Refusal(problem('newer'))
   const own = Object.keys(found).filter((field) => !optional.includes(field))

@@ -65,9 +65,7 @@ export async function withNames(
   if (!hasOld) return link
   const last = Math.max(cursor, ...branches.map(({ action }) => action.at_step as number))
   const names =
-    builtIn === undefined
-      ? namesWithoutLater(scenario, Math.min(last, MAX_STEPS))
-      : await releasedNames(builtIn)
+    builtIn === undefined ? namesWithoutLater(scenario, Math.min(last, MAX_STEPS)) : await releasedNames(builtIn)
   if (names === undefined) return link
   const withName = (action: Action): Action => {
     const at_event = names.event(action.at_step as number)
@@ -94,12 +92,7 @@ function stepsOfTrunk(branches: readonly BranchOrigin[], id: BranchId): number {
 }
 
 /** How much later a step of a branch is now that nothing names: as much as the branch begins later. */
-function shift(
-  before: readonly BranchOrigin[],
-  { branches }: BranchTree,
-  id: BranchId,
-  step: number,
-): number {
+function shift(before: readonly BranchOrigin[], { branches }: BranchTree, id: BranchId, step: number): number {
   const [was, is] = [before[id - 1]?.action.at_step, branches[id]?.origin?.action.at_step]
   return was === undefined || is === undefined || step <= was ? 0 : is - was
 }
@@ -114,8 +107,7 @@ function grow(
   let budget = MAX_STEPS
   for (const { parent, action, later = [], way } of branches) {
     const at_step =
-      (action.at_step as number) +
-      (action.at_event ? 0 : shift(branches, tree, parent, action.at_step as number))
+      (action.at_step as number) + (action.at_event ? 0 : shift(branches, tree, parent, action.at_step as number))
     const written = tree.grow({ parent, action: { ...action, at_step }, later, ...(way && { way }) })
     const checked = checkScenario(documentOf(written.branch(written.branches.length - 1).scenario), formats)
     if (!checked.ok) return problem('invalid', ...faultLines(checked.faults))

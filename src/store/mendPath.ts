@@ -23,9 +23,7 @@ function decoded(text: string): string {
       path = decodeURIComponent(path)
     } catch {
       // A lone percent sign, or half a character: what can be read is.
-      path = path.replace(/%([2-7][0-9a-f])/gi, (_, code: string) =>
-        String.fromCharCode(Number.parseInt(code, 16)),
-      )
+      path = path.replace(/%([2-7][0-9a-f])/gi, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)))
       break
     }
   }

@@ -35,9 +35,7 @@ export const useNotices = create<Notices>()((set, get) => ({
   // A later notice of the same title replaces the earlier one: repeating a mistake does not pile them up.
   show: (notice) =>
     set(({ notices }) => ({
-      notices: [...notices.filter((other) => other.title !== notice.title), { ...notice, id: ++count }].slice(
-        -3,
-      ),
+      notices: [...notices.filter((other) => other.title !== notice.title), { ...notice, id: ++count }].slice(-3),
     })),
   dismiss: (id) => set(({ notices }) => ({ notices: notices.filter((notice) => notice.id !== id) })),
   leavePlace: () =>

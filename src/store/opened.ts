@@ -30,5 +30,4 @@ export interface Opened extends Snapshot {
 }
 
 /** The name of the built-in scenario that is open, or that the open scenario was edited from. */
-export const builtInNameOf = ({ source, scenario }: Snapshot): string | undefined =>
-  source.builtIn ?? scenario.basedOn
+export const builtInNameOf = ({ source, scenario }: Snapshot): string | undefined => source.builtIn ?? scenario.basedOn

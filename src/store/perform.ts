@@ -11,11 +11,7 @@ import { useSession } from './session.ts'
  * @param steps of how many steps the action consists.
  * @param context sentences to show before the errors.
  */
-export function perform(
-  action: Action | readonly Action[],
-  steps = 1,
-  context: readonly string[] = [],
-): boolean {
+export function perform(action: Action | readonly Action[], steps = 1, context: readonly string[] = []): boolean {
   usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
   const faults = useSession.getState().act(action, steps)
   if (faults.length === 0) return true

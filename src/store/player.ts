@@ -117,8 +117,7 @@ export const usePlayer = create<Player>()((set, get) => {
     const setOut = () => (step?.sent.length ? runPhase('settingOut', SETTING_OUT_ms / speed, after) : after())
     const change = () => {
       commit(next)
-      if (step && shownChanges(step, opened.recording).length > 0)
-        runPhase('changing', CHANGING_ms / speed, setOut)
+      if (step && shownChanges(step, opened.recording).length > 0) runPhase('changing', CHANGING_ms / speed, setOut)
       else setOut()
     }
     if (lands) runPhase('landing', LANDING_ms / speed, change)
@@ -159,9 +158,7 @@ export const usePlayer = create<Player>()((set, get) => {
     const opened = shownRun()
     if (opened === undefined || pace === 'events') return undefined
     const steps = keyStops(opened)
-    return side > 0
-      ? steps.find((step) => step > opened.cursor)
-      : steps.findLast((step) => step < opened.cursor)
+    return side > 0 ? steps.find((step) => step > opened.cursor) : steps.findLast((step) => step < opened.cursor)
   }
 
   function rest(): void {

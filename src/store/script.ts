@@ -14,9 +14,7 @@ export function scriptOf(protocol: AnyProtocol, original: Scenario | undefined):
 
 /** Whether two actions do the same to the same message, or the same without one. */
 export const isSameDeed = (a: Action, b: Action): boolean =>
-  a.do === b.do &&
-  a.message_name === b.message_name &&
-  (a.at_step === undefined) === (b.at_step === undefined)
+  a.do === b.do && a.message_name === b.message_name && (a.at_step === undefined) === (b.at_step === undefined)
 
 /**
  * An edited scenario with what earlier edits have left out of its original's script, because their runs had no such

@@ -107,10 +107,7 @@ const LEFT_OUT: Readonly<Record<LeftOut, string>> = {
 }
 
 /** Says that actions on messages were left out, and whose they were. */
-export function sayWhatIsLeftOut(
-  leftOut: LeftOut,
-  wayBack = 'Choose Undo to return to the previous run.',
-): void {
+export function sayWhatIsLeftOut(leftOut: LeftOut, wayBack = 'Choose Undo to return to the previous run.'): void {
   useNotices.getState().show({
     kind: 'info',
     ofPlace: true,
@@ -129,11 +126,7 @@ const session = createStore<Session>()((set, get) => {
    * @param deeds what was done by hand by then.
    * @param maxSteps where recording stops.
    */
-  async function show(
-    shown: Snapshot,
-    deeds: Deeds,
-    maxSteps = stepsAtATime(shown.protocol),
-  ): Promise<boolean> {
+  async function show(shown: Snapshot, deeds: Deeds, maxSteps = stepsAtATime(shown.protocol)): Promise<boolean> {
     refuseTooLarge(shown.protocol, shown.scenario)
     const controller = restartWaiting()
     const pending = precompute(shown.scenario, controller)
@@ -152,8 +145,7 @@ const session = createStore<Session>()((set, get) => {
       // Until the wanted step is there the figure stays: drawing each slice would slow the recording down.
       const stays = recordingOn && wanted > recording.length && now?.recording === recording
       const cursor = stays ? now.cursor : Math.min(wanted, recording.length)
-      const frame =
-        now?.recording === recording && now.cursor === cursor ? now.frame : frameOf(recording, cursor)
+      const frame = now?.recording === recording && now.cursor === cursor ? now.frame : frameOf(recording, cursor)
       const { length } = recording
       const place = { source, protocol, scenario, tree, branch, cursor }
       set({ opened: { ...place, listing, recording, length, recordingOn, frame }, deeds })
@@ -292,8 +284,7 @@ const session = createStore<Session>()((set, get) => {
 
     recordOn() {
       const { opened, deeds } = get()
-      if (opened !== undefined)
-        show(opened, deeds, opened.length + stepsAtATime(opened.protocol)).catch(sayItFailed)
+      if (opened !== undefined) show(opened, deeds, opened.length + stepsAtATime(opened.protocol)).catch(sayItFailed)
     },
   }
 })

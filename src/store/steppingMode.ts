@@ -63,8 +63,7 @@ export function applyLinkedPace(named: Pace | undefined): void {
  * @param replaced a run that is still on screen while its edited version is prepared.
  */
 export function goToLessonStart(replaced?: Opened): Promise<void> {
-  const isWanted = ({ cursor }: Opened) =>
-    cursor === 0 && usePlayer.getState().pace === 'beats' && !isEmbedded
+  const isWanted = ({ cursor }: Opened) => cursor === 0 && usePlayer.getState().pace === 'beats' && !isEmbedded
   const isKnown = (opened: Opened) => {
     const first = beatsOf(opened)[0]
     return !opened.recordingOn || (first !== undefined && first.beat.at === opened.scenario.beats?.[0]?.at)

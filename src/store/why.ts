@@ -39,16 +39,14 @@ export function askWhy(question: Partial<Question> = {}): void {
   useWhy.setState(({ questions }) => ({ questions: [...questions, { side: 'causes', step, ...question }] }))
 }
 
-export const askBefore = (): void =>
-  useWhy.setState(({ questions }) => ({ questions: questions.slice(0, -1) }))
+export const askBefore = (): void => useWhy.setState(({ questions }) => ({ questions: questions.slice(0, -1) }))
 
 export const turnTo = (side: Question['side']): void =>
   useWhy.setState(({ questions }) => ({
     questions: questions.map((one) => (one === questions.at(-1) ? { ...one, side } : one)),
   }))
 
-export const toggleWhy = (): void =>
-  isAskingWhy() ? closeWhy() : askWhy({ word: useView.getState().followed })
+export const toggleWhy = (): void => (isAskingWhy() ? closeWhy() : askWhy({ word: useView.getState().followed }))
 
 let visited: number | undefined
 

@@ -3,9 +3,7 @@ import { isEmbedded } from './embedded.ts'
 import { useView } from './view.ts'
 
 /** What the presenter's sizes are made for, in CSS pixels, and how much larger its figure is: a projection, or a frame. */
-const PROJECTION = isEmbedded
-  ? { width: 800, height: 500, zoom: 0.92 }
-  : { width: 1920, height: 1080, zoom: 1.45 }
+const PROJECTION = isEmbedded ? { width: 800, height: 500, zoom: 0.92 } : { width: 1920, height: 1080, zoom: 1.45 }
 /** Smaller than this, text would fall under 13 px. */
 const SMALLEST = 0.72
 

@@ -103,8 +103,7 @@ export function ActionForm({
     for (const field of fields) {
       const input = form.elements.namedItem(field.name)
       const isFree = input instanceof HTMLInputElement && input.dataset.typed === undefined
-      if (field.kind === 'text' && field.follows && isFree)
-        input.value = field.follows(valuesOf(form, fields))
+      if (field.kind === 'text' && field.follows && isFree) input.value = field.follows(valuesOf(form, fields))
     }
     setWords(submitLabel(valuesOf(form, fields)))
   }
@@ -216,16 +215,7 @@ function Control({ field, id }: { field: Exclude<ActionField, { kind: 'set' }>; 
     )
   }
   if (field.kind === 'text')
-    return (
-      <input
-        id={id}
-        name={field.name}
-        defaultValue={field.initial}
-        title={field.hint}
-        maxLength={200}
-        required
-      />
-    )
+    return <input id={id} name={field.name} defaultValue={field.initial} title={field.hint} maxLength={200} required />
   return (
     <input
       id={id}

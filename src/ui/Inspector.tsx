@@ -38,23 +38,14 @@ export function Inspector({
   const actions = use(InLayer)?.menuOf(address) ?? own
   const chosen = useView((view) => view.selected)
   return (
-    <section
-      className={`${styles.pane} ${styles.node}`}
-      aria-label={`Node ${address}`}
-      data-inspected={address}
-    >
+    <section className={`${styles.pane} ${styles.node}`} aria-label={`Node ${address}`} data-inspected={address}>
       <header className={styles.head}>
         <NodeId address={address} tone={tone} selected={address === chosen} />
         {title && <h2>{title}</h2>}
         {words && <span className={styles.words}>{words}</span>}
         <span className={styles.actions}>
           {actions.map((item) => (
-            <Button
-              key={item.label}
-              title={item.hint}
-              disabled={item.disabled ?? false}
-              onClick={() => item.run()}
-            >
+            <Button key={item.label} title={item.hint} disabled={item.disabled ?? false} onClick={() => item.run()}>
               {item.label}
             </Button>
           ))}
@@ -76,15 +67,7 @@ export function Inspector({
 const HEIGHT = { head: 34, field: 28 } as const
 
 /** The inspector without a node. It takes the room of `fields`, so that the first node moves nothing under it. */
-export function EmptyInspector({
-  hint,
-  narrow,
-  fields = 0,
-}: {
-  hint: string
-  narrow?: ReactNode
-  fields?: number
-}) {
+export function EmptyInspector({ hint, narrow, fields = 0 }: { hint: string; narrow?: ReactNode; fields?: number }) {
   return (
     <section
       className={`${styles.pane} ${styles.node}`}

@@ -62,18 +62,14 @@ export function Listing({
   return (
     <section ref={box} className={styles.listing} aria-label="Pseudocode" data-listing>
       {shown.length === 0 && (
-        <p className={styles.idle}>
-          {done === undefined ? 'No code has run yet.' : 'No code runs in this step.'}
-        </p>
+        <p className={styles.idle}>{done === undefined ? 'No code has run yet.' : 'No code runs in this step.'}</p>
       )}
       {shown.map(({ procedure, step }) => (
         <div key={procedure.name} data-procedure={procedure.name}>
           <div className={styles.signature}>
             <span>{procedure.signature}</span>
             {step && (
-              <em>
-                running on {step.node !== null && <NodeId address={step.node} tone={toneOf(step.node)} />}
-              </em>
+              <em>running on {step.node !== null && <NodeId address={step.node} tone={toneOf(step.node)} />}</em>
             )}
           </div>
           {procedure.lines.map((line) => (
@@ -104,9 +100,7 @@ const Line = memo(function Line({
   const Text = isOut ? 's' : 'span'
   const isChanged = bent !== undefined && bent.form !== 'own'
   return (
-    <div
-      className={`${styles.place} ${tone} ${bent ? styles.bendable : ''} ${isChanged ? styles.changed : ''}`}
-    >
+    <div className={`${styles.place} ${tone} ${bent ? styles.bendable : ''} ${isChanged ? styles.changed : ''}`}>
       <button
         type="button"
         className={styles.line}
@@ -118,10 +112,7 @@ const Line = memo(function Line({
         <Text className={styles[`indent${line.indent}`]}>{text}</Text>
         <Found note={notes.findLast((note) => note.value !== undefined)} beside={text} />
         {here && here.length > 0 && (
-          <span
-            className={styles.here}
-            title="These threads will run this line next, or are waiting at this line"
-          >
+          <span className={styles.here} title="These threads will run this line next, or are waiting at this line">
             {here.map((name) => (
               <b key={name}>{name}</b>
             ))}

@@ -162,14 +162,7 @@ function Capsule({
       {message.isData && !small ? (
         <path className={styles.capsule} d={sheetPath(width, height)} />
       ) : (
-        <rect
-          className={styles.capsule}
-          x={-width / 2}
-          y={-height / 2}
-          width={width}
-          height={height}
-          rx={height / 2}
-        />
+        <rect className={styles.capsule} x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} />
       )}
       {small ? (
         <title>{label}</title>

@@ -33,13 +33,7 @@ export function PageNarration({ sentence, isLive }: { sentence: Sentence; isLive
 }
 
 /** A sentence in the same voice that does not speak up by itself: one of several, or one that stands still. */
-export function QuietNarration({
-  sentence,
-  toneOf,
-}: {
-  sentence: Sentence
-  toneOf: (address: Address) => NodeTone
-}) {
+export function QuietNarration({ sentence, toneOf }: { sentence: Sentence; toneOf: (address: Address) => NodeTone }) {
   return (
     <p className={classOf(sentence)}>
       <Pieces sentence={sentence} toneOf={toneOf} />
@@ -50,17 +44,14 @@ export function QuietNarration({
 /** Letters of the longest sentence; only long names make more of them. */
 const LONGEST = 150
 
-const classOf = (sentence: Sentence) =>
-  `${styles.voice} ${plain(sentence).length > LONGEST ? styles.long : ''}`
+const classOf = (sentence: Sentence) => `${styles.voice} ${plain(sentence).length > LONGEST ? styles.long : ''}`
 
 function Pieces({ sentence, toneOf }: { sentence: Sentence; toneOf: (address: Address) => NodeTone }) {
   const mentioned = new Set<Address>()
   return sentence.map((segment, i) => {
     const first = isFirstMention(segment, mentioned)
     if (typeof segment === 'string')
-      return (
-        <Terms key={i} text={withShortWords(isNode(sentence[i - 1]) ? segment.replace(MARK, '') : segment)} />
-      )
+      return <Terms key={i} text={withShortWords(isNode(sentence[i - 1]) ? segment.replace(MARK, '') : segment)} />
     const next = sentence[i + 1]
     const piece = <Piece key={i} segment={segment} toneOf={toneOf} first={first} />
     if (!isNode(segment) || typeof next !== 'string') return piece
@@ -87,8 +78,7 @@ function isFirstMention(segment: Segment, mentioned: Set<Address>): boolean {
 /** Letters that stand on one line of a phone. The list of messages has the others of a call. */
 const LONGEST_LINE = 36
 
-const shortened = (call: string) =>
-  call.length <= LONGEST_LINE ? call : `${call.slice(0, LONGEST_LINE - 1)}…`
+const shortened = (call: string) => (call.length <= LONGEST_LINE ? call : `${call.slice(0, LONGEST_LINE - 1)}…`)
 
 /** A sentence has no room for words such as addresses; what is read aloud has them whole. */
 const withShortWords = (text: string) => text.replaceAll(/(\S{15})\S{2,}?(?=[.,;:]?(?:\s|$))/gu, '$1…')

@@ -6,13 +6,7 @@ import styles from './PlayButton.module.css'
 export function PlayButton({ playing, onClick }: { playing: boolean; onClick(): void }) {
   const [label, Icon] = playing ? ['Pause', Pause] : ['Play', Play]
   return (
-    <Button
-      weight="solid"
-      className={styles.play}
-      aria-label={label}
-      title={`${label} (Space)`}
-      onClick={onClick}
-    >
+    <Button weight="solid" className={styles.play} aria-label={label} title={`${label} (Space)`} onClick={onClick}>
       <Icon size={19} aria-hidden="true" />
     </Button>
   )

@@ -9,11 +9,7 @@ export function Wordless({ children }: { children: ReactNode }) {
 }
 
 /** The messages of a small picture: a dot on its way. */
-export function MessageDots({
-  messages,
-}: {
-  messages: readonly Pick<DrawnMessage<Way>, 'id' | 'curve' | 'rest'>[]
-}) {
+export function MessageDots({ messages }: { messages: readonly Pick<DrawnMessage<Way>, 'id' | 'curve' | 'rest'>[] }) {
   return messages.map(({ id, curve, rest }) => {
     const at = wayPoint(curve, rest)
     return (

@@ -2,13 +2,7 @@ import type { ReactNode } from 'react'
 import styles from './TwinTable.module.css'
 
 /** The tables that say what a figure shows, in the figure's place. */
-export function TwinTables({
-  className = '',
-  children,
-}: {
-  className?: string | undefined
-  children: ReactNode
-}) {
+export function TwinTables({ className = '', children }: { className?: string | undefined; children: ReactNode }) {
   return <div className={`${styles.scroll} ${className}`}>{children}</div>
 }
 

@@ -1,11 +1,7 @@
 import { useEffect, useState } from 'react'
 
 /** What may change how the page's tokens look, or how many pixels of the screen a pixel of the page has. */
-const QUERIES = [
-  '(prefers-color-scheme: dark)',
-  '(prefers-contrast: more)',
-  '(forced-colors: active)',
-] as const
+const QUERIES = ['(prefers-color-scheme: dark)', '(prefers-contrast: more)', '(forced-colors: active)'] as const
 
 /**
  * A number that changes whenever a canvas must be painted again though its content is the same: with the theme, the

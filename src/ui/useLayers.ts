@@ -7,8 +7,7 @@ export function useLayers<N extends string>(
 ): Readonly<Record<N, boolean>> {
   const switches = useView((view) => view.layers)
   return useMemo(
-    () =>
-      Object.fromEntries(layers.map(({ name, on }) => [name, switches[name] ?? on])) as Record<N, boolean>,
+    () => Object.fromEntries(layers.map(({ name, on }) => [name, switches[name] ?? on])) as Record<N, boolean>,
     [layers, switches],
   )
 }

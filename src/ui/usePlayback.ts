@@ -25,8 +25,7 @@ export function usePlayback(
     play(false)
     onGo(target)
   }
-  const to = (target: number | undefined) =>
-    target === undefined || target === now ? undefined : () => goTo(target)
+  const to = (target: number | undefined) => (target === undefined || target === now ? undefined : () => goTo(target))
   const moves = {
     forward: to(next),
     back: to(stops.findLast((stop) => stop < now)),

@@ -1,6 +1,5 @@
 /** XML has no word for control characters, which a text of a user's may hold. */
-export const withoutControls = (text: string) =>
-  text.toWellFormed().replace(/[^\P{Cc}\t\n\r]|[\uFFFE\uFFFF]/gu, '')
+export const withoutControls = (text: string) => text.toWellFormed().replace(/[^\P{Cc}\t\n\r]|[\uFFFE\uFFFF]/gu, '')
 
 /** A drawing as the text of a file. */
 export const svgFile = (svg: Element) =>

@@ -178,11 +178,7 @@ describe('the rules themselves', () => {
   })
 
   test('a file that only re-exports is told from one that does more', () => {
-    expect(
-      readSource('src/ui/index.ts', `export * from './a.ts'\nexport { b } from './b.ts'`).onlyReExports,
-    ).toBe(true)
-    expect(readSource('src/ui/index.ts', `export * from './a.ts'\nexport const c = 1`).onlyReExports).toBe(
-      false,
-    )
+    expect(readSource('src/ui/index.ts', `export * from './a.ts'\nexport { b } from './b.ts'`).onlyReExports).toBe(true)
+    expect(readSource('src/ui/index.ts', `export * from './a.ts'\nexport const c = 1`).onlyReExports).toBe(false)
   })
 })

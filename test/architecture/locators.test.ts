@@ -51,8 +51,7 @@ function literalsIn(node): string[] {
 function wordingInCall({ callee, arguments: [first, second] }): string[] {
   const name = callee.property?.name ?? callee.name ?? ''
   const matching = (node, pattern: RegExp) => literalsIn(node).filter((text) => pattern.test(text))
-  const option = (options, key: string) =>
-    options?.properties?.find((entry) => entry.key?.name === key)?.value
+  const option = (options, key: string) => options?.properties?.find((entry) => entry.key?.name === key)?.value
   if (name === 'getByRole') return matching(option(second, 'name'), WORD)
   if (name === 'byRole') return matching(second, WORD)
   if (FINDS_BY_NAME.test(name)) return matching(first, WORD)
@@ -65,8 +64,7 @@ function findWording(source: string): string[] {
   const visit = (node) => {
     if (typeof node !== 'object' || node === null) return
     if (node.type === 'CallExpression') found.push(...wordingInCall(node))
-    if (node.type?.endsWith('Literal'))
-      found.push(...literalsIn(node).filter((text) => NAME_IN_SELECTOR.test(text)))
+    if (node.type?.endsWith('Literal')) found.push(...literalsIn(node).filter((text) => NAME_IN_SELECTOR.test(text)))
     for (const child of Object.values(node)) visit(child)
   }
   visit(parseSync('spec.ts', source).program)

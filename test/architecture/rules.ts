@@ -3,17 +3,7 @@ import type { Import } from './sources.ts'
 /** What an import breaks in a rule; undefined when it keeps it. */
 export type Rule = (one: Import) => string | undefined
 
-export const layers = [
-  'engine',
-  'protocols',
-  'experiments',
-  'scene',
-  'store',
-  'ui',
-  'labs',
-  'app',
-  'cli',
-] as const
+export const layers = ['engine', 'protocols', 'experiments', 'scene', 'store', 'ui', 'labs', 'app', 'cli'] as const
 export type Layer = (typeof layers)[number]
 
 export const layerOf = (path: string) => layers.find((layer) => path.startsWith(`src/${layer}/`))
@@ -39,9 +29,7 @@ export const importsOnlyLayersBelow =
   (one) => {
     if (layerOf(one.from) !== layer || !one.to.startsWith('src/')) return undefined
     const target = layerOf(one.to)
-    return target && mayImport[layer].includes(target)
-      ? undefined
-      : `${layer} may not import ${target ?? one.to}`
+    return target && mayImport[layer].includes(target) ? undefined : `${layer} may not import ${target ?? one.to}`
   }
 
 /** What only some folders share, and who they are. */
@@ -96,8 +84,7 @@ export const knowsNoInterface: Rule = (one) => {
 
 export const drawsNothingItself: Rule = (one) =>
   layerOf(one.from) === 'scene' &&
-  (is(one, ...interfaceLibraries, 'd3-zoom', 'd3-brush', 'd3-drag', 'd3-axis') ||
-    startsWith(one, '@radix-ui/'))
+  (is(one, ...interfaceLibraries, 'd3-zoom', 'd3-brush', 'd3-drag', 'd3-axis') || startsWith(one, '@radix-ui/'))
     ? `scene may not know ${one.to}`
     : undefined
 
@@ -105,15 +92,12 @@ export const drawsNothingItself: Rule = (one) =>
 const hearsGestures = 'src/ui/useStageCamera.ts'
 
 export const leavesTheDocumentToReact: Rule = (one) =>
-  is(one, 'd3', 'd3-transition', 'd3-timer') ||
-  (is(one, 'd3-selection', 'd3-zoom') && one.from !== hearsGestures)
+  is(one, 'd3', 'd3-transition', 'd3-timer') || (is(one, 'd3-selection', 'd3-zoom') && one.from !== hearsGestures)
     ? `${one.to} has an order or a clock of its own`
     : undefined
 
 export const usesNodeOnlyInTheCommandLine: Rule = (one) =>
-  startsWith(one, 'node:') && layerOf(one.from) !== 'cli'
-    ? `${one.to} does not exist in a browser`
-    : undefined
+  startsWith(one, 'node:') && layerOf(one.from) !== 'cli' ? `${one.to} does not exist in a browser` : undefined
 
 export const standsWithoutTheTests: Rule = (one) =>
   startsWith(one, 'test/') ? 'tests are not part of the program' : undefined

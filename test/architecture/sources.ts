@@ -55,10 +55,7 @@ function specifierIn(node: Node): string | undefined {
       return literalOf(node.source)
     case 'NewExpression': {
       const [path, base] = node.arguments as unknown[]
-      return nameOf(node.callee) === 'URL' &&
-        isNode(base) &&
-        isNode(base.object) &&
-        base.object.type === 'MetaProperty'
+      return nameOf(node.callee) === 'URL' && isNode(base) && isNode(base.object) && base.object.type === 'MetaProperty'
         ? literalOf(path)
         : undefined
     }
@@ -121,8 +118,7 @@ export function readSource(path: string, text: string): Source {
   source.onlyReExports =
     body.length > 0 &&
     body.every(
-      (node) =>
-        reExports.has(node.type) || (node.type === 'ExportNamedDeclaration' && node.declaration === null),
+      (node) => reExports.has(node.type) || (node.type === 'ExportNamedDeclaration' && node.declaration === null),
     )
   return source
 }

@@ -50,8 +50,7 @@ export function compareAllocation(agents: number, frameworks: number): Ratio {
   const world = cluster(agents, frameworks)
   const [ours, theirs] = [sorted(world), scanned(world)]
   for (const [framework, count] of theirs) {
-    if (ours.get(framework) !== count)
-      throw new Error(`${framework} gets ${ours.get(framework)} agents, not ${count}`)
+    if (ours.get(framework) !== count) throw new Error(`${framework} gets ${ours.get(framework)} agents, not ${count}`)
   }
   return compare(
     () => void scanned(world),

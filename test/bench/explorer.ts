@@ -2,12 +2,7 @@ import { Explorer } from '../../src/engine/explore/explorer.ts'
 import type { Address, Behaviour, Context } from '../../src/engine/kernel/role.ts'
 import { Run } from '../../src/engine/run/run.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
-import type {
-  QuorumCommand,
-  QuorumMessage,
-  QuorumState,
-  QuorumTimer,
-} from '../../src/protocols/quorum/messages.ts'
+import type { QuorumCommand, QuorumMessage, QuorumState, QuorumTimer } from '../../src/protocols/quorum/messages.ts'
 import { quorum } from '../../src/protocols/quorum/protocol.ts'
 import { cpu_ns, median, type Ratio } from './measure.ts'
 
@@ -61,12 +56,7 @@ interface Plain {
 
 /** The yardstick: breadth first over the same handlers, each state copied whole, and known by its JSON. */
 function plain(states: number): void {
-  const behaviour = quorum.behaviour(scenario) as Behaviour<
-    QuorumState,
-    QuorumMessage,
-    QuorumTimer,
-    QuorumCommand
-  >
+  const behaviour = quorum.behaviour(scenario) as Behaviour<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>
   const run = new Run(quorum, scenario)
   const { kernel } = run
   const nodes = Object.fromEntries(kernel.addresses.map((name) => [name, kernel.state(name) as QuorumState]))
@@ -82,8 +72,7 @@ function plain(states: number): void {
     let timers = 0
     handle(next.nodes[self] as QuorumState, {
       self,
-      send: (to: Address, message) =>
-        sent.push({ from: self, to: String(to), message: structuredClone(message) }),
+      send: (to: Address, message) => sent.push({ from: self, to: String(to), message: structuredClone(message) }),
       setTimer: () => ++timers,
       cancelTimer: () => {},
       choose: () => 0,
@@ -107,9 +96,7 @@ function plain(states: number): void {
         if (instruction.do !== 'command') continue
         const { command } = instruction
         const begun = { ...state, begun: [...state.begun, client] }
-        nexts.push(
-          after(begun, client, (node, context) => behaviour.role(client).onCommand(node, command, context)),
-        )
+        nexts.push(after(begun, client, (node, context) => behaviour.role(client).onCommand(node, command, context)))
       }
     }
     for (const next of nexts) {

@@ -52,8 +52,7 @@ export const uses: readonly Use[] = [
   {
     name: 'recorded: the same, then maintenance',
     sizes: [1e3, 1e4],
-    run: (nodes) =>
-      recorded(ringOf(nodes, [HALF_FAILS, MAINTAIN], { variant: 'paper', successors: 10, bits: 20 })),
+    run: (nodes) => recorded(ringOf(nodes, [HALF_FAILS, MAINTAIN], { variant: 'paper', successors: 10, bits: 20 })),
   },
 ]
 

@@ -40,12 +40,7 @@ function note(figure: Record<string, unknown>, words: string): void {
   console.log(words)
 }
 
-function printRatio(
-  part: string,
-  name: string,
-  pending: number,
-  { yardstick_ns, subject_ns, ratio }: Ratio,
-): void {
+function printRatio(part: string, name: string, pending: number, { yardstick_ns, subject_ns, ratio }: Ratio): void {
   const row = [
     name.padEnd(26),
     `${pending.toExponential(0)} pending`.padEnd(15),
@@ -122,10 +117,7 @@ function memory(): void {
     const before = heapUsed()
     recorder.advance(steps)
     const bytes = (heapUsed() - before) / steps
-    note(
-      { part: 'memory', nodes, bytes },
-      `${String(nodes).padStart(8)} nodes  ${bytes.toFixed(0).padStart(6)} bytes`,
-    )
+    note({ part: 'memory', nodes, bytes }, `${String(nodes).padStart(8)} nodes  ${bytes.toFixed(0).padStart(6)} bytes`)
   }
 }
 
@@ -178,9 +170,7 @@ function seek(): void {
 /** Target: at least a third of the throughput of the same messages on typed arrays, and the same hops. */
 async function fingers(): Promise<void> {
   for (const periodic of [false, true]) {
-    console.log(
-      `\nChord: lookups by fingers, an event a message${periodic ? ', beside periodic stabilize' : ''}`,
-    )
+    console.log(`\nChord: lookups by fingers, an event a message${periodic ? ', beside periodic stabilize' : ''}`)
     for (const nodes of SIZES) await fingersOf(nodes, periodic)
   }
 }
@@ -196,8 +186,7 @@ async function fingersOf(nodes: number, periodic: boolean): Promise<void> {
   const bare = bareLookups(ring, periodic)
   const { hops, events } = bare(pairs)
   const found = engineLookups(ring, pairs)
-  if (found.hops !== hops)
-    throw new Error(`${nodes} nodes: ${found.hops} hops through the engine, ${hops} without`)
+  if (found.hops !== hops) throw new Error(`${nodes} nodes: ${found.hops} hops through the engine, ${hops} without`)
   const perEvent = (work: (pairs: Pairs) => Outcome) => (count: number) => {
     for (let done = 0; done < count; ) done += work(pairs).events
   }

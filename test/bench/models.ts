@@ -57,11 +57,7 @@ function behaviourOf(model: Model, nodes: number): Behaviour<BenchState, Message
 /** The Simulation of a model with `pending` events, through the kernel's public interface. */
 export function simulated(model: Model, pending: number): (events: number) => void {
   const latency_ms = model.name === 'messages' ? model.latency_ms : 10
-  const kernel: BenchKernel = new Kernel(
-    behaviourOf(model, pending),
-    { latency_ms, loss: 0, duplication: 0 },
-    1,
-  )
+  const kernel: BenchKernel = new Kernel(behaviourOf(model, pending), { latency_ms, loss: 0, duplication: 0 }, 1)
   for (let node = 0; node < pending; node++) kernel.addNode(node, { dice: node })
   for (let node = 0; node < pending; node++) kernel.execute({ do: 'command', node, command: 'start' })
   return (events) => {

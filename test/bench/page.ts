@@ -12,12 +12,7 @@ import { read } from '../support/scenarios.ts'
 import { median } from './measure.ts'
 
 /** A scenario of a lab in three sizes: what a lecture shows, what a student tries, and near the most that the page takes. */
-type Sized = readonly [
-  lab: string,
-  unit: string,
-  sizes: readonly number[],
-  document: (size: number) => object,
-]
+type Sized = readonly [lab: string, unit: string, sizes: readonly number[], document: (size: number) => object]
 
 const LABS: readonly Sized[] = [
   [
@@ -180,8 +175,7 @@ function dropAndRecord(text: string): Promise<number> {
   return new Promise((resolve) => {
     const look = () => {
       const main = document.querySelector('main[data-ready="true"]')
-      const isDone =
-        main?.getAttribute('data-recording') === 'false' && main.textContent?.includes('bench') === true
+      const isDone = main?.getAttribute('data-recording') === 'false' && main.textContent?.includes('bench') === true
       if (isDone) resolve(performance.now() - start)
       else setTimeout(look, 5)
     }

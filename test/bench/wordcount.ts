@@ -12,9 +12,7 @@ const LETTERS = 'etaoinshrdlucmfwypvbgkjqxz'
 function writeText(file: string, megabytes: number): void {
   const dice = new RandomStream(1, 'workload')
   const letter = () => LETTERS[Math.floor(LETTERS.length * dice.float() * dice.float())] as string
-  const words = Array.from({ length: WORDS }, () =>
-    Array.from({ length: 2 + dice.below(9) }, letter).join(''),
-  )
+  const words = Array.from({ length: WORDS }, () => Array.from({ length: 2 + dice.below(9) }, letter).join(''))
   const output = openSync(file, 'w')
   for (let done = 0; done < megabytes; done++) {
     let text = ''

@@ -22,10 +22,7 @@ async function openAndStep(app: App, route: string): Promise<number[]> {
 
 inEachBrowser(() => {
   for (const { id, first } of labs) {
-    test(`${id} steps, exports and presents as in Chromium, and has Node's hash`, async ({
-      app,
-      reference,
-    }) => {
+    test(`${id} steps, exports and presents as in Chromium, and has Node's hash`, async ({ app, reference }) => {
       const apps = [app, reference]
 
       await test.step('arrow keys step through the run', async () => {
@@ -43,10 +40,7 @@ inEachBrowser(() => {
 
       // Browsers break the sentence into lines differently, so the images are compared below it. See export.spec.ts.
       await test.step('the exported figure looks the same', async () => {
-        const [stage, figure] = [
-          await reference.rect(selectors.stage),
-          await reference.rect(selectors.figure),
-        ]
+        const [stage, figure] = [await reference.rect(selectors.stage), await reference.rect(selectors.figure)]
         const exportBoth = () => Promise.all([app.exportPng(), reference.exportPng()])
         const region = { x: 0, y: EXPORT_SCALE * (figure.y - stage.y), width: Infinity, height: Infinity }
         // WebKit rounds line heights down, which shifts the last rows of a long list by a few pixels.

@@ -31,9 +31,7 @@ inEachBrowser(() => {
   })
 
   test('hatched areas are as dense as in Chromium', async ({ app, reference }) => {
-    await Promise.all(
-      [app, reference].map((one) => present(one, 'mesos/sharing/90/nothing', selectors.computedPage)),
-    )
+    await Promise.all([app, reference].map((one) => present(one, 'mesos/sharing/90/nothing', selectors.computedPage)))
     await expectSameScreen('hatching', app, reference, { blockSize: 48, tolerance: 15, region })
   })
 })

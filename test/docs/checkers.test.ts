@@ -14,8 +14,7 @@ const scenario = JSON.stringify(chordDocument([]))
 
 describe('the link checker', () => {
   test('accepts existing files, anchors and links to the app', () => {
-    const links =
-      '[a](../README.md#clusterscope) [b](#the-run-verb) [c](#the-run-verb-1) [d](../?embed#/chord)'
+    const links = '[a](../README.md#clusterscope) [b](#the-run-verb) [c](#the-run-verb-1) [d](../?embed#/chord)'
     expect(checkLinks(page('## The `run` verb', '## The *run* verb?', links))).toEqual([])
   })
 
@@ -104,11 +103,7 @@ describe('the sample validator', () => {
 })
 
 test('a shell block is split into whole commands, without those of other programs', () => {
-  const commands = [
-    "cat > a <<'END'\necho a\nEND",
-    "echo 'a\nb' |\n  cat",
-    "clusterscope run \\\n  a # it's a file",
-  ]
+  const commands = ["cat > a <<'END'\necho a\nEND", "echo 'a\nb' |\n  cat", "clusterscope run \\\n  a # it's a file"]
   const script = ['npm install', ...commands, 'git status'].join('\n')
   expect(commandsOf(script).map(({ text }) => text)).toEqual(commands)
 })
@@ -138,11 +133,7 @@ describe.skipIf(process.platform === 'win32')('the sample runner', { tags: ['slo
     ['an unexpected success', [fence('sh', 'echo a # exit status 1')], 'exit status 0'],
     ['an unknown option of the server', [fence('sh', 'clusterscope --missing 1')], 'exit status 2'],
     ['a scenario whose expectation fails', [fence('json', JSON.stringify(failingScenario))], 'exit status 1'],
-    [
-      'an unknown import',
-      [fence('js', "import { missing } from 'clusterscope'\nmissing()")],
-      'exit status 1',
-    ],
+    ['an unknown import', [fence('js', "import { missing } from 'clusterscope'\nmissing()")], 'exit status 1'],
     ['wrong JSON output', [run, fence('json output', '{ "nodes": [{ "id": 5 }] }')], 'not in the output'],
     ['wrong text output', [fence('sh', 'echo a'), fence('text output', 'b')], 'not in the output'],
   ])('rejects %s', async (_, blocks, problem) => {

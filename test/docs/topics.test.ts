@@ -26,17 +26,7 @@ const OUTLINE = [
 ]
 
 /** Results of all labs share these fields, so the reference describes them once. */
-const SHARED_FIELDS = [
-  'lab',
-  'steps',
-  'time_us',
-  'hash',
-  'properties',
-  'violations',
-  'stuck',
-  'expect',
-  'goal',
-]
+const SHARED_FIELDS = ['lab', 'steps', 'time_us', 'hash', 'properties', 'violations', 'stuck', 'expect', 'goal']
 
 const readTopicPage = (id: string) => readPage(`docs/${PAGE_NAMES[id] ?? id}.md`)
 
@@ -51,8 +41,7 @@ describe.each(TOPICS)('the page of the topic $id', ({ id, lab }) => {
   test('follows the outline', () => {
     const page = readTopicPage(id)
     const headings = tokensOf(page, 'heading')
-    const titlesAt = (level: number) =>
-      headings.filter(({ depth }) => depth === level).map(({ text }) => text)
+    const titlesAt = (level: number) => headings.filter(({ depth }) => depth === level).map(({ text }) => text)
     expect(titlesAt(1)).toEqual([headings[0]?.text])
     expect(titlesAt(2)).toEqual(OUTLINE)
 
@@ -86,7 +75,5 @@ test('every built-in scenario is named on a topic page', () => {
 })
 
 test('the reference names the result fields that all labs share', () => {
-  expect(
-    missingNames(SHARED_FIELDS, readPage('docs/command-line.md'), readPage('docs/scenarios.md')),
-  ).toEqual([])
+  expect(missingNames(SHARED_FIELDS, readPage('docs/command-line.md'), readPage('docs/scenarios.md'))).toEqual([])
 })

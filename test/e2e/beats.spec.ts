@@ -56,9 +56,7 @@ test('a claim that an edited run makes false is not made: the event is told', as
   await expect(plainNarration(page)).not.toHaveText(original[5].claim)
 })
 
-test('an edited run has the beats of its original, and its link is short enough for a code', async ({
-  page,
-}) => {
+test('an edited run has the beats of its original, and its link is short enough for a code', async ({ page }) => {
   await open(page, '#/chord/chord-join-50')
   await parameters.increaseBits(page).click()
   await expect(page).toHaveURL(/#\/chord\/~/)

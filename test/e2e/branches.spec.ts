@@ -46,9 +46,7 @@ test('notify(50) dropped in flight: 58 keeps pred 44, a second stabilize repairs
   // Reload shows the same frame of the same branch; the trunk is still there to go back to.
   await asTable(page, false)
   const here = await frameOf(page)
-  await page.waitForFunction(
-    () => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step,
-  )
+  await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
   await page.reload()
   await ready(page)
   await page.locator('svg [data-node="50"]').click()

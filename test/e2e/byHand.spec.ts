@@ -36,9 +36,7 @@ for (const viewport of [
   })
 }
 
-test('what is done at the end of a branch extends it; Undo takes it back, Back and Forward agree', async ({
-  page,
-}) => {
+test('what is done at the end of a branch extends it; Undo takes it back, Back and Forward agree', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/16')
   const crash = async (node: number) => {
     await page.locator(`svg [data-node="${node}"]`).click({ button: 'right' })

@@ -14,16 +14,12 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 /** The shortest trace from a step to a violation, and the branch that replays it. */
 function counterexample({ protocol, scenario }: RunModel, property: string, step: number) {
-  const { way } = new Search(protocol, { scenario, step, property, bounds: {} }).goOn(
-    Number.POSITIVE_INFINITY,
-  )
+  const { way } = new Search(protocol, { scenario, step, property, bounds: {} }).goOn(Number.POSITIVE_INFINITY)
   const tree = BranchTree.of(protocol, scenario).grow({ parent: 0, ...way.origin })
   return { way, branch: new RunModel(tree.branch(1).scenario) }
 }
 
-test('join(50) without succ.notify(n): what breaks, the way there, and the line put back', async ({
-  page,
-}) => {
+test('join(50) without succ.notify(n): what breaks, the way there, and the line put back', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/10')
   const model = await modelOf('chord-join-50')
   const code = findLine(model.protocol.listing(model.scenario), 'stabilize.notify')?.line.text ?? ''
@@ -88,9 +84,7 @@ test('join(50) without succ.notify(n): what breaks, the way there, and the line 
   })
 })
 
-test('three clients, W = R = 2: a run in which the second get is older, and how far one looks', async ({
-  page,
-}) => {
+test('three clients, W = R = 2: a run in which the second get is older, and how far one looks', async ({ page }) => {
   await open(page, '#/quorum/quorum-new-then-old/0')
   await showInvariants(page)
   const model = await modelOf('quorum-new-then-old')

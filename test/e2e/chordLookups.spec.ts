@@ -18,8 +18,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const lookup = (page: Page, routing: string) => page.locator(`[data-lookup="${routing}"]`)
 const paths = (page: Page, side: string) => page.locator(`[data-path][data-side="${side}"]`)
-const tried = (page: Page) =>
-  page.locator('[data-finger-row] [data-field="result"]').filter({ visible: true })
+const tried = (page: Page) => page.locator('[data-finger-row] [data-field="result"]').filter({ visible: true })
 
 async function expectLookup(page: Page, routing: string, state: string, hops: number) {
   await expect(lookup(page, routing)).toHaveAttribute('data-state', state)
@@ -55,10 +54,7 @@ test('C4 (CS162 slide 29): a lookup by fingers beside one by successors, hop by 
   await page.locator('[data-shown-paths="both"]').click()
   await expect(paths(page, 'inside')).toHaveCount(3)
   const measured = page.locator('[data-measured]')
-  await expect(measured.and(page.locator('[data-measured="successors"]'))).toHaveAttribute(
-    'data-hops',
-    '1.67',
-  )
+  await expect(measured.and(page.locator('[data-measured="successors"]'))).toHaveAttribute('data-hops', '1.67')
 })
 
 test('a lookup is started from a menu, from a form, and in iterative mode', async ({ page }) => {
@@ -144,9 +140,7 @@ test('C5 to C7 (CS162 slides 30 to 32): successor lists and copies, and what hal
   })
 })
 
-test('an answer from a node that does not own the key is called wrong, on a projection, too', async ({
-  page,
-}) => {
+test('an answer from a node that does not own the key is called wrong, on a projection, too', async ({ page }) => {
   await open(page, '#/chord/chord-lookup-54/5')
   await dht.protocolButton(page).click()
   await chord.variantField(page).selectOption({ value: 'paper' })

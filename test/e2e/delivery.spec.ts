@@ -1,9 +1,6 @@
 import { expect, test } from './support/fixtures.ts'
 
-test('the built page holds a policy that lets no text run as code, and nothing inline', async ({
-  page,
-  request,
-}) => {
+test('the built page holds a policy that lets no text run as code, and nothing inline', async ({ page, request }) => {
   await page.goto('./')
   const policy = await page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute('content')
   expect(policy).toContain("default-src 'none'")
@@ -13,10 +10,7 @@ test('the built page holds a policy that lets no text run as code, and nothing i
   expect(html).not.toMatch(/<script(?![^>]*\ssrc=)|<style|\sstyle=|\son[a-z]+=/)
 })
 
-test('the policy is in force: an inline script and an inline style are refused', async ({
-  browser,
-  baseURL,
-}) => {
+test('the policy is in force: an inline script and an inline style are refused', async ({ browser, baseURL }) => {
   // A page without the watch, since the refusals are complaints on the console.
   const page = await browser.newPage({ baseURL })
   await page.goto('./')

@@ -20,8 +20,7 @@ function writeNextVersion(folder: string) {
   const rewrite = (file: string, change: (text: string) => string) =>
     writeFileSync(join(folder, file), change(readFileSync(join(folder, file), 'utf8')))
   const scripts = assets.filter((name) => /\.(js|css)$/.test(name)).map((name) => `assets/${name}`)
-  for (const file of ['index.html', 'sw.js', ...scripts])
-    rewrite(file, (text) => text.replace(anyAsset, renamed))
+  for (const file of ['index.html', 'sw.js', ...scripts]) rewrite(file, (text) => text.replace(anyAsset, renamed))
   for (const name of assets) renameSync(join(folder, 'assets', name), join(folder, 'assets', renamed(name)))
   rewrite('sw.js', (text) => text.replaceAll('revision:"', 'revision:"next'))
   rewrite('scenarios/raft-request.json', (text) => JSON.stringify({ ...JSON.parse(text), title: 'NEXT' }))

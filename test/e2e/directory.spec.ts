@@ -140,9 +140,7 @@ test('nodes come and go: by chance, by a click, by an identifier that a reload k
   })
 })
 
-test('D4 (CS162 slides 11 and 12): from one directory to a distributed lookup, step by step', async ({
-  page,
-}) => {
+test('D4 (CS162 slides 11 and 12): from one directory to a distributed lookup, step by step', async ({ page }) => {
   await open(page, '#/chord/directory')
   await directory.queriesTab(page).click()
   await expect(page).toHaveURL(/queries\/8\/directory\/none$/)

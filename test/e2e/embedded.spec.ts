@@ -96,9 +96,7 @@ test.describe('a run in a page of somebody else', () => {
     await expectNoViolations(page, 'embedded')
   })
 
-  test('is at its end where only routine follows, and shows the beats to those who go by them', async ({
-    page,
-  }) => {
+  test('is at its end where only routine follows, and shows the beats to those who go by them', async ({ page }) => {
     await page.goto('./?embed#/mesos/mesos-drf')
     const run = page.locator('main')
     await expect(run).toHaveAttribute('data-step', '0')

@@ -46,8 +46,7 @@ async function press(page: Page, key: string) {
 /** Steps forward until messages are in flight. */
 async function toMessages(page: Page) {
   // MapReduce lists them only in the state of a selected node.
-  if ((await page.locator('main[data-lab=mapreduce]').count()) > 0)
-    await common.stage(page).press('ArrowDown')
+  if ((await page.locator('main[data-lab=mapreduce]').count()) > 0) await common.stage(page).press('ArrowDown')
   do await press(page, 'ArrowRight')
   while ((await page.locator('[data-flying]').count()) === 0)
 }
@@ -139,8 +138,7 @@ for (const [lab, { scenario, node }] of runs) {
         await figure.focus()
         await page.keyboard.press('ArrowDown')
         const chosen = node === undefined ? page.locator('[data-inspected]') : common.nodePanel(page, node)
-        for (let tries = 0; tries < 60 && (await chosen.count()) === 0; tries++)
-          await page.keyboard.press('ArrowDown')
+        for (let tries = 0; tries < 60 && (await chosen.count()) === 0; tries++) await page.keyboard.press('ArrowDown')
         await expect(chosen.first()).toBeAttached()
         await page.keyboard.press('Enter')
         await chooseByKeyboard(page, common.crashItem(page))
@@ -188,9 +186,7 @@ for (const [lab, { scenario, node }] of runs) {
     const frame = await frameOf(page)
     const here = await step(page)
     const title = await narration(page).innerText()
-    await page.waitForFunction(
-      () => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step,
-    )
+    await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
     await page.reload()
     await ready(page)
     await expectStep(page, here)

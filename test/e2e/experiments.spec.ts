@@ -16,8 +16,7 @@ const endless = `${place}/nodes=100000&lookups=1000000&bits=32&seed=1`
 
 const expectWork = (page: Page, state: string, timeout?: number) =>
   expect(ui.work(page)).toHaveAttribute('data-work', state, { timeout })
-const figureOf = async (page: Page, name: string) =>
-  Number((await ui.figure(page, name).innerText()).replace(',', ''))
+const figureOf = async (page: Page, name: string) => Number((await ui.figure(page, name).innerText()).replace(',', ''))
 
 async function openExperiment(page: Page, address: string) {
   await open(page, address)
@@ -58,9 +57,7 @@ test('the picker leads to the experiments of a lab, and back', async ({ page }) 
   await expect(common.narration(page)).toBeVisible()
 })
 
-test('a small run in its worker gives its figures, its picture and its files', { tag: '@quick' }, async ({
-  page,
-}) => {
+test('a small run in its worker gives its figures, its picture and its files', { tag: '@quick' }, async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' })
   await openExperiment(page, small)
   await runToEnd(page)
@@ -92,9 +89,7 @@ test('a small run in its worker gives its figures, its picture and its files', {
   })
 })
 
-test('a projection shows one chart after the other, by the arrows, and runs another value', async ({
-  page,
-}) => {
+test('a projection shows one chart after the other, by the arrows, and runs another value', async ({ page }) => {
   const { charts } = await loadExperiment('quorum/subsets')
   await openExperiment(page, '#/quorum/experiments/subsets')
   await expectWork(page, 'done')
@@ -142,9 +137,7 @@ test('a link with bad values shows an error and is corrected; a reload shows the
   await expectWork(page, 'none')
 })
 
-test('a long run leaves the page free, and ends when it is cancelled or the page is left', async ({
-  page,
-}) => {
+test('a long run leaves the page free, and ends when it is cancelled or the page is left', async ({ page }) => {
   await openExperiment(page, endless)
   await ui.run(page).click()
   await expectWork(page, 'running')

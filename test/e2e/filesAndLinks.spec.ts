@@ -72,9 +72,7 @@ test('files that are refused say what is wrong, and the page keeps what it had',
     await page.evaluate(() => {
       const data = new DataTransfer()
       data.items.add(new File([new Uint8Array(70_000_000)], 'big.json', { type: 'application/json' }))
-      document.body.dispatchEvent(
-        new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }),
-      )
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }))
     })
     await expect(common.errorNotices(page).filter({ hasText: /big\.json.*70 MB/ })).toBeVisible()
     expect(await frameOf(page)).toBe(before)
@@ -91,11 +89,7 @@ test('files that are refused say what is wrong, and the page keeps what it had',
   })
 })
 
-test('export, then import: the same run, with everything done by hand', async ({
-  page,
-  browser,
-  baseURL,
-}) => {
+test('export, then import: the same run, with everything done by hand', async ({ page, browser, baseURL }) => {
   await open(page, '#/chord/chord-join-50/10')
   await page.locator('[data-flying]').click()
   await common.dropItem(page).click()
@@ -128,11 +122,7 @@ async function linkWithBranch(page: Page): Promise<string> {
   return page.evaluate(() => location.hash)
 }
 
-test('a link opens the same frame in another browser', { tag: '@quick' }, async ({
-  page,
-  browser,
-  baseURL,
-}) => {
+test('a link opens the same frame in another browser', { tag: '@quick' }, async ({ page, browser, baseURL }) => {
   const link = await linkWithBranch(page)
   const other = await (await browser.newContext({ baseURL, reducedMotion: 'reduce' })).newPage()
   await open(other, link)
@@ -165,8 +155,7 @@ test('a truncated link, a garbled link and a link of a newer version are refused
 })
 
 test('a link to a missing step, scenario or lab shows an error and the nearest page', async ({ page }) => {
-  const errorAbout = (name: string) =>
-    common.errorNotices(page).getByRole('heading').filter({ hasText: name })
+  const errorAbout = (name: string) => common.errorNotices(page).getByRole('heading').filter({ hasText: name })
   await open(page, '#/chord/chord-join-50/40')
   await expect(errorAbout('40')).toBeVisible()
   await expectStep(page, 16)
@@ -185,9 +174,7 @@ test('a link to a missing step, scenario or lab shows an error and the nearest p
   await expect(errorAbout('paxos')).toBeVisible()
 })
 
-test('the scenario can be changed by its parameters, and Back returns to it with its branches', async ({
-  page,
-}) => {
+test('the scenario can be changed by its parameters, and Back returns to it with its branches', async ({ page }) => {
   const link = await linkWithBranch(page)
   await changeSettings(page, () => parameters.increaseSeed(page).click())
   await expect(common.editedBadge(page)).toBeVisible()

@@ -66,8 +66,7 @@ test('by keys: the ring alone, then each part when it is first of use; once', as
   await page.keyboard.press('Enter')
   await expect(page.getByRole('banner')).toHaveCount(0)
   await page.keyboard.press('Escape')
-  for (const { part } of parts(page).filter(({ at }) => at !== 7 && at !== 16))
-    await expect(part).toBeVisible()
+  for (const { part } of parts(page).filter(({ at }) => at !== 7 && at !== 16)) await expect(part).toBeVisible()
   await context.close()
 })
 
@@ -94,10 +93,7 @@ test('on a phone, by touch: the tabs appear; Skip shows everything', async ({ br
   await context.close()
 })
 
-test('who comes by a link to another place, or has been here, sees the whole page', async ({
-  browser,
-  page,
-}) => {
+test('who comes by a link to another place, or has been here, sees the whole page', async ({ browser, page }) => {
   await open(page, START)
   await expect(page.getByRole('banner')).toBeVisible()
   for (const place of ['#/chord/chord-join-50/8', '#/mesos']) {

@@ -8,9 +8,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const RUN = '#/quorum/quorum-new-then-old/12'
 
-test('of 24 orders half end with the old answer: one is previewed, watched and stepped through', async ({
-  page,
-}) => {
+test('of 24 orders half end with the old answer: one is previewed, watched and stepped through', async ({ page }) => {
   await open(page, RUN)
   await showState(page)
   await whatIf.open(page).click()
@@ -25,9 +23,7 @@ test('of 24 orders half end with the old answer: one is previewed, watched and s
   await expect(old).toContainText(labelOf(model, 'Linearizable'))
   await expect(old.getByRole('heading')).toContainText('NIL')
   await whatIf.showTable(page).click()
-  await expect(page.getByRole('row').filter({ hasText: labelOf(model, 'Linearizable') })).toContainText(
-    /NIL.*12/,
-  )
+  await expect(page.getByRole('row').filter({ hasText: labelOf(model, 'Linearizable') })).toContainText(/NIL.*12/)
   await expectNoViolations(page, 'what could happen')
 
   // Pointing numbers the messages on the figure and on the timeline.
@@ -49,18 +45,14 @@ test('of 24 orders half end with the old answer: one is previewed, watched and s
 
   // The address holds the branch.
   const steps = await page.locator('main').getAttribute('data-steps')
-  await page.waitForFunction(
-    () => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step,
-  )
+  await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
   await page.reload()
   await ready(page)
   await expect(page.locator('main')).toHaveAttribute('data-steps', String(steps))
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
 })
 
-test('by keyboard: W asks, arrows, Home and End choose an order, Enter plays it, Escape closes', async ({
-  page,
-}) => {
+test('by keyboard: W asks, arrows, Home and End choose an order, Enter plays it, Escape closes', async ({ page }) => {
   await open(page, RUN)
   await page.keyboard.press('w')
   await expect(page.locator('[data-futures="done"]')).toBeFocused()
@@ -97,9 +89,7 @@ test('presented, no word of it is smaller than 27 pixels', async ({ page }) => {
   expect(Math.min(...sizes)).toBeGreaterThanOrEqual(27)
 })
 
-test('a tap previews an outcome and its button plays it; going on closes what was asked', async ({
-  browser,
-}) => {
+test('a tap previews an outcome and its button plays it; going on closes what was asked', async ({ browser }) => {
   const context = await browser.newContext({
     viewport: { width: 390, height: 844 },
     hasTouch: true,

@@ -58,9 +58,7 @@ async function takeFromMenu(page: Page, item: (page: Page) => Locator) {
   await expect(dragging.toolbar(page)).toBeFocused()
 }
 
-test('a dragged node names the keys that would move; Escape gives up; keys move it, too', async ({
-  page,
-}) => {
+test('a dragged node names the keys that would move; Escape gives up; keys move it, too', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/16')
   const letGo = await drag(page, node(page, 32), await between(page, 20, 32))
   const model = await modelOf('chord-join-50')
@@ -102,9 +100,7 @@ test('a message that is moved past another arrives after it, by mouse and by key
   await expect.poll(() => branchActionKinds(page).at(-1)).toBe('delay')
 })
 
-test('on a ring that is zoomed, a drag moves the camera, unless it takes the chosen node', async ({
-  page,
-}) => {
+test('on a ring that is zoomed, a drag moves the camera, unless it takes the chosen node', async ({ page }) => {
   await open(page, '#/chord/chord-64-nodes/1')
   await press(page, '+')
   const mark = node(page, 15).locator('circle').first()
@@ -144,15 +140,11 @@ async function openOffer(page: Page) {
 test.describe('by finger', () => {
   test.use({ hasTouch: true })
 
-  test('on a phone a challenge refuses to move a node, and lets a message be flicked away', async ({
-    page,
-  }) => {
+  test('on a phone a challenge refuses to move a node, and lets a message be flicked away', async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 })
     await open(page, '#/chord/chord-challenge-unheard/6')
     const putBack = await drag(page, node(page, 32), await between(page, 20, 32), 'finger')
-    await expect(narration(page)).toContainText(
-      allowedWords(publicScenario('chord-challenge-unheard').allowed),
-    )
+    await expect(narration(page)).toContainText(allowedWords(publicScenario('chord-challenge-unheard').allowed))
     await press(page, 'Escape')
     await putBack()
     const letGo = await drag(page, messages(page), await between(page, 8, 20), 'finger')
@@ -164,12 +156,7 @@ test.describe('by finger', () => {
   test('the read set is pulled over another replica, and moved on by button and key', async ({ page }) => {
     await open(page, '#/quorum/quorum-stale-read')
     await press(page, 'End')
-    const letGo = await drag(
-      page,
-      page.locator('[data-grip] rect').last(),
-      await middleOf(node(page, 'N2')),
-      'finger',
-    )
+    const letGo = await drag(page, page.locator('[data-grip] rect').last(), await middleOf(node(page, 'N2')), 'finger')
     await expect(narration(page)).toContainText(dragPreview.readsFrom('N2'))
     await letGo()
     await expect(page.locator('[data-flying]')).toHaveText([/N2/])

@@ -23,9 +23,7 @@ test('a file is written and read back', { tag: '@quick' }, async ({ page }) => {
   await expect(job.node(page, 'client')).toContainText('mine.tx 0000016')
 })
 
-test('the picker opens HDFS scenarios; lost replicas are queued, and each target is explained', async ({
-  page,
-}) => {
+test('the picker opens HDFS scenarios; lost replicas are queued, and each target is explained', async ({ page }) => {
   await open(page, '#/mapreduce/mapreduce-hdfs-write/0')
   for (const name of ['mapreduce-hdfs-read', 'mapreduce-hdfs-cluster', 'mapreduce-hdfs-silent']) {
     const title = await pick(page, name)

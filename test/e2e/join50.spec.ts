@@ -38,18 +38,14 @@ test('C3 (CS162 slides 15 to 28): the arrow key steps through the pointers of ev
   await expect(dht.property(page, 'Ideal')).toHaveAttribute('data-holds', 'true')
 })
 
-test('the marks of a change, the hash, a lookup by successors and the keys of each node', async ({
-  page,
-}) => {
+test('the marks of a change, the hash, a lookup by successors and the keys of each node', async ({ page }) => {
   await test.step('C3: a change is marked by more than color, on the figure and the card', async () => {
     const model = await modelOf('chord-join-50')
     await open(page, '#/chord/chord-join-50/10')
     await expectNarration(page, model, 10)
     await expect(page.locator('[data-pointer][data-tone="new"]')).toHaveCount(0)
     await expect(page.locator('[data-line="stabilize.notify"]')).toHaveAttribute('aria-current', 'step')
-    await expect(
-      chord.falseCondition(page.locator('[data-line="stabilize.if"]'), '44 ∈ (50, 58)'),
-    ).toBeVisible()
+    await expect(chord.falseCondition(page.locator('[data-line="stabilize.if"]'), '44 ∈ (50, 58)')).toBeVisible()
     await pressTo(page, 'ArrowRight', 11)
     await expect(common.narration(page)).toHaveText(model.narrationAt(11))
     await expect(page.locator('[data-pointer="predecessor 58 50"]')).toHaveAttribute('data-tone', 'new')
@@ -118,9 +114,7 @@ test('with motion, a step ends in the same frame as without, and a key press cut
   await expectStep(page, 5)
 })
 
-test('projected alone, the ring stays in the middle and every card is whole, in its own place', async ({
-  page,
-}) => {
+test('projected alone, the ring stays in the middle and every card is whole, in its own place', async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 })
   await open(page, '#/chord/chord-join-50')
   await present(page)

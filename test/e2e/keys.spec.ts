@@ -51,9 +51,7 @@ test('keys play and ask, but not while the user types in a field', async ({ page
     await expect(plainNarration(page)).toHaveText(plain((await questionBefore(model, 11)).asks))
     await expect(page.locator('main')).not.toContainText(SPOILERS['chord-join-50'])
     await pressTo(page, 'ArrowRight', 11)
-    await expect(plainNarration(page)).toContainText(
-      plain(narrateArrival(model.recording.step(11), model.protocol)),
-    )
+    await expect(plainNarration(page)).toContainText(plain(narrateArrival(model.recording.step(11), model.protocol)))
   })
 
   await test.step('no key of the page fires while typing in a field', async () => {
@@ -80,9 +78,7 @@ test('after a click on a slider the arrows step', async ({ page }) => {
   await expect(slider).toHaveValue('1')
 })
 
-test('P presents: narration, figure, code and the way on; Esc leaves', { tag: '@quick' }, async ({
-  page,
-}) => {
+test('P presents: narration, figure, code and the way on; Esc leaves', { tag: '@quick' }, async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 })
   await open(page, '#/chord/chord-join-50/10')
   await present(page)
@@ -142,10 +138,7 @@ test('the palette, the ring and its nodes, code lines, checks and messages lead 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, fresh: true })
 
-  test('a long press on a node opens its menu, which stays when the finger lifts', async ({
-    page,
-    context,
-  }) => {
+  test('a long press on a node opens its menu, which stays when the finger lifts', async ({ page, context }) => {
     await open(page, '#/chord/chord-join-50/16')
     const box = await page.locator('svg [data-node="20"]').boundingBox()
     if (box === null) throw new Error('Node 20 is not drawn')

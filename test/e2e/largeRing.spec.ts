@@ -61,9 +61,7 @@ test('the ring of 4,096 nodes is painted; a lookup passes a crashed node; each f
   }
 })
 
-test('the large ring is zoomed by keys, wheel and buttons, in both themes and in presenter mode', async ({
-  page,
-}) => {
+test('the large ring is zoomed by keys, wheel and buttons, in both themes and in presenter mode', async ({ page }) => {
   await test.step('plus, minus and 0 look closer at the node of the event, and identifiers appear', async () => {
     await open(page, LARGE)
     await pressTo(page, 'ArrowRight', 1)
@@ -138,8 +136,7 @@ test('a node of the large ring is selected by keys and by a click', async ({ pag
     await pressTo(page, 'ArrowRight', 1)
     for (let i = 0; i < 8; i++) await page.keyboard.press('+')
     await chord.ring(page).focus()
-    const inspected = () =>
-      page.locator('[data-inspected]').filter({ visible: true }).getAttribute('data-inspected')
+    const inspected = () => page.locator('[data-inspected]').filter({ visible: true }).getAttribute('data-inspected')
     const first = Number(await inspected())
     for (let i = 0; i < 12; i++) await page.keyboard.press('ArrowDown')
     const last = Number(await inspected())

@@ -95,9 +95,7 @@ const runs = samplesByLab<Record<string, number[]>>(
     mapreduce: { 'mapreduce-word-count': [124], 'mapreduce-hdfs-silent': [89] },
   },
   (first) => ({ [first]: [5] }),
-).flatMap(([lab, samples]) =>
-  Object.entries(samples).map(([name, steps]) => ({ place: `${lab}/${name}`, steps })),
-)
+).flatMap(([lab, samples]) => Object.entries(samples).map(([name, steps]) => ({ place: `${lab}/${name}`, steps })))
 const allRuns = everyRun.flatMap(({ places }) => places.map((place) => ({ place, steps: [0, 7, 20] })))
 
 const sweptRuns = process.env.LAYOUT === 'all' ? allRuns : runs
@@ -188,9 +186,7 @@ test('a double ring is the selection of the user alone, and no frame surrounds t
   }
 })
 
-test('what is said of a ring whose nodes are down stands beside the actions, on every screen', async ({
-  page,
-}) => {
+test('what is said of a ring whose nodes are down stands beside the actions, on every screen', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/16')
   for (const node of ['4', '8', '15', '20', '32']) {
     await page.locator(`svg [data-node="${node}"]`).click()
@@ -209,9 +205,7 @@ test('what is said of a ring whose nodes are down stands beside the actions, on 
   expect(size).toBeGreaterThan(15)
 })
 
-test('no pane ends within a line: curves come whole, and what continues below the sidebar fades', async ({
-  page,
-}) => {
+test('no pane ends within a line: curves come whole, and what continues below the sidebar fades', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 })
   await open(page, '#/quorum/quorum-put-at-3-get-at-3/24')
   await showStaleness(page)
@@ -220,9 +214,7 @@ test('no pane ends within a line: curves come whole, and what continues below th
   await curves.scrollIntoViewIfNeeded()
   await expect(curves).toBeInViewport({ ratio: 0.95 })
   const fade = () =>
-    common
-      .sidebar(page)
-      .evaluate((sidebar) => getComputedStyle(sidebar.lastElementChild, '::before').backgroundImage)
+    common.sidebar(page).evaluate((sidebar) => getComputedStyle(sidebar.lastElementChild, '::before').backgroundImage)
   // The summary pushes the other panes below the edge.
   await open(page, '#/mapreduce/mapreduce-word-count/295')
   await expect.poll(fade).toContain('gradient')
@@ -353,9 +345,7 @@ test('presented pages beside the runs fit, and the last row can read them', asyn
     found.push(...(await faultsAt(page, PROJECTIONS, `${place}, presented`)))
     await page.setViewportSize({ width: 1920, height: 1080 })
     // The page hears of its new size a moment later.
-    await expect
-      .poll(() => page.locator('main').evaluate(smallestText), { message: place })
-      .toBeGreaterThanOrEqual(27)
+    await expect.poll(() => page.locator('main').evaluate(smallestText), { message: place }).toBeGreaterThanOrEqual(27)
   }
   expect(found).toEqual([])
 })
@@ -363,9 +353,7 @@ test('presented pages beside the runs fit, and the last row can read them', asyn
 /** The size of the smallest words that are seen, in pixels of the screen. */
 function smallestText(root: Element): number {
   const sizes = [...root.querySelectorAll('*')]
-    .filter((element) =>
-      [...element.childNodes].some((node) => node.nodeType === 3 && node.textContent?.trim()),
-    )
+    .filter((element) => [...element.childNodes].some((node) => node.nodeType === 3 && node.textContent?.trim()))
     // What is one pixel large is for those who listen.
     .filter((element) => element.checkVisibility() && element.getBoundingClientRect().width > 2)
     .map((element) => Number.parseFloat(getComputedStyle(element).fontSize) * element.currentCSSZoom)

@@ -4,10 +4,7 @@ import { expect, open, ready, test } from './support/fixtures.ts'
 
 test.use({ serviceWorkers: 'allow', fresh: true })
 
-test('without a network, Help opens the manual, and the manual opens a scenario', async ({
-  page,
-  context,
-}) => {
+test('without a network, Help opens the manual, and the manual opens a scenario', async ({ page, context }) => {
   await open(page, '#/chord/chord-lookup-37')
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null, undefined, { polling: 100 })
   await context.setOffline(true)

@@ -29,9 +29,7 @@ const expectHolds = (page: Page, name: string) =>
   expect(page.locator(`[data-property="${name}"]`)).toHaveAttribute('data-holds', 'true')
 
 const expectWorkerStatus = (page: Page, model: RunModel, step: number, worker: string) =>
-  expect(page.locator(`[data-worker="${worker}"]`)).toContainText(
-    workerWords(model.recording.frame(step), worker).text,
-  )
+  expect(page.locator(`[data-worker="${worker}"]`)).toContainText(workerWords(model.recording.frame(step), worker).text)
 
 test('R6: the word count goes from the stored input to its result', { tag: '@quick' }, async ({ page }) => {
   const model = await modelOf('mapreduce-word-count')
@@ -57,8 +55,7 @@ test('R6: the word count goes from the stored input to its result', { tag: '@qui
   await expectOutput(page, 0, FIRST_OUTPUT)
   await expectOutput(page, 1, SECOND_OUTPUT)
   await expectOutput(page, 2, 'rose4to2')
-  for (const name of ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount'])
-    await expectHolds(page, name)
+  for (const name of ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount']) await expectHolds(page, name)
   await job.showResult(page).click()
   await expect(result.word(page, 'rose')).toHaveAccessibleName(/ 4$/)
 })
@@ -111,9 +108,7 @@ test('a student follows "rose" from the text to the output', async ({ page }) =>
   const pane = job.wordPane(page)
   const stage = (kind: string) => pane.locator(`[data-stage="${kind}"]`)
   const expectStage = (word: string, kind: string) => {
-    const { count, words, places } = journeyOf(word, trailOfWord(word), shape).find(
-      (one) => one.kind === kind,
-    )
+    const { count, words, places } = journeyOf(word, trailOfWord(word), shape).find((one) => one.kind === kind)
     return expect(stage(kind)).toHaveText(`${count}${words}${places}`)
   }
   await open(page, `${WORD_COUNT}/30`)
@@ -191,9 +186,7 @@ test('a failed worker and a slow worker', async ({ page }) => {
   })
 })
 
-test('a finished job shows its bytes, counters and table, and the combiner can be switched off', async ({
-  page,
-}) => {
+test('a finished job shows its bytes, counters and table, and the combiner can be switched off', async ({ page }) => {
   const model = await modelOf('mapreduce-word-count')
   const counter = (name: string) => page.locator(`[data-counter="${name}"] td`).first()
   await open(page, `${WORD_COUNT}/${model.lastStep}`)
@@ -205,9 +198,7 @@ test('a finished job shows its bytes, counters and table, and the combiner can b
   await page.keyboard.press('Escape')
 
   await setViewOption(page, common.tableViewToggle(page))
-  await expect(page.locator('[data-row="m2"]')).toContainText(
-    /0: \("be", 2\), \("it", 2\);.* 1: \("let", 2\);/,
-  )
+  await expect(page.locator('[data-row="m2"]')).toContainText(/0: \("be", 2\), \("it", 2\);.* 1: \("let", 2\);/)
   await expect(page.locator('[data-row="r1"]')).toContainText(
     '("let", 2), ("name", 1), ("not", 1), ("or", 1), ("other", 1)',
   )
@@ -278,9 +269,7 @@ test('texts and sizes: a typed text, a file, reducers, mappers and workers', asy
     await job.textField(page).fill('It was 42')
     await job.runText(page).click()
     await expectStep(page, 0)
-    await expect(job.task(page, 'r0')).toContainText(
-      keysOf(0, { partitioner: 'firstLetter', reducers: 4 }, true),
-    )
+    await expect(job.task(page, 'r0')).toContainText(keysOf(0, { partitioner: 'firstLetter', reducers: 4 }, true))
   })
 
   await test.step('a text file is counted', async () => {
@@ -349,9 +338,7 @@ test('a function that fetches is refused; an endless function is stopped, also w
   await open(page, '#/mapreduce/mapreduce-pairs-combined')
   await runMap('() => fetch("/")')
   // The failure is shown at the current step, not only at the end.
-  await expect(stuck).toContainText(
-    formatFailure({ kind: 'functionThrew', name: 'map', line: 1, message: 'fetch' }),
-  )
+  await expect(stuck).toContainText(formatFailure({ kind: 'functionThrew', name: 'map', line: 1, message: 'fetch' }))
 
   await runMap('() => {\n  while (true) {}\n}')
   const stopped = formatFailure({ kind: 'functionStopped', name: 'map', line: 1, limit: 'steps' })

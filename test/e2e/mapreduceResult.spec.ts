@@ -15,9 +15,7 @@ async function drop(page: Page, name: string, bytes: Buffer) {
     ([file, text]) => {
       const data = new DataTransfer()
       data.items.add(new File([Uint8Array.from(atob(text), (char) => char.charCodeAt(0))], file))
-      document.body.dispatchEvent(
-        new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }),
-      )
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }))
     },
     [name, bytes.toString('base64')] as const,
   )

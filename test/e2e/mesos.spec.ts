@@ -45,16 +45,10 @@ const acceptFrom =
   ({ kind, from, input }) =>
     kind === 'message' && from === framework && input.kind === 'accept'
 
-async function expectOffer(
-  page: Page,
-  framework: string,
-  rows: [agent: string, cpus: number, mem_gb: number][],
-) {
+async function expectOffer(page: Page, framework: string, rows: [agent: string, cpus: number, mem_gb: number][]) {
   await expect(ui.ticket(page)).toHaveAttribute('data-ticket', framework)
   await expect(ui.ticket(page)).toContainText(framework)
-  const texts = rows.map(
-    ([agent, cpus, mem_gb]) => agent + kindWords('cpus', cpus) + kindWords('mem_gb', mem_gb),
-  )
+  const texts = rows.map(([agent, cpus, mem_gb]) => agent + kindWords('cpus', cpus) + kindWords('mem_gb', mem_gb))
   await expect(ui.ticket(page)).toContainText(texts.join(''))
 }
 
@@ -173,9 +167,7 @@ test('DRF (NSDI 2011, section 4.1): the ledger says why each offer went where it
   })
 })
 
-test('DRF reaches equal dominant shares in five key presses, and strict priority does not', async ({
-  page,
-}) => {
+test('DRF reaches equal dominant shares in five key presses, and strict priority does not', async ({ page }) => {
   await openAsUser(page, '#/mesos/mesos-drf-contended')
   await expect(ui.dominantShares(page)).toHaveAttribute('data-equal', 'false')
   for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowRight')
@@ -255,9 +247,7 @@ test('a user answers the offer by mouse and by keyboard', { tag: '@quick' }, asy
     await page.keyboard.press('Enter')
     await expect(ui.offeredAgent(sheet, 'S1')).toBeFocused()
     await expect(ui.offeredAgent(sheet, 'S1')).toHaveAccessibleName(/task 2.*S1/)
-    await expect(plainNarration(page)).toHaveText(
-      preview({ places: { 'task 1': 'S3' }, held: 'task 2', over: 'S1' }),
-    )
+    await expect(plainNarration(page)).toHaveText(preview({ places: { 'task 1': 'S3' }, held: 'task 2', over: 'S1' }))
     await page.keyboard.press('Escape')
     await expect(ui.task(sheet, 'task 2')).toBeFocused()
     await page.keyboard.press('Enter')
@@ -300,9 +290,7 @@ test('a dropped offer opens a branch, and the link brings it back', async ({ pag
   await common.dropItem(page).click()
   await expectNarration(page, model.withActions({ do: 'drop', message: id, at_step: sentStep }), sentStep + 1)
   await expect(ui.ticket(page)).toHaveAttribute('data-tone', 'lost')
-  await page.waitForFunction(
-    () => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step,
-  )
+  await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
   const here = await frameOf(page)
   await page.reload()
   await ready(page)
@@ -417,9 +405,7 @@ test('a projection shows the figure with its ticket and the code', async ({ page
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
-  test('the figure stands over code, shares, state with the actions, checks and settings', async ({
-    page,
-  }) => {
+  test('the figure stands over code, shares, state with the actions, checks and settings', async ({ page }) => {
     await open(page, `#/mesos/${LECTURE}/26`)
     await expect(ui.ticket(page)).toBeVisible()
     await ui.sharesTab(page).click()

@@ -8,9 +8,7 @@ const outcomeFor = (scheduler, load) => outcomeOf(scheduler, { load, nodes: 8, s
 const architecturesOn = (load) => ARCHITECTURES.map((scheduler) => outcomeFor(scheduler, load))
 
 async function expectResults(row, { figures }) {
-  await expect(ui.figure(row, 'utilization')).toHaveText(
-    new RegExp(`^${Math.round(figures.utilization * 100)}\\D`),
-  )
+  await expect(ui.figure(row, 'utilization')).toHaveText(new RegExp(`^${Math.round(figures.utilization * 100)}\\D`))
   await expect(ui.figure(row, 'makespan')).toHaveText(new RegExp(`^${figures.makespan_s}\\D`))
 }
 
@@ -51,9 +49,7 @@ test('M1, M2, M5 and M6 (CS162 slides 48 to 57): one playhead moves four archite
   })
 })
 
-test('M4 (CS162 slide 52): the page compares long and short tasks, and a run opens in the lab', async ({
-  page,
-}) => {
+test('M4 (CS162 slide 52): the page compares long and short tasks, and a run opens in the lab', async ({ page }) => {
   const outcomes = ['coarse', 'fine'].map((load) => outcomeFor('mesos', load))
   await open(page, '#/mesos/grain')
   for (const outcome of outcomes) await expectResults(ui.grainRow(page, outcome.load), outcome)

@@ -26,9 +26,7 @@ async function film(page, step) {
       }),
     )
   }
-  return (field, phase) => [
-    ...new Set(frames.filter((one) => !phase || one.phase === phase).map((one) => one[field])),
-  ]
+  return (field, phase) => [...new Set(frames.filter((one) => !phase || one.phase === phase).map((one) => one[field]))]
 }
 
 test('C3: notify lands, the value is written, the pointer swings, the next message leaves, keys slide; or it is a cut', async ({

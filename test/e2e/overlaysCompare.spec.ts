@@ -22,8 +22,7 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, among few and
   page,
 }) => {
   const column = (name: string) => controls.column(page, name)
-  const expectSentence = (race, step: number) =>
-    expect(plainNarration(page)).toHaveText(plain(sentenceAt(race, step)))
+  const expectSentence = (race, step: number) => expect(plainNarration(page)).toHaveText(plain(sentenceAt(race, step)))
   const race = await modelAt({})
   const pastry = race.trips.find(({ name }) => name === 'pastry')
   await open(page, '#/overlays/compare')

@@ -23,9 +23,7 @@ test('a dropped history opens its page, with the verdict and the violating opera
   await page.evaluate((text) => {
     const data = new DataTransfer()
     data.items.add(new File([text], 'log.jsonl'))
-    document.body.dispatchEvent(
-      new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }),
-    )
+    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }))
   }, HISTORY)
   const [history] = check(HISTORY).histories
   await expectVerdict(page, false)

@@ -50,9 +50,7 @@ test("a ring of one's own is made by the page alone: new, add, join, rename, rel
   await expect(page.locator('main')).toHaveAttribute('data-steps', String(steps))
 })
 
-test('a form gives way to another one at the first press, and gives the focus back on Esc', async ({
-  page,
-}) => {
+test('a form gives way to another one at the first press, and gives the focus back on Esc', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/8')
   await actions.lookUp(page).click()
   await expect(forms.lookUp(page)).toBeVisible()

@@ -216,9 +216,7 @@ test('dropping a write opens a branch, and the link restores it', async ({ page 
   await expect(page.locator('svg [data-way][data-lost]')).toHaveCount(1)
   await page.keyboard.press('End')
   await expectNarration(page, branch, branch.lastStep)
-  await page.waitForFunction(
-    () => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step,
-  )
+  await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
   const here = await frameOf(page)
   await page.reload()
   await ready(page)

@@ -14,9 +14,7 @@ const staleCells = (page: Page) => page.locator('[data-cell][data-stale="true"]'
 const pairSentence = (page: Page) => page.locator('[data-pair]')
 const plots = (page: Page) => page.locator('[data-plots]')
 
-test('the Explore page opens from the menu, and its sliders change the chance of a stale read', async ({
-  page,
-}) => {
+test('the Explore page opens from the menu, and its sliders change the chance of a stale read', async ({ page }) => {
   await test.step('the sidebar redraws its plots for other sizes, and links to the experiment', async () => {
     await open(page, '#/quorum/quorum-stale-read')
     await showStaleness(page)
@@ -56,8 +54,7 @@ test('the Explore page opens from the menu, and its sliders change the chance of
     await explorePage.simulate(page).click()
     await expect(explorePage.withinInterval(page)).toBeVisible()
     await expect(methodRow(page, 'drawn').locator('small')).toContainText(/0\.66\d+\D+0\.6[67]\d+/)
-    for (const method of ['drawn', 'stepwise'])
-      await expect(probability(page, method)).toHaveText(/^0\.6[67]/)
+    for (const method of ['drawn', 'stepwise']) await expect(probability(page, method)).toHaveText(/^0\.6[67]/)
   })
 
   await test.step('other sizes clear the simulation, and survive a reload', async () => {
@@ -75,9 +72,7 @@ test('pairs and sizes by keyboard and pointer, lost replicas, links, and layout'
     await open(page, '#/quorum/explore/n=3&w=2&r=1')
     await explorePage.matrix(page).press('Home')
     await expect(pairSentence(page)).toHaveText(pairText(pairOf(0b011, 0b001, 0)))
-    expect(await explorePage.matrix(page).getAttribute('aria-valuetext')).toContain(
-      pairText(pairOf(0b011, 0b001, 0)),
-    )
+    expect(await explorePage.matrix(page).getAttribute('aria-valuetext')).toContain(pairText(pairOf(0b011, 0b001, 0)))
     await page.keyboard.press('End')
     await expect(pairSentence(page)).toHaveText(pairText(pairOf(0b011, 0b100, 0)))
     await page.keyboard.press('ArrowDown')
@@ -93,9 +88,7 @@ test('pairs and sizes by keyboard and pointer, lost replicas, links, and layout'
     const choice = page.locator('[data-choice]')
     await examples.nth(0).click()
     await expect(probability(page, 'counted')).toHaveText('0.3333')
-    await expect(methodRow(page, 'formula')).toContainText(
-      'C(N − W + k, R) / C(N, R) = C(2, 2) / C(3, 2)0.3333',
-    )
+    await expect(methodRow(page, 'formula')).toContainText('C(N − W + k, R) / C(N, R) = C(2, 2) / C(3, 2)0.3333')
     await expect(probability(page, 'mean')).toHaveText('0.2222')
     await expect(pairSentence(page)).toHaveText(pairText(pairOf(0b011, 0b110, 1)))
     await examples.nth(1).click()

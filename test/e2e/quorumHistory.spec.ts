@@ -37,9 +37,7 @@ test('a violated invariant opens the history at the step that is not linearizabl
 
   await page.keyboard.press('ArrowLeft')
   await expect(verdict(page)).toHaveAttribute('data-linearizable', 'true')
-  await expect(operation(page, BOB)).toHaveAccessibleName(
-    intervalText(operations[BOB - 1], 'pending', model.recording),
-  )
+  await expect(operation(page, BOB)).toHaveAccessibleName(intervalText(operations[BOB - 1], 'pending', model.recording))
   await page.keyboard.press('Home')
   await expect(historyPane.emptyVerdict(verdict(page))).toBeVisible()
 })
@@ -61,16 +59,12 @@ test('operations: their messages, their order, their keys, and scrolling', async
     await page.keyboard.press('Enter')
     await expect(operation(page, BOB)).toHaveAttribute('aria-pressed', 'true')
     const listed = region(page).locator('[data-listed]')
-    expect(await listed.evaluateAll((all) => all.map((one) => (one as HTMLElement).dataset.listed))).toEqual(
-      ids,
-    )
+    expect(await listed.evaluateAll((all) => all.map((one) => (one as HTMLElement).dataset.listed))).toEqual(ids)
   })
 
   await test.step('a message links to the steps at which it is sent and arrives', async () => {
     const model = await modelOf('quorum-new-then-old')
-    const { id, sentStep, endStep } = model.recording.messages.find(
-      ({ from, to }) => from === 'N3' && to === 'bob',
-    )
+    const { id, sentStep, endStep } = model.recording.messages.find(({ from, to }) => from === 'N3' && to === 'bob')
     const answer = region(page).locator(`[data-listed="${id}"]`)
     for (const step of [sentStep, endStep]) {
       await historyPane.stepLink(answer, step).click()

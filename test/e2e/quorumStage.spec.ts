@@ -52,8 +52,7 @@ test('missed writes: hints, siblings, read repair, anti-entropy, and a lost disk
 
   await test.step('siblings are shown with their vector clocks until a client merges them', async () => {
     await open(page, '#/quorum/quorum-siblings/21')
-    for (const name of ['N1', 'N2', 'N3'])
-      await expect(node(page, name)).toHaveAttribute('data-value', 'pen | book')
+    for (const name of ['N1', 'N2', 'N3']) await expect(node(page, name)).toHaveAttribute('data-value', 'pen | book')
     await node(page, 'N1').click()
     await showState(page)
     await expect(page.locator('[data-field="sibling pen"]')).toContainText('[bob 1]')
@@ -92,11 +91,7 @@ test('missed writes: hints, siblings, read repair, anti-entropy, and a lost disk
 
   await test.step('Merkle trees show the outcome of each comparison, also as a table', async () => {
     const { model, step } = await openAt(page, 'quorum-merkle', (run) => firstSync(run) + 5)
-    const comparison = comparisonAt(
-      model.recording.frame(step),
-      undefined,
-      storedByBoth(model.scenario.config),
-    )
+    const comparison = comparisonAt(model.recording.frame(step), undefined, storedByBoth(model.scenario.config))
     const trees = page.locator('[data-comparison="N1 N2"]').filter({ visible: true })
     await expect(trees).toContainText(spentText(comparison))
     await expect(trees).toContainText(fullText(comparison))
@@ -183,9 +178,7 @@ test('network partitions and other replication schemes', async ({ page }) => {
   })
 })
 
-test('frames with a partition, siblings, trees and hints are the same forward and backward', async ({
-  page,
-}) => {
+test('frames with a partition, siblings, trees and hints are the same forward and backward', async ({ page }) => {
   for (const [name, findEvent] of [
     ['quorum-cap-views', (model) => firstOfKind(model, 'heal')],
     ['quorum-cap-views', firstSiblings],
@@ -207,9 +200,7 @@ test('frames with a partition, siblings, trees and hints are the same forward an
   }
 })
 
-test('in presenter mode, nodes and replies keep their positions, and all text is large enough', async ({
-  page,
-}) => {
+test('in presenter mode, nodes and replies keep their positions, and all text is large enough', async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 })
   for (const [name, findEvent] of [
     ['quorum-leader-lost', (model) => firstOfKind(model, 'crash')],

@@ -9,9 +9,7 @@ import { pressTo } from './support/ring.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('a job with functions can be model checked, and the page works while a slow function runs', async ({
-  page,
-}) => {
+test('a job with functions can be model checked, and the page works while a slow function runs', async ({ page }) => {
   await open(page, '#/mapreduce/mapreduce-average/0')
   const model = await modelOf('mapreduce-average')
   await showInvariants(page)
@@ -22,9 +20,7 @@ test('a job with functions can be model checked, and the page works while a slow
   await modelChecker.back(page).click()
 
   await openFunctions(page)
-  await job
-    .mapField(page)
-    .fill("() => { let o = {}; for (let i = 0; i < 20000; i++) o = { ...o, ['k' + i]: 1 } }")
+  await job.mapField(page).fill("() => { let o = {}; for (let i = 0; i < 20000; i++) o = { ...o, ['k' + i]: 1 } }")
   await job.runFunctions(page).click()
   await expect(common.infoNotices(page)).toBeVisible()
   await pressTo(page, 'ArrowRight', 1)

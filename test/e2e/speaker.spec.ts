@@ -104,10 +104,7 @@ test('the speaker’s window follows the one that presents, and leads it', async
   })
 })
 
-test('a page that a lecture stops at has its notes there, and its place in the plan', async ({
-  page,
-  context,
-}) => {
+test('a page that a lecture stops at has its notes there, and its place in the plan', async ({ page, context }) => {
   await open(page, '#/lecture-1')
   await lecture.stop(page, questionAt('directory')).click()
   await expect(page).toHaveURL(/directory/)

@@ -58,9 +58,7 @@ test('from the two stacks to get("rose") → 4, with the hash of Node; a crash b
   await expectNarration(page, crashed, noticed)
   await stack.restart.perform(page)
   const restarted = crashed.withActions({ do: 'recover', node: 'w5', at_step: noticed })
-  await expect(page.locator('[data-cost=hdfs]')).toContainText(
-    costAt(restarted, restarted.lastStep, 'hdfs').why,
-  )
+  await expect(page.locator('[data-cost=hdfs]')).toContainText(costAt(restarted, restarted.lastStep, 'hdfs').why)
 })
 
 test.describe('by touch', () => {

@@ -26,9 +26,7 @@ const lastLineOf = ({ recording, protocol }) => narratePlainly(recording.steps.a
 const heading = (sign: string, value: number, count: number) =>
   new RegExp(`^${sign} ${formatOutcome(counterCode(value))}\\D+${count}\\b`)
 
-test('K8: a student orders two threads by hand, opens a listed order, and adds the lock', async ({
-  page,
-}) => {
+test('K8: a student orders two threads by hand, opens a listed order, and adds the lock', async ({ page }) => {
   await open(page, '#/threads/threads-counter')
   await ui.showAllInterleavings(page).click()
   const headings = ui.results(page).locator('p')

@@ -8,9 +8,7 @@ import { setViewOption } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('K4, Extreme Computing: a page waits for the slowest; a hedge cuts the tail of thousands', async ({
-  page,
-}) => {
+test('K4, Extreme Computing: a page waits for the slowest; a hedge cuts the tail of thousands', async ({ page }) => {
   await open(page, '#/tiers/tiers-fan-out/19/x')
   await expect(page.locator('[data-wait][data-outcome=waiting]')).toHaveAttribute('data-wait', '3a')
   await ui.latencyTab(page).click()
@@ -23,9 +21,7 @@ test('K4, Extreme Computing: a page waits for the slowest; a hedge cuts the tail
   await expect(ui.waitsTable(page).getByRole('row')).toHaveCount(10)
 })
 
-test('the slider for k changes the headline and the figure, and the drawn request plays', async ({
-  page,
-}) => {
+test('the slider for k changes the headline and the figure, and the drawn request plays', async ({ page }) => {
   await open(page, '#/tiers/slowest')
   const slowRequests = page.locator('[data-request=slow]')
   await expect(common.narration(page)).toContainText('63%')

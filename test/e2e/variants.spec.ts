@@ -70,8 +70,7 @@ async function expectSummary(page: Page, position: number) {
 async function expectAdjustments(page: Page, scenario, count: number) {
   const { notes } = (await comparisonOf(scenario)).columns[2]
   expect(notes).toHaveLength(count)
-  for (const note of notes)
-    await expect(column(page, 'corrected').locator('[data-adjustments]')).toContainText(note)
+  for (const note of notes) await expect(column(page, 'corrected').locator('[data-adjustments]')).toContainText(note)
 }
 
 test('Zave, two rings: step by step with the keys to where the paper breaks, and back', async ({ page }) => {
@@ -92,9 +91,7 @@ test('Zave, two rings: step by step with the keys to where the paper breaks, and
   expect((await framesWhilePressing(page, 'ArrowLeft', 45)).reverse()).toEqual(forward)
 })
 
-test('three variants at the end of one script: who waits, what broke and where, as a table', async ({
-  page,
-}) => {
+test('three variants at the end of one script: who waits, what broke and where, as a table', async ({ page }) => {
   const model = await modelOfPage()
 
   await test.step('a variant that has done an action waits for the others', async () => {

@@ -14,10 +14,7 @@ const crash = (node: number, at_step: number) => ({ parent: 0, action: { do: 'cr
 test('by keyboard, a branch stands beside its parent, then beside another one of the tree; the link keeps both', async ({
   page,
 }) => {
-  await open(
-    page,
-    `#/chord/chord-join-50/2/${pack({ v: 2, branches: [crash(8, 2), crash(4, 1)], current: 1 })}`,
-  )
+  await open(page, `#/chord/chord-join-50/2/${pack({ v: 2, branches: [crash(8, 2), crash(4, 1)], current: 1 })}`)
   await page.keyboard.press('d')
   const differences = comparison.differences(page)
   await expect(differences).toHaveText(comparisonSummary.divergesAt(3))

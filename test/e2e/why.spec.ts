@@ -81,9 +81,7 @@ test.describe('on a phone', () => {
     await why.staleVerdict(common.narration(page)).tap()
     await expect(page.getByRole('note')).toContainText(glossary['stale|stale read'])
     await why.explainTerm(page).tap()
-    const missed = explain(await modelOf('quorum-stale-read'), causesOf, 34).find(
-      ({ kind }) => kind === 'missed',
-    )
+    const missed = explain(await modelOf('quorum-stale-read'), causesOf, 34).find(({ kind }) => kind === 'missed')
     await expect(why.pane(page)).toContainText(plain(missed.sentence))
     await why.termsTab(page).tap()
     await expect(why.pane(page).getByRole('term').first()).toHaveText(whyAnswers.staleTerm)

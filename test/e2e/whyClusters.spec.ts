@@ -31,9 +31,7 @@ async function drag(page: Page, from: [number, number], to: [number, number]) {
   await page.mouse.up()
 }
 
-test('K1: a load is drawn by mouse and keys, the owned line is dragged, and the link keeps both', async ({
-  page,
-}) => {
+test('K1: a load is drawn by mouse and keys, the owned line is dragged, and the link keeps both', async ({ page }) => {
   await open(page, '#/tiers/rent')
   await expectNarration(page, loadSentence(START.load, costsOf(START)))
   await expect(page.getByRole('heading', { name: breakEvenText(costsOf(START)) })).toBeVisible()
@@ -42,8 +40,7 @@ test('K1: a load is drawn by mouse and keys, the owned line is dragged, and the 
   await expect(rent.rentingCost(page)).toHaveText(moneyText(12_000))
   await drag(page, await at(page, 1, 50), await at(page, 1, 25))
   await expect(rent.rejectedShare(page)).toHaveText(shareText(0.5))
-  for (const key of ['ArrowRight', 'PageUp', 'Shift+ArrowRight', 'ArrowUp'])
-    await rent.loadPlot(page).press(key)
+  for (const key of ['ArrowRight', 'PageUp', 'Shift+ArrowRight', 'ArrowUp']) await rent.loadPlot(page).press(key)
   await expect(page).toHaveURL(/load=50\.60\.61\.50.*owned=25/)
   await page.reload()
   await common.tableViewToggle(page).check()

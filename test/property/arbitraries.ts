@@ -30,12 +30,10 @@ const plainLatency = fc.oneof(
 const latency: fc.Arbitrary<Latency> = fc.oneof(
   fc.integer({ min: 0, max: 50 }),
   plainLatency,
-  fc
-    .array(fc.tuple(fc.integer({ min: 1, max: 9 }), plainLatency), { minLength: 1, maxLength: 3 })
-    .map((parts) => ({
-      kind: 'mixture' as const,
-      parts: parts.map(([weight, part]) => ({ weight, ...part })),
-    })),
+  fc.array(fc.tuple(fc.integer({ min: 1, max: 9 }), plainLatency), { minLength: 1, maxLength: 3 }).map((parts) => ({
+    kind: 'mixture' as const,
+    parts: parts.map(([weight, part]) => ({ weight, ...part })),
+  })),
 )
 
 const percent = (max: number) => fc.integer({ min: 0, max }).map((n) => n / 100)
@@ -122,11 +120,7 @@ const versions: fc.Arbitrary<Document> = fc.oneof(
 )
 
 /** Turns drafts into actions that the ring's members can do by then. */
-function chordActions(
-  { bits, nodes }: Ring,
-  drafts: readonly Draft[],
-  byHand: readonly (Draft & { step: number })[],
-) {
+function chordActions({ bits, nodes }: Ring, drafts: readonly Draft[], byHand: readonly (Draft & { step: number })[]) {
   const size = 2 ** bits
   const present = new Set(nodes)
   const crashed = new Set<number>()
@@ -138,9 +132,7 @@ function chordActions(
     if (alive.length === 0) return { do: 'heal' }
     const node = pick(alive, a)
     if (verb < 20) {
-      const free = Array.from({ length: size }, (_, id) => id).filter(
-        (id) => !present.has(id) && !left.has(id),
-      )
+      const free = Array.from({ length: size }, (_, id) => id).filter((id) => !present.has(id) && !left.has(id))
       if (free.length === 0) return undefined
       const joining = pick(free, b * 1000 + c)
       present.add(joining)
@@ -250,15 +242,9 @@ export const chordDocuments: fc.Arbitrary<Document> = fc
     ...(until_ms === undefined ? {} : { until_ms }),
   }))
 
-export const chordScenarios: fc.Arbitrary<Scenario> = chordDocuments.map((document) =>
-  aimed(chord, read(document)),
-)
+export const chordScenarios: fc.Arbitrary<Scenario> = chordDocuments.map((document) => aimed(chord, read(document)))
 
-function documentOf(
-  { bits, nodes, keys }: Ring,
-  actions: readonly Document[],
-  version: Document = {},
-): Document {
+function documentOf({ bits, nodes, keys }: Ring, actions: readonly Document[], version: Document = {}): Document {
   return {
     schema: 'clusterscope/1',
     lab: 'chord',
@@ -382,8 +368,7 @@ export const decimatedRings: fc.Arbitrary<Scenario> = fc
       const [node] = live.splice(n % live.length, 1)
       return [{ do: 'fail', node }]
     })
-    for (const [from, key] of lookups)
-      actions.push({ do: 'lookup', from: pick(live, from), key: key % 2 ** ring.bits })
+    for (const [from, key] of lookups) actions.push({ do: 'lookup', from: pick(live, from), key: key % 2 ** ring.bits })
     return read({ ...documentOf(ring, actions, version), seed })
   })
 
@@ -485,6 +470,4 @@ export const chordBranchings: fc.Arbitrary<Branching> = branching(chordScenarios
   return chordActions({ bits, nodes, keys: [] }, [], [one]) as unknown as Action[]
 })
 
-export const relayBranchings: fc.Arbitrary<Branching> = branching(relayScenarios, (one) =>
-  relayActions([], [one]),
-)
+export const relayBranchings: fc.Arbitrary<Branching> = branching(relayScenarios, (one) => relayActions([], [one]))

@@ -51,8 +51,7 @@ test('Chord: what is offered for a large ring, which is not maintained as a tria
   fc.assert(
     fc.property(fc.oneof(config, longLists), fault, (given, action) => {
       const nodes = Array.from({ length: 70 }, (_, i) => 50 * i)
-      const resultOf = (actions) =>
-        chordResult(chordScenario(actions, { config: { bits: 12, nodes, ...given } }))
+      const resultOf = (actions) => chordResult(chordScenario(actions, { config: { bits: 12, nodes, ...given } }))
       const { stuck } = resultOf([action])
       const remedy = stuck[0]?.remedy ?? []
       // Without lists, nobody can heal a crash; the nodes can come back.

@@ -54,12 +54,9 @@ test('the strawman moves exactly the keys whose remainder changes', () => {
 })
 
 const changes = fc
-  .array(
-    fc.record({ do: fc.constantFrom('add' as const, 'remove' as const), id: fc.nat({ max: SIZE - 1 }) }),
-    {
-      maxLength: 60,
-    },
-  )
+  .array(fc.record({ do: fc.constantFrom('add' as const, 'remove' as const), id: fc.nat({ max: SIZE - 1 }) }), {
+    maxLength: 60,
+  })
   .map((wanted) => {
     const possible: typeof wanted = []
     for (const one of wanted) {
@@ -105,10 +102,7 @@ test('whatever an address says, what is shown can be shown, and is kept as it is
   const hostile = fc.oneof(
     fc.string({ maxLength: 60 }),
     fc
-      .tuple(
-        fc.constantFrom('keys', 'queries'),
-        fc.array(fc.oneof(fc.string({ maxLength: 8 }), fc.nat().map(String))),
-      )
+      .tuple(fc.constantFrom('keys', 'queries'), fc.array(fc.oneof(fc.string({ maxLength: 8 }), fc.nat().map(String))))
       .map(([part, values]) => [part, ...values].join('/')),
     fc.tuple(changes, fc.string({ maxLength: 5 })).map(([made, more]) => {
       const script = made.map(({ do: verb, id }) => `${verb === 'add' ? '+' : '-'}${id}`).join('')

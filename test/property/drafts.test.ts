@@ -24,18 +24,7 @@ const state = fc.dictionary(name, tree.value, {
 const deed = fc.record({
   path: fc.array(name, { maxLength: 3 }),
   to: fc.array(name, { maxLength: 3 }),
-  verb: fc.constantFrom(
-    'set',
-    'delete',
-    'push',
-    'splice',
-    'sort',
-    'reverse',
-    'remake',
-    'move',
-    'empty',
-    'read',
-  ),
+  verb: fc.constantFrom('set', 'delete', 'push', 'splice', 'sort', 'reverse', 'remake', 'move', 'empty', 'read'),
   name,
   value: tree.value,
 })
@@ -62,8 +51,7 @@ function perform(root: Tree, { path, to, verb, name, value }): void {
   if (Array.isArray(place)) {
     if (verb === 'push') place.push(fresh)
     else if (verb === 'splice') place.splice(Number(name) || 0, 1, fresh, 7)
-    else if (verb === 'sort')
-      place.sort((a, b) => ((JSON.stringify(a) ?? '') < (JSON.stringify(b) ?? '') ? -1 : 1))
+    else if (verb === 'sort') place.sort((a, b) => ((JSON.stringify(a) ?? '') < (JSON.stringify(b) ?? '') ? -1 : 1))
     else if (verb === 'reverse') place.reverse()
     else if (verb === 'empty') place.length = 0
     else if (verb === 'set' && place.length > 0) place[0] = fresh

@@ -13,9 +13,7 @@ import { faultyClusters, mesosScenarios } from './mesosArbitraries.ts'
 function expectSameVerdicts(scenario: Scenario): void {
   const { suite } = protocolOf(scenario.lab)
   const standing = (verdicts: readonly Verdict[]) =>
-    Object.fromEntries(
-      suite.properties.map(({ name }, i) => [name, [outcomeOf(verdicts[i]), verdicts[i].outside]]),
-    )
+    Object.fromEntries(suite.properties.map(({ name }, i) => [name, [outcomeOf(verdicts[i]), verdicts[i].outside]]))
   const recorder = new Recorder(protocolOf(scenario.lab), scenario)
   recorder.advance(600)
   const { recording } = recorder
@@ -47,9 +45,6 @@ test.each([
   ['many nodes have died', decimatedRings],
   ['agents, frameworks and masters fail', faultyClusters],
   ['offers are answered by hand', mesosScenarios],
-] as const)(
-  'the judge that follows a run says after each step what a judge of the whole world says: %s',
-  (_, runs) => {
-    fc.assert(fc.property(runs, expectSameVerdicts), { seed: 11, numRuns: tries(40) })
-  },
-)
+] as const)('the judge that follows a run says after each step what a judge of the whole world says: %s', (_, runs) => {
+  fc.assert(fc.property(runs, expectSameVerdicts), { seed: 11, numRuns: tries(40) })
+})

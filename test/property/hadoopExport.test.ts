@@ -7,54 +7,23 @@ import { tries } from '../support/tries.ts'
 
 beforeAll(() => loadSandbox())
 
-const WORDS = [
-  'a',
-  'rose',
-  'Zoo',
-  '7',
-  '007',
-  '3.10',
-  '-2.5',
-  '[1]',
-  '{}',
-  '"q"',
-  '$(x)',
-  'é',
-  '漢',
-  '😀',
-  '\ufeff',
-]
+const WORDS = ['a', 'rose', 'Zoo', '7', '007', '3.10', '-2.5', '[1]', '{}', '"q"', '$(x)', 'é', '漢', '😀', '\ufeff']
 const text = fc
-  .array(
-    fc.tuple(fc.constantFrom(...WORDS), fc.constantFrom(' ', ' ', '\t', '\n', '\r', '\r\n', '\n\n', '')),
-    {
-      minLength: 1,
-      maxLength: 14,
-      size: 'max',
-    },
-  )
+  .array(fc.tuple(fc.constantFrom(...WORDS), fc.constantFrom(' ', ' ', '\t', '\n', '\r', '\r\n', '\n\n', '')), {
+    minLength: 1,
+    maxLength: 14,
+    size: 'max',
+  })
   .map((parts) => parts.flat().join(''))
 const pair = fc.tuple(fc.constantFrom(...WORDS.slice(0, -1), 'a b', 'a\rb'), fc.integer({ min: -9, max: 99 }))
 const input = fc.oneof(
   text.map((one) => ({ text: one })),
   fc.tuple(text, text).map((texts) => ({ files: texts.map((one, i) => ({ name: `f${i}.txt`, text: one })) })),
-  fc
-    .array(fc.array(pair, { minLength: 1, maxLength: 5 }), { minLength: 1, maxLength: 2 })
-    .map((pairs) => ({ pairs })),
+  fc.array(fc.array(pair, { minLength: 1, maxLength: 5 }), { minLength: 1, maxLength: 2 }).map((pairs) => ({ pairs })),
 )
 
 /** Names that the exported scripts or Node.js also use. */
-const helperName = fc.constantFrom(
-  'parse',
-  'read',
-  'keyOf',
-  'process',
-  'output',
-  'load',
-  'main',
-  'Buffer',
-  'module',
-)
+const helperName = fc.constantFrom('parse', 'read', 'keyOf', 'process', 'output', 'load', 'main', 'Buffer', 'module')
 
 /** One function body in each of the forms that the sandbox accepts. The body can use the state `calls`. */
 function source(name: string, parameters: string, body: fc.Arbitrary<string>): fc.Arbitrary<string> {

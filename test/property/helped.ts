@@ -6,11 +6,7 @@ import { refusal } from '../support/scenarios.ts'
 import { demand } from './laws.ts'
 
 /** Does what the end of a run proposes first, until nothing is proposed any more; the result of the last run. */
-export function helped<S, M, T, C>(
-  protocol: Protocol<S, M, T, C>,
-  scenario: Scenario,
-  rounds: number,
-): RunResult {
+export function helped<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Scenario, rounds: number): RunResult {
   let next = scenario
   for (let round = 0; ; round++) {
     const result = simulate(protocol, next)

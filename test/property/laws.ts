@@ -199,19 +199,10 @@ export function engineLaws<S, M, T, C>(
       same(contents(recorder.recording), contents(whole), 'the recordings')
     }),
 
-    law(
-      `${lab}: nothing in a message, a timer or an answer is a part of a state`,
-      runs,
-      scenarios,
-      (scenario) => {
-        const frozen = { ...protocol, behaviour: (one: Scenario) => freezing(protocol.behaviour(one)) }
-        same(
-          simulate(frozen, scenario),
-          simulate(protocol, scenario),
-          'runs with and without frozen messages',
-        )
-      },
-    ),
+    law(`${lab}: nothing in a message, a timer or an answer is a part of a state`, runs, scenarios, (scenario) => {
+      const frozen = { ...protocol, behaviour: (one: Scenario) => freezing(protocol.behaviour(one)) }
+      same(simulate(frozen, scenario), simulate(protocol, scenario), 'runs with and without frozen messages')
+    }),
   ]
 }
 
@@ -315,15 +306,9 @@ function checkSteps(recording: Recording<unknown>): void {
     demand(step.causedBy === null || step.causedBy < index, () => `step ${index} is caused by a later one`)
     last_us = step.time_us
     if (step.after !== undefined && node !== null) {
-      demand(
-        now.state(node) === step.after,
-        () => `step ${index}: "after" is not the state of ${node} after it`,
-      )
+      demand(now.state(node) === step.after, () => `step ${index}: "after" is not the state of ${node} after it`)
       const isNew = then.status(node) === undefined
-      demand(
-        isNew || then.state(node) === step.before,
-        () => `step ${index}: "before" is not the state before it`,
-      )
+      demand(isNew || then.state(node) === step.before, () => `step ${index}: "before" is not the state before it`)
     }
     for (const address of then.addresses) {
       const untouched = address === node || now.state(address) === then.state(address)
@@ -332,14 +317,8 @@ function checkSteps(recording: Recording<unknown>): void {
     for (const id of step.sent) {
       demand(recording.message(id)?.sentStep === index, () => `step ${index} did not send message ${id}`)
     }
-    if (
-      step.messageId !== null &&
-      (step.kind === 'message' || step.kind === 'lost' || step.kind === 'drop')
-    ) {
-      demand(
-        recording.message(step.messageId)?.endStep === index,
-        () => `step ${index} does not end its message`,
-      )
+    if (step.messageId !== null && (step.kind === 'message' || step.kind === 'lost' || step.kind === 'drop')) {
+      demand(recording.message(step.messageId)?.endStep === index, () => `step ${index} does not end its message`)
     }
   }
 }
@@ -376,8 +355,7 @@ function freezing<S, M, T, C>(behaviour: Behaviour<S, M, T, C>): Behaviour<S, M,
 // ---- Chord
 
 /** The node that a walk from `key` meets first. */
-const ownerByWalking = (key: number, members: readonly number[]) =>
-  members.find((id) => id >= key) ?? members[0]
+const ownerByWalking = (key: number, members: readonly number[]) => members.find((id) => id >= key) ?? members[0]
 
 /** The properties that do not hold. Of a ring that stores no key nothing can be said of keys. */
 const unkeptIn = ({ properties, nodes }: ReturnType<typeof chordResult>) => {
@@ -424,10 +402,7 @@ const chordLaws: readonly Law[] = [
           path[0] === from && path.at(-1) === owner,
           () => `the path ${path.join(' → ')} is not from ${from} to ${owner}`,
         )
-        demand(
-          hops === path.length - 1 && hops <= members.length,
-          () => `${hops} hops on ${members.length} nodes`,
-        )
+        demand(hops === path.length - 1 && hops <= members.length, () => `${hops} hops on ${members.length} nodes`)
         const followed = path.every((id, i) => i === 0 || id === next(path[i - 1] as number))
         demand(followed, () => `the path ${path.join(' → ')} leaves the successors`)
       }
@@ -579,11 +554,9 @@ export const laws: readonly Law[] = [
 /** A failure in words, with its scenario as a file that shows it. */
 export function describeFailure(failure: Failure): string {
   const { counterexample } = failure
-  const isWrapped =
-    typeof counterexample === 'object' && counterexample !== null && 'scenario' in counterexample
+  const isWrapped = typeof counterexample === 'object' && counterexample !== null && 'scenario' in counterexample
   const scenario = isWrapped ? (counterexample as { scenario: unknown }).scenario : counterexample
   const rest = isWrapped ? `\nwith ${JSON.stringify({ ...counterexample, scenario: undefined })}` : ''
-  const words =
-    failure.error instanceof Error ? (failure.error.stack ?? failure.error.message) : String(failure.error)
+  const words = failure.error instanceof Error ? (failure.error.stack ?? failure.error.message) : String(failure.error)
   return `${words}\n\nseed ${failure.seed}, path ${failure.path}; the smallest scenario found:\n${JSON.stringify(scenario, null, 2)}${rest}`
 }

@@ -18,12 +18,9 @@ const placesIn = (names: readonly string[]) =>
       isOwn: fc.boolean(),
       seed: fc.nat(),
       title: fc.string({ maxLength: 60, unit: 'grapheme' }),
-      interventions: fc.array(
-        fc.record({ parent: fc.nat(), fork: fc.nat(), kind: fc.nat(), node: fc.nat() }),
-        {
-          maxLength: 5,
-        },
-      ),
+      interventions: fc.array(fc.record({ parent: fc.nat(), fork: fc.nat(), kind: fc.nat(), node: fc.nat() }), {
+        maxLength: 5,
+      }),
       branch: fc.nat(),
       cursor: fc.nat({ max: 999_999_999 }),
     })

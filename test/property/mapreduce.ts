@@ -34,8 +34,7 @@ const run = (scenario: Scenario) => {
 }
 
 /** A text as a file holds it: what is no Unicode is replaced. */
-const written = (text: string) =>
-  new TextDecoder('utf-8', { ignoreBOM: true }).decode(new TextEncoder().encode(text))
+const written = (text: string) => new TextDecoder('utf-8', { ignoreBOM: true }).decode(new TextEncoder().encode(text))
 
 const segmenter = new Intl.Segmenter('en', { granularity: 'word' })
 
@@ -104,14 +103,9 @@ function demandRightOutput(scenario: Scenario, { output }: Result): void {
 const MANY_STEPS = 50_000
 
 export const mapReduceLaws: readonly Law[] = [
-  law(
-    'mapreduce: every run ends, whatever is lost, late, doubled or down',
-    300,
-    mapReduceScenarios,
-    (scenario) => {
-      demand(new Run(mapreduce, scenario).toEnd(MANY_STEPS), () => `after ${MANY_STEPS} steps it goes on`)
-    },
-  ),
+  law('mapreduce: every run ends, whatever is lost, late, doubled or down', 300, mapReduceScenarios, (scenario) => {
+    demand(new Run(mapreduce, scenario).toEnd(MANY_STEPS), () => `after ${MANY_STEPS} steps it goes on`)
+  }),
 
   ...engineLaws('mapreduce', mapreduce, mapReduceScenarios, mapReduceBranchings, 24),
 
@@ -157,11 +151,7 @@ export const mapReduceLaws: readonly Law[] = [
       same([...new Set(Object.values(result.properties))], ['holds'], 'the properties')
       const { counters } = result
       const keys = counted(scenario).size
-      same(
-        [counters.REDUCE_INPUT_GROUPS, counters.REDUCE_OUTPUT_RECORDS],
-        [keys, keys],
-        'the counters and the keys',
-      )
+      same([counters.REDUCE_INPUT_GROUPS, counters.REDUCE_OUTPUT_RECORDS], [keys, keys], 'the counters and the keys')
       const { combiner } = scenario.config as MapReduceConfig
       const shuffled = combiner ? counters.COMBINE_OUTPUT_RECORDS : counters.MAP_OUTPUT_RECORDS
       same(counters.REDUCE_INPUT_RECORDS, shuffled, 'what reduces got and what maps gave')
@@ -218,8 +208,5 @@ function demandRightOrFailed(scenario: Scenario): void {
     ({ do: verb, node }) => verb === 'crash' && ['client', 'master'].includes(String(node)),
   )
   if (single) return
-  demand(
-    result.status === 'failed' && result.why !== null,
-    () => `the job is ${result.status}: ${result.why}`,
-  )
+  demand(result.status === 'failed' && result.why !== null, () => `the job is ${result.status}: ${result.why}`)
 }

@@ -22,23 +22,7 @@ export const texts: fc.Arbitrary<string> = fc.oneof(
     weight: 4,
     arbitrary: fc
       .array(
-        fc.constantFrom(
-          'a',
-          'rose',
-          'Rose,',
-          'is',
-          'Où',
-          '漢字',
-          '👍',
-          ' ',
-          ' ',
-          '\n',
-          '\n',
-          '\t',
-          '\r\n',
-          '\r',
-          '\f',
-        ),
+        fc.constantFrom('a', 'rose', 'Rose,', 'is', 'Où', '漢字', '👍', ' ', ' ', '\n', '\n', '\t', '\r\n', '\r', '\f'),
         {
           maxLength: 30,
         },
@@ -59,13 +43,10 @@ const input = fc.oneof(
   {
     weight: 1,
     arbitrary: fc
-      .array(
-        fc.array(fc.tuple(fc.constantFrom('a', 'b', 'ç'), fc.integer({ min: -3, max: 9 })), { maxLength: 4 }),
-        {
-          minLength: 1,
-          maxLength: 4,
-        },
-      )
+      .array(fc.array(fc.tuple(fc.constantFrom('a', 'b', 'ç'), fc.integer({ min: -3, max: 9 })), { maxLength: 4 }), {
+        minLength: 1,
+        maxLength: 4,
+      })
       .map((pairs) => ({ pairs })),
   },
 )
@@ -126,18 +107,14 @@ export const survivableJobs: fc.Arbitrary<Scenario> = fc
     const names = namesOf(config)
     const copies = Math.min(config.replication as number, names.length)
     const crashes = new Map(victims.slice(0, copies - 1).map(([n, at_ms]) => [pick(names, n), at_ms]))
-    const actions = [...crashes]
-      .sort((a, b) => a[1] - b[1])
-      .map(([node, at_ms]) => ({ do: 'crash', node, at_ms }))
+    const actions = [...crashes].sort((a, b) => a[1] - b[1]).map(([node, at_ms]) => ({ do: 'crash', node, at_ms }))
     const slowed = { do: 'slow', node: pick(names, slow), factor: 3 }
     return read(documentOf(config, [slowed, SUBMIT, ...actions], { seed, network: { latency_ms: 5 } }))
   })
 
 /** A draft at a step of a run that is some hundred steps long. */
 const byHand = fc.array(
-  fc
-    .tuple(draft, fc.oneof(fc.nat({ max: 60 }), fc.nat({ max: 400 })))
-    .map(([one, step]) => ({ ...one, step })),
+  fc.tuple(draft, fc.oneof(fc.nat({ max: 60 }), fc.nat({ max: 400 }))).map(([one, step]) => ({ ...one, step })),
   { maxLength: 6, size: 'max' },
 )
 
@@ -151,8 +128,7 @@ function intervene({ verb, a, b, c, step }: Draft & { step: number }, config: un
   if (verb < 75) return { do: 'recover', node: pick(everyone, a), ...at }
   if (verb < 80) return { do: 'slow', node: pick(workers, a), factor: 1 + (c % 9), ...at }
   if (verb < 84) return { do: 'crash', node: pick(everyone, a), ...at }
-  if (verb < 88)
-    return { do: 'read', file: pick(['input', 'part-r-00000'], a), offset: b % 9, length: 1 + c, ...at }
+  if (verb < 88) return { do: 'read', file: pick(['input', 'part-r-00000'], a), offset: b % 9, length: 1 + c, ...at }
   if (verb < 92) return { do: 'partition', groups: twoGroups(everyone, b), ...at }
   return { do: 'heal', ...at }
 }

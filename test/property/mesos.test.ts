@@ -34,28 +34,21 @@ describe('the generated clusters meet the conditions of the laws', { tags: ['slo
     })
 
   test('most calm clusters have no endless task', () => {
-    const results = fc
-      .sample(calmClusters, { numRuns: 12, seed: 1 })
-      .map((scenario) => simulate(mesos, scenario))
-    const finite = results.filter(
-      ({ tasks }) => tasks.length > 0 && tasks.every(({ state }) => state !== 'running'),
-    )
+    const results = fc.sample(calmClusters, { numRuns: 12, seed: 1 }).map((scenario) => simulate(mesos, scenario))
+    const finite = results.filter(({ tasks }) => tasks.length > 0 && tasks.every(({ state }) => state !== 'running'))
     expect(finite.length).toBeGreaterThanOrEqual(6)
   })
 
   test('most repaired clusters end without a crashed node or a partition', () => {
     const whole = finishedRuns(mendedClusters).filter(
       (world) =>
-        world.networkPartition === undefined &&
-        world.addresses.every((address) => world.status(address) !== 'crashed'),
+        world.networkPartition === undefined && world.addresses.every((address) => world.status(address) !== 'crashed'),
     )
     expect(whole.length).toBeGreaterThanOrEqual(6)
   })
 
   test('some faulty clusters end with a claim about a task', () => {
-    const claims = finishedRuns(faultyClusters).flatMap((world) =>
-      stuck(world).flatMap(({ claim }) => claim ?? []),
-    )
+    const claims = finishedRuns(faultyClusters).flatMap((world) => stuck(world).flatMap(({ claim }) => claim ?? []))
     expect(claims.length).toBeGreaterThanOrEqual(2)
   })
 })

@@ -63,10 +63,8 @@ function faultsIn(world: World<MesosState>): string[] {
     if (state !== 'active') continue
     const offered = master.offers.flatMap(({ parts }) => parts.filter(({ agent }) => agent === name))
     const given = [...tasks, ...offered, free]
-    if (JSON.stringify(sum(given)) !== JSON.stringify(total))
-      faults.push(`${name}: ${JSON.stringify(sum(given))}`)
-    if (given.some(({ cpus, mem_gb }) => cpus < 0 || mem_gb < 0))
-      faults.push(`${name} holds less than nothing`)
+    if (JSON.stringify(sum(given)) !== JSON.stringify(total)) faults.push(`${name}: ${JSON.stringify(sum(given))}`)
+    if (given.some(({ cpus, mem_gb }) => cpus < 0 || mem_gb < 0)) faults.push(`${name} holds less than nothing`)
   }
   for (const [name, { allocated, offered }] of Object.entries(master.frameworks)) {
     const active = Object.values(master.agents).filter(({ state }) => state === 'active')
@@ -79,8 +77,7 @@ function faultsIn(world: World<MesosState>): string[] {
   }
   for (const address of world.addresses) {
     const state = world.state(address)
-    if (state?.role === 'agent' && !fits(sum(state.tasks), state.total))
-      faults.push(`${address} is over capacity`)
+    if (state?.role === 'agent' && !fits(sum(state.tasks), state.total)) faults.push(`${address} is over capacity`)
   }
   return faults
 }
@@ -127,8 +124,7 @@ function quarrelsIn(world: World<MesosState>): string[] {
     if (state?.role !== 'framework' || world.status(address) !== 'up') continue
     const framework = String(address)
     for (const [task, { state: standing, attempt }] of Object.entries(state.tasks))
-      if (standing === 'running' || standing === 'staging')
-        believed.push(nameOf({ framework, task, attempt }))
+      if (standing === 'running' || standing === 'staging') believed.push(nameOf({ framework, task, attempt }))
   }
   return [
     ...running.filter((name) => !believed.includes(name)).map((name) => `${name} runs for nobody`),
@@ -139,16 +135,11 @@ function quarrelsIn(world: World<MesosState>): string[] {
 export const mesosLaws: readonly Law[] = [
   ...engineLaws('mesos', mesos, mesosScenarios, mesosBranchings, 20),
 
-  law(
-    'mesos: what is written of a scenario is read as the same scenario',
-    100,
-    mesosScenarios,
-    (scenario) => {
-      const again = parseScenario(serializeScenario(scenario), formats)
-      demand(again.ok, () => 'what was written is refused')
-      same(again.scenario, scenario, 'the scenarios')
-    },
-  ),
+  law('mesos: what is written of a scenario is read as the same scenario', 100, mesosScenarios, (scenario) => {
+    const again = parseScenario(serializeScenario(scenario), formats)
+    demand(again.ok, () => 'what was written is refused')
+    same(again.scenario, scenario, 'the scenarios')
+  }),
 
   law(
     'mesos: a broken file is refused with its faults, or read and run; it never throws',
@@ -175,17 +166,11 @@ export const mesosLaws: readonly Law[] = [
     },
   ),
 
-  law(
-    'mesos: after every step nothing is over-allocated and the book adds up',
-    200,
-    mesosScenarios,
-    (scenario) => {
-      const run = new Run(mesos, scenario)
-      same(faultsIn(run.kernel), [], 'the faults at the start, and none,')
-      while (run.step())
-        same(faultsIn(run.kernel), [], `the faults after step ${run.kernel.steps}, and none,`)
-    },
-  ),
+  law('mesos: after every step nothing is over-allocated and the book adds up', 200, mesosScenarios, (scenario) => {
+    const run = new Run(mesos, scenario)
+    same(faultsIn(run.kernel), [], 'the faults at the start, and none,')
+    while (run.step()) same(faultsIn(run.kernel), [], `the faults after step ${run.kernel.steps}, and none,`)
+  }),
 
   law(
     'mesos: at every step a task is in one state and in one place, and an offer is open or has ended',
@@ -193,8 +178,7 @@ export const mesosLaws: readonly Law[] = [
     mesosScenarios,
     (scenario) => {
       const run = new Run(mesos, scenario)
-      while (run.step())
-        same(doubtsIn(run.kernel), [], `the doubts after step ${run.kernel.steps}, and none,`)
+      while (run.step()) same(doubtsIn(run.kernel), [], `the doubts after step ${run.kernel.steps}, and none,`)
     },
   ),
 
@@ -208,25 +192,19 @@ export const mesosLaws: readonly Law[] = [
       const { kernel } = run
       // What is done by hand at a step may come after the mending.
       const isWhole = kernel.addresses.every((address) => kernel.status(address) !== 'crashed')
-      if (isWhole && kernel.networkPartition === undefined)
-        same(quarrelsIn(kernel), [], 'the quarrels, and none,')
+      if (isWhole && kernel.networkPartition === undefined) same(quarrelsIn(kernel), [], 'the quarrels, and none,')
     },
   ),
 
-  law(
-    'mesos: NoAgentOverCapacity and OneOfferAtATime hold at every step',
-    100,
-    mesosScenarios,
-    (scenario) => {
-      const always = mesos.suite.properties.map(({ kind }) => kind === 'always')
-      for (const { index, verdicts } of recorded(mesos, scenario).steps) {
-        demand(
-          verdicts.every((verdict, i) => outcomeOf(verdict) !== 'violated' || !always[i]),
-          () => `violated at step ${index}`,
-        )
-      }
-    },
-  ),
+  law('mesos: NoAgentOverCapacity and OneOfferAtATime hold at every step', 100, mesosScenarios, (scenario) => {
+    const always = mesos.suite.properties.map(({ kind }) => kind === 'always')
+    for (const { index, verdicts } of recorded(mesos, scenario).steps) {
+      demand(
+        verdicts.every((verdict, i) => outcomeOf(verdict) !== 'violated' || !always[i]),
+        () => `violated at step ${index}`,
+      )
+    }
+  }),
 
   law(
     'mesos: in a calm cluster every task that fits on an agent finishes, or waits for one that never ends',
@@ -237,8 +215,7 @@ export const mesosLaws: readonly Law[] = [
       const endless = tasks.some(({ state, ended_us }) => state === 'running' && ended_us === null)
       for (const one of tasks) {
         const hasPlace = agents.some(({ total }) => fits(one, total))
-        if (!hasPlace)
-          demand(one.state === 'waiting', () => `${JSON.stringify(one)} ran where nothing is large enough`)
+        if (!hasPlace) demand(one.state === 'waiting', () => `${JSON.stringify(one)} ran where nothing is large enough`)
         else if (!endless) demand(one.state === 'finished', () => `${JSON.stringify(one)} did not run`)
       }
     },
@@ -265,8 +242,7 @@ export const mesosLaws: readonly Law[] = [
     const run = new Run(mesos, scenario)
     run.toEnd()
     const { kernel } = run
-    const tasksOf = (framework: string) =>
-      (kernel.state(framework) as FrameworkState | undefined)?.tasks ?? {}
+    const tasksOf = (framework: string) => (kernel.state(framework) as FrameworkState | undefined)?.tasks ?? {}
     /** Whether the last attempt came to its end: one that was given up as lost is made again. */
     const hasFinished = (framework: string, task: string) =>
       tasksOf(framework)[task]?.state !== 'waiting' &&
@@ -285,10 +261,7 @@ export const mesosLaws: readonly Law[] = [
       const { kind, framework } = claim
       const tasks = kind === 'tasksWait' ? Object.keys(tasksOf(framework)) : [claim.task]
       const areFinished = tasks.every((task) => hasFinished(framework, task))
-      demand(
-        areFinished === (kind === 'finishedUnnoticed'),
-        () => `the claim ${kind} is false: ${plain(says)}`,
-      )
+      demand(areFinished === (kind === 'finishedUnnoticed'), () => `the claim ${kind} is false: ${plain(says)}`)
     }
   }),
 

@@ -92,8 +92,7 @@ function anything({ verb, a, b, c }: Draft, cluster: Cluster): Document {
     const described = c % 3 === 0 ? { ...launch, task: `by hand ${c}`, cpus: 1 + (a % 4), mem_gb: 1 } : launch
     return { do: 'accept', framework: name, launches: c % 5 === 0 ? [] : [described], ...refuse }
   }
-  if (verb < 35)
-    return { do: 'decline', framework: name, ...(c % 2 === 0 ? { agents: [agent] } : {}), ...refuse }
+  if (verb < 35) return { do: 'decline', framework: name, ...(c % 2 === 0 ? { agents: [agent] } : {}), ...refuse }
   if (verb < 40) return { do: 'revive', framework: name }
   if (verb < 45) return { do: 'suppress', framework: name }
   if (verb < 55) return { do: 'finish', framework: name, task: `task ${1 + (c % 4)}` }
@@ -131,9 +130,7 @@ function planned(drafts: readonly Draft[], cluster: Cluster): Document[] {
   })
   const closing: Document[] = [
     ...(drafts[0]?.a === 7 ? [{ do: 'removeAgent', agent: pick(cluster.agents, 1).name }] : []),
-    ...(drafts.length % 4 === 3
-      ? [{ do: 'removeFramework', framework: pick(cluster.frameworks, 0).name }]
-      : []),
+    ...(drafts.length % 4 === 3 ? [{ do: 'removeFramework', framework: pick(cluster.frameworks, 0).name }] : []),
     ...(drafts.length % 3 === 2 ? [{ do: 'addAgent', agent: { name: 'S9', cpus: 4, mem_gb: 4 } }] : []),
   ]
   return [...timed(actions, drafts), ...closing]

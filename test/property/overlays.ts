@@ -109,9 +109,7 @@ const commonLaws = OVERLAY_NAMES.flatMap((overlay) => [
       const script = told({ ...story, config: { ...story.config, leaves: 4, backups: 1 } })
       answersAreRight({
         ...script,
-        actions: script.actions.flatMap((one) =>
-          one.do === 'crash' ? [one, { do: 'maintain', rounds: 2 }] : one,
-        ),
+        actions: script.actions.flatMap((one) => (one.do === 'crash' ? [one, { do: 'maintain', rounds: 2 }] : one)),
       })
     },
   ),
@@ -140,10 +138,7 @@ const commonLaws = OVERLAY_NAMES.flatMap((overlay) => [
       assert.deepEqual(recorder.result(), simulate(overlays, scenario))
       const { recording } = recorder
       for (const step of recording.steps) {
-        assert.deepEqual(
-          step.verdicts.map(outcomeOf),
-          overlays.suite.check(recording.frame(step.index)).map(outcomeOf),
-        )
+        assert.deepEqual(step.verdicts.map(outcomeOf), overlays.suite.check(recording.frame(step.index)).map(outcomeOf))
         if (!['message', 'command', 'timer'].includes(step.kind)) continue
         for (const { line = runningLine(step) } of [{}, ...step.notes])
           assert.ok(findLine(overlays.listing(scenario), line), `step ${step.index}: ${line}`)

@@ -51,9 +51,7 @@ function comesTrue(choice: Choice, { kind, step: index, choices }: Question, { r
     case 'receiver':
       return marks === undefined ? sent.length === 0 : sent.some(({ to }) => String(to) === label)
     case 'pointer':
-      return pointer
-        ? Number(owner) === step.node && differs(pointer)
-        : !['successor', 'predecessor'].some(differs)
+      return pointer ? Number(owner) === step.node && differs(pointer) : !['successor', 'predecessor'].some(differs)
     case 'line':
       return step.notes.some((note) => note.line === line)
     case 'change':
@@ -129,9 +127,7 @@ test.each(['overlays-can-lookup', 'tiers-request', 'threads-counter'])('%s has a
 
 test('each letter is right about as often as the others', () => {
   const choices = Array.from({ length: 9 }, (_, i) => ({ label: String(i), isRight: i === 4 }))
-  const places = Array.from({ length: 90 }, (_, step) =>
-    narrowed(choices, 3, step).findIndex(({ isRight }) => isRight),
-  )
+  const places = Array.from({ length: 90 }, (_, step) => narrowed(choices, 3, step).findIndex(({ isRight }) => isRight))
   for (const place of [0, 1, 2]) expect(places.filter((one) => one === place).length).toBeGreaterThan(20)
 })
 

@@ -40,8 +40,7 @@ describe('the generated scenarios reach the checks of their laws', () => {
     [
       'quorumScenarios',
       quorumScenarios,
-      (run, { config, until_ms }) =>
-        config.scheme !== 'leader' && until_ms === undefined && run.operations.length > 0,
+      (run, { config, until_ms }) => config.scheme !== 'leader' && until_ms === undefined && run.operations.length > 0,
     ],
   ])('%s', (_, inputs, reachesCheck) => {
     const scenarios = fc.sample(inputs, { numRuns: 10, seed: 1 })

@@ -41,8 +41,7 @@ export function hasSimultaneousPuts(operations: Result['operations']): boolean {
 }
 
 /** Where nothing has happened that could be judged, an outcome is undecided. */
-const notViolated = (...outcomes: readonly unknown[]) =>
-  same(outcomes.includes('violated'), false, 'a violation')
+const notViolated = (...outcomes: readonly unknown[]) => same(outcomes.includes('violated'), false, 'a violation')
 
 /** What is true of every order of a register's operations that respects their times. */
 function isExplained(history: readonly HistoryEntry[], order: readonly number[]): boolean {
@@ -108,10 +107,7 @@ export const quorumLaws: readonly Law[] = [
       for (const one of run(scenario).operations) {
         const replies = one.do === 'put' ? one.acks : one.answers.map(({ from }) => from)
         const need = one.do === 'put' ? w : r
-        demand(
-          new Set(replies).size === replies.length,
-          () => `${one.do} counted a replica twice: ${replies.join()}`,
-        )
+        demand(new Set(replies).size === replies.length, () => `${one.do} counted a replica twice: ${replies.join()}`)
         const most = one.status === 'ok' || one.do === 'get' ? need : need - 1
         demand(replies.length <= most, () => `${one.do} is ${one.status} with ${replies.length} of ${need}`)
         const least = one.status !== 'ok' ? 0 : unreachable === 'answerLocal' ? 1 : need
@@ -175,40 +171,28 @@ export const quorumLaws: readonly Law[] = [
     },
   ),
 
-  law(
-    'quorum: every operation returns, but those of a client that crashed',
-    150,
-    quorumScenarios,
-    (scenario) => {
-      const crashed = new Set(
-        scenario.actions.filter(({ do: verb }) => verb === 'crash').map(({ node }) => node),
-      )
-      if (scenario.until_ms !== undefined) return
-      const pending = run(scenario).operations.filter(({ status }) => status === 'pending')
-      same(
-        pending.filter(({ client }) => !crashed.has(client)),
-        [],
-        'what is pending, and nothing,',
-      )
-    },
-  ),
+  law('quorum: every operation returns, but those of a client that crashed', 150, quorumScenarios, (scenario) => {
+    const crashed = new Set(scenario.actions.filter(({ do: verb }) => verb === 'crash').map(({ node }) => node))
+    if (scenario.until_ms !== undefined) return
+    const pending = run(scenario).operations.filter(({ status }) => status === 'pending')
+    same(
+      pending.filter(({ client }) => !crashed.has(client)),
+      [],
+      'what is pending, and nothing,',
+    )
+  }),
 
-  law(
-    'quorum: one operation after the other with W + R > N is linearizable',
-    100,
-    calmScenarios,
-    (scenario) => {
-      const { operations, linearizable } = run(scenario)
-      same(
-        operations.filter(({ status }) => status !== 'ok'),
-        [],
-        'what did not return ok, and nothing,',
-      )
-      // Where the network takes no time, a later put can have the clock of an earlier one, and lose to it.
-      if (hasSimultaneousPuts(operations)) return
-      demand(linearizable.verdict !== false, () => 'the run is not linearizable')
-    },
-  ),
+  law('quorum: one operation after the other with W + R > N is linearizable', 100, calmScenarios, (scenario) => {
+    const { operations, linearizable } = run(scenario)
+    same(
+      operations.filter(({ status }) => status !== 'ok'),
+      [],
+      'what did not return ok, and nothing,',
+    )
+    // Where the network takes no time, a later put can have the clock of an earlier one, and lose to it.
+    if (hasSimultaneousPuts(operations)) return
+    demand(linearizable.verdict !== false, () => 'the run is not linearizable')
+  }),
 
   law(
     'linearizability: the checker says what trying every order says, and its order explains the answers',

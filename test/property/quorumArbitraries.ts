@@ -115,8 +115,7 @@ function actionsOf(
       const live = nodes.filter((name) => !down.has(name))
       return live.length === 0 ? undefined : { do: 'refuse', node: pick(live, a), count: c % 4 }
     }
-    if (verb < 79)
-      return up.length === 0 ? undefined : { do: 'clockSkew', node: pick(up, a), ms: (b % 200) - 100 }
+    if (verb < 79) return up.length === 0 ? undefined : { do: 'clockSkew', node: pick(up, a), ms: (b % 200) - 100 }
     if (verb < 86) {
       const live = everyone.filter((name) => !down.has(name))
       const node = live.length === 0 ? undefined : pick(live, a)
@@ -153,8 +152,7 @@ function actionsOf(
     if (verb < 70) return { do: 'crash', node, ...at }
     if (verb < 78) return { do: 'recover', node, ...at }
     if (verb < 84) return { do: 'refuse', node: pick(nodes, b), ...at }
-    if (verb < 92)
-      return { do: 'put', client: pick(['dave', ...CLIENTS], b), key: 'K1', value: `h${c}`, ...at }
+    if (verb < 92) return { do: 'put', client: pick(['dave', ...CLIENTS], b), key: 'K1', value: `h${c}`, ...at }
     return { do: 'get', client: pick(['dave', ...CLIENTS], b), key: 'K1', ...at }
   })
   return [...first, ...timed(planned, drafts), ...interventions]

@@ -94,9 +94,9 @@ for (const [numRuns, minEvents, minAnswered, tags] of [
   })
 
 test.each(['vote.once', 'vote.complete'])('the same storms break Raft without %s', (line) => {
-  expect(
-    Array.from({ length: 40 }, (_, seed) => seed).some((seed) => weather(storm(seed, {}, [line])).broken),
-  ).toBe(true)
+  expect(Array.from({ length: 40 }, (_, seed) => seed).some((seed) => weather(storm(seed, {}, [line])).broken)).toBe(
+    true,
+  )
 })
 
 test('a storm that is recorded ends as one that is not', () => {

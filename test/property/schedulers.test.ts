@@ -36,8 +36,7 @@ const under = (scheduler: SchedulerName, scenarios: fc.Arbitrary<Scenario>) =>
 function faultsIn(world: World<MesosState>): string[] {
   return world.addresses.flatMap((address) => {
     const state = world.state(address)
-    if (state?.role === 'agent')
-      return fits(sum(state.tasks), state.total) ? [] : [`${address} is over capacity`]
+    if (state?.role === 'agent') return fits(sum(state.tasks), state.total) ? [] : [`${address} is over capacity`]
     if (state?.role !== 'framework') return []
     const waiting = Object.keys(state.tasks).filter((task) => state.tasks[task]?.state === 'waiting')
     const isOnce = JSON.stringify([...state.queue].sort()) === JSON.stringify(waiting.sort())
@@ -45,71 +44,62 @@ function faultsIn(world: World<MesosState>): string[] {
   })
 }
 
-describe.each(['static', 'global', 'sharedState', 'mesos'] as const)(
-  'scheduler %s',
-  { timeout: 0 },
-  (scheduler) => {
-    const laws = [
-      law(
-        'whatever is lost, late, doubled or down: no agent is over-allocated, every task is in one state, the run ends',
-        40,
-        under(scheduler, mesosScenarios),
-        (scenario) => {
-          const run = new Run(mesos, scenario)
-          while (run.kernel.steps < ENDLESS && run.step())
-            same(faultsIn(run.kernel), [], `the faults after step ${run.kernel.steps}, and none,`)
-          demand(run.kernel.steps < ENDLESS, () => 'the run goes on')
-        },
-      ),
-      law(
-        'recorded or at full speed, it is the same run, and no agent is over capacity at any step',
-        15,
-        under(scheduler, mesosScenarios),
-        (scenario) => {
-          for (const { index, verdicts } of recorded(mesos, scenario).steps) {
-            const broken = mesos.suite.properties.find(
-              ({ kind }, i) => kind === 'always' && outcomeOf(verdicts[i] as Verdict) === 'violated',
-            )
-            demand(broken === undefined, () => `${broken?.name} is violated at step ${index}`)
-          }
-        },
-      ),
-      law(
-        'in a calm cluster every task that fits on an agent that it may use finishes',
-        30,
-        under(scheduler, calmClusters),
-        (scenario) => {
-          const { agents, frameworks } = scenario.config as MesosConfig
-          const machines = agentSpecs(agents)
-          const names = (all: readonly { name: string }[]) => all.map(({ name }) => name)
-          const owners = partitioned(names(machines), names(frameworks))
-          const mayUse = (framework: string, agent: string) =>
-            scheduler !== 'static' || owners[agent] === framework
-          const { tasks } = simulate(mesos, scenario) as unknown as {
-            tasks: readonly ({ framework: string; state: string; ended_us: number | null } & Resources)[]
-          }
-          if (tasks.some(({ state, ended_us }) => state === 'running' && ended_us === null)) return
-          for (const one of tasks) {
-            const hasPlace = machines.some((agent) => fits(one, agent) && mayUse(one.framework, agent.name))
-            same(
-              one.state,
-              hasPlace ? 'finished' : 'waiting',
-              `the state of ${JSON.stringify(one)} and the right one`,
-            )
-          }
-        },
-      ),
-    ]
-    for (const { title, check, runs } of laws) {
-      test(title, { tags: ['slow'] }, () => {
-        const failure = check(runs)
-        expect(failure && describeFailure(failure)).toBeUndefined()
-      })
-    }
-
-    test('the same laws hold on a few clusters', () => {
-      const failures = laws.flatMap(({ check }) => check(QUICK_RUNS) ?? [])
-      expect(failures.map(describeFailure)).toEqual([])
+describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler %s', { timeout: 0 }, (scheduler) => {
+  const laws = [
+    law(
+      'whatever is lost, late, doubled or down: no agent is over-allocated, every task is in one state, the run ends',
+      40,
+      under(scheduler, mesosScenarios),
+      (scenario) => {
+        const run = new Run(mesos, scenario)
+        while (run.kernel.steps < ENDLESS && run.step())
+          same(faultsIn(run.kernel), [], `the faults after step ${run.kernel.steps}, and none,`)
+        demand(run.kernel.steps < ENDLESS, () => 'the run goes on')
+      },
+    ),
+    law(
+      'recorded or at full speed, it is the same run, and no agent is over capacity at any step',
+      15,
+      under(scheduler, mesosScenarios),
+      (scenario) => {
+        for (const { index, verdicts } of recorded(mesos, scenario).steps) {
+          const broken = mesos.suite.properties.find(
+            ({ kind }, i) => kind === 'always' && outcomeOf(verdicts[i] as Verdict) === 'violated',
+          )
+          demand(broken === undefined, () => `${broken?.name} is violated at step ${index}`)
+        }
+      },
+    ),
+    law(
+      'in a calm cluster every task that fits on an agent that it may use finishes',
+      30,
+      under(scheduler, calmClusters),
+      (scenario) => {
+        const { agents, frameworks } = scenario.config as MesosConfig
+        const machines = agentSpecs(agents)
+        const names = (all: readonly { name: string }[]) => all.map(({ name }) => name)
+        const owners = partitioned(names(machines), names(frameworks))
+        const mayUse = (framework: string, agent: string) => scheduler !== 'static' || owners[agent] === framework
+        const { tasks } = simulate(mesos, scenario) as unknown as {
+          tasks: readonly ({ framework: string; state: string; ended_us: number | null } & Resources)[]
+        }
+        if (tasks.some(({ state, ended_us }) => state === 'running' && ended_us === null)) return
+        for (const one of tasks) {
+          const hasPlace = machines.some((agent) => fits(one, agent) && mayUse(one.framework, agent.name))
+          same(one.state, hasPlace ? 'finished' : 'waiting', `the state of ${JSON.stringify(one)} and the right one`)
+        }
+      },
+    ),
+  ]
+  for (const { title, check, runs } of laws) {
+    test(title, { tags: ['slow'] }, () => {
+      const failure = check(runs)
+      expect(failure && describeFailure(failure)).toBeUndefined()
     })
-  },
-)
+  }
+
+  test('the same laws hold on a few clusters', () => {
+    const failures = laws.flatMap(({ check }) => check(QUICK_RUNS) ?? [])
+    expect(failures.map(describeFailure)).toEqual([])
+  })
+})

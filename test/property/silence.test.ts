@@ -20,13 +20,7 @@ const LABS = {
       ),
   },
   quorum: {
-    scenarios: [
-      'quorum-put-k14',
-      'quorum-sloppy',
-      'quorum-write-back',
-      'quorum-leader-kept',
-      'quorum-order-lost',
-    ],
+    scenarios: ['quorum-put-k14', 'quorum-sloppy', 'quorum-write-back', 'quorum-leader-kept', 'quorum-order-lost'],
     faults: (node) =>
       /^N\d$/.test(node)
         ? [
@@ -79,13 +73,10 @@ const faultsIn = (lab) =>
   fc
     .record({
       name: fc.constantFrom(...LABS[lab].scenarios),
-      faults: fc.array(
-        fc.record({ verb: fc.nat({ max: 9 }), a: fc.nat({ max: 99 }), at: fc.nat({ max: 999 }) }),
-        {
-          minLength: 1,
-          maxLength: 2,
-        },
-      ),
+      faults: fc.array(fc.record({ verb: fc.nat({ max: 9 }), a: fc.nat({ max: 99 }), at: fc.nat({ max: 999 }) }), {
+        minLength: 1,
+        maxLength: 2,
+      }),
     })
     .map(({ name, faults }) => {
       const scenario = publicScenario(name)

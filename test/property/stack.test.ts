@@ -83,10 +83,7 @@ test('the same with 4 to 8 machines and uneven delays, whether it comes back or 
 describe('each part’s result is the one that it has alone', () => {
   const alone = (part, actions, config = {}) => {
     const scenario = partScenario(calm, part)
-    return simulate(
-      PROTOCOLS[part],
-      read({ ...scenario, config: { ...scenario.config, ...config }, actions }),
-    )
+    return simulate(PROTOCOLS[part], read({ ...scenario, config: { ...scenario.config, ...config }, actions }))
   }
 
   test('MapReduce: output and counters, with every map at its block', () => {
@@ -118,8 +115,7 @@ describe('each part’s result is the one that it has alone', () => {
     const { replicas } = alone('quorum', puts, {
       placement: Object.fromEntries(pairs.map(([word]) => [word, homes(word)])),
     })
-    const values = (all) =>
-      JSON.parse(JSON.stringify(all, (name, value) => (name === 'version' ? undefined : value)))
+    const values = (all) => JSON.parse(JSON.stringify(all, (name, value) => (name === 'version' ? undefined : value)))
     expect(values(whole.parts.quorum.replicas)).toEqual(values(replicas))
   })
 })
@@ -128,8 +124,7 @@ test('no map runs where Mesos has no room: while another framework has all, the 
   const full = edited((_, { mesos }) =>
     Object.assign(mesos.frameworks[0], { tasks: [{ cpus: 4, mem_gb: 8, duration_s: 20, count: 6 }] }),
   )
-  const at = (until_ms) =>
-    simulate(stack, { ...read(full), until_ms }).parts.mapreduce.counters.MAP_OUTPUT_RECORDS
+  const at = (until_ms) => simulate(stack, { ...read(full), until_ms }).parts.mapreduce.counters.MAP_OUTPUT_RECORDS
   expect([at(19_000), at(30_000)]).toEqual([0, 26])
 })
 
@@ -178,9 +173,7 @@ describe('the count comes right', { tags: ['slow'] }, () => {
   })
 
   test('of a job that takes minutes', () => {
-    const long = edited((_, { mapreduce }) =>
-      Object.assign(mapreduce, { input: { text: 'a rose is\n'.repeat(200) } }),
-    )
+    const long = edited((_, { mapreduce }) => Object.assign(mapreduce, { input: { text: 'a rose is\n'.repeat(200) } }))
     expect(simulate(stack, read(long)).gets).toMatchObject([{ count: 200 }])
   })
 })

@@ -25,8 +25,7 @@ const failures = fc.record({
   do: fc.constantFrom('crash', 'recover'),
   node: fc.constantFrom('1a', 'w2', 'index', 'db', 'jobs'),
 })
-const stories = (actions) =>
-  fc.tuple(configs, fc.array(actions, { minLength: 4, maxLength: 12 }), between(0, 1000))
+const stories = (actions) => fc.tuple(configs, fc.array(actions, { minLength: 4, maxLength: 12 }), between(0, 1000))
 
 export const tiersLaws: readonly Law[] = [
   law(

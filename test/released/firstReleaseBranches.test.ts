@@ -48,25 +48,18 @@ describe('a branch exported by release e3e8da9', () => {
     const actions = [accept('task 1', 'S1', 18), accept('task 2', 'S2', 48)]
     const { scenario } = await migrateBranch(branchOf('mesos-answer-yourself', actions))
     const { tasks } = simulate(protocolOf('mesos'), scenario)
-    expect(tasks.filter(({ framework }) => framework === 'Hadoop')).toMatchObject([
-      { agent: 'S1' },
-      { agent: 'S2' },
-    ])
+    expect(tasks.filter(({ framework }) => framework === 'Hadoop')).toMatchObject([{ agent: 'S1' }, { agent: 'S2' }])
   })
 
   test('is recognized with the defaults of that release spelled out', async () => {
     const { config } = readJson(new URL('mesos-answer-yourself.json', folder))
     const change = { config: { ...config, report_interval_s: 10 } }
-    const { migrated } = await migrateBranch(
-      branchOf('mesos-answer-yourself', [accept('task 1', 'S1', 18)], change),
-    )
+    const { migrated } = await migrateBranch(branchOf('mesos-answer-yourself', [accept('task 1', 'S1', 18)], change))
     expect(migrated).toHaveLength(1)
   })
 
   test('is recognized under another title', async () => {
-    const { migrated } = await migrateBranch(
-      branchOf('mapreduce-word-count', [DROP], { title: 'Mine', expect: [] }),
-    )
+    const { migrated } = await migrateBranch(branchOf('mapreduce-word-count', [DROP], { title: 'Mine', expect: [] }))
     expect(migrated).toHaveLength(1)
   })
 
@@ -74,18 +67,8 @@ describe('a branch exported by release e3e8da9', () => {
     ['the action names its event', 'mapreduce-word-count', [{ ...DROP, at_event: 'submit @client' }], {}],
     ['the seed differs', 'mapreduce-word-count', [DROP], { seed: 2 }],
     ['the script differs', 'mapreduce-word-count', [{ do: 'crash', node: 'w6' }, DROP], {}],
-    [
-      'the action has an effect as written',
-      'mapreduce-word-count',
-      [{ do: 'crash', node: 'w1', at_step: 115 }],
-      {},
-    ],
-    [
-      'the message had not been sent yet',
-      'mesos-two-frameworks',
-      [{ do: 'drop', message: 31, at_step: 3 }],
-      {},
-    ],
+    ['the action has an effect as written', 'mapreduce-word-count', [{ do: 'crash', node: 'w1', at_step: 115 }], {}],
+    ['the message had not been sent yet', 'mesos-two-frameworks', [{ do: 'drop', message: 31, at_step: 3 }], {}],
     ['the message had arrived already', 'mapreduce-word-count', [{ ...DROP, at_step: 250 }], {}],
     ['there was no offer yet', 'mesos-answer-yourself', [accept('task 1', 'S1', 8)], {}],
     ['the numbers have not moved', 'chord-join-50', [{ do: 'drop', message: 9, at_step: 2 }], {}],

@@ -10,24 +10,13 @@ function expectReleasedKeySteps(file: string) {
   const { protocol, scenario } = openStored(file)
   const recording = recorded(protocol, scenario)
   const steps = resolveKeySteps(recording, scenario.beats, true)
-  const resolved = scenario.beats.map(({ at }, i) => [
-    at,
-    steps[i] ?? null,
-    eventName(recording, steps[i]) ?? null,
-  ])
+  const resolved = scenario.beats.map(({ at }, i) => [at, steps[i] ?? null, eventName(recording, steps[i]) ?? null])
   expect(resolved).toEqual(released[file])
 }
 
 const files = Object.keys(released)
 const isLong = (file: string) => /stack-|200-agents/.test(file)
 
-test.each(files.filter((file) => !isLong(file)))(
-  'the key steps of %s resolve as released',
-  expectReleasedKeySteps,
-)
+test.each(files.filter((file) => !isLong(file)))('the key steps of %s resolve as released', expectReleasedKeySteps)
 
-test.each(files.filter(isLong))(
-  'the key steps of %s resolve as released',
-  { tags: ['slow'] },
-  expectReleasedKeySteps,
-)
+test.each(files.filter(isLong))('the key steps of %s resolve as released', { tags: ['slow'] }, expectReleasedKeySteps)

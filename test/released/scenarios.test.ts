@@ -12,9 +12,7 @@ const names = readdirSync(folder)
 const PROSE_FIELDS = new Set(['says', 'label', 'why', 'title', 'reason'])
 
 function isProse(field, value) {
-  return (
-    typeof value === 'string' && (PROSE_FIELDS.has(field) || (field === 'outcome' && value.includes(' ')))
-  )
+  return typeof value === 'string' && (PROSE_FIELDS.has(field) || (field === 'outcome' && value.includes(' ')))
 }
 
 /** Prose may be reworded, so any string matches it. */

@@ -20,8 +20,7 @@ const exceptions: Exception[] = readdirSync(folder).flatMap((file) =>
 const ACCENTS = { a: 'áàâäãå', e: 'éèêëēė', i: 'íìîïīĩ', o: 'óòôöõō', u: 'úùûüūũ' }
 const TWO_WORDS = /[A-Za-z]{2}[,:;.]? [A-Za-z]{2}|[A-Za-z]{2} [aI] |^[aAI] [a-z]{2}/
 const TEXT_ATTRIBUTES = /^(aria-label|aria-description|title|alt|placeholder|label)$/
-const TECHNICAL_ATTRIBUTES =
-  /^(className|key|id|style|d|transform|viewBox|preserveAspectRatio|rel|sandbox|data-.*)$/
+const TECHNICAL_ATTRIBUTES = /^(className|key|id|style|d|transform|viewBox|preserveAspectRatio|rel|sandbox|data-.*)$/
 const TEXT_PROPERTIES = /^(label|title|summary|meaning|hint|claim|question)$/
 
 /** Accents every vowel, in a different way for each string, so two copies of one phrase no longer match. */

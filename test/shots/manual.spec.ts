@@ -29,8 +29,7 @@ for (const { name, show, callouts, crop, hasPlainCopy } of [
   test(`${name}.webp`, async ({ page, context }) => {
     const encoder = await context.newPage()
     const subject = (await show(page)) ?? page
-    const save = async (file: string, png: Buffer) =>
-      writeFileSync(imagePath(file), await encodeStill(encoder, png))
+    const save = async (file: string, png: Buffer) => writeFileSync(imagePath(file), await encodeStill(encoder, png))
 
     // A pointer that rests on a control would highlight it.
     await subject.mouse.move(0, 0)

@@ -53,8 +53,7 @@ export function correctedWalk(seed: number, steps: number): Walk {
     else if (verb < 9 && members.length < 16) {
       const joining = dice.below(128)
       // A name is used again only when nothing in the ring remembers its node.
-      if (used.has(joining) && isRemembered(joining, view, kernel.messagesInFlight() as ChordMessage[]))
-        return
+      if (used.has(joining) && isRemembered(joining, view, kernel.messagesInFlight() as ChordMessage[])) return
       if (kernel.status(joining) === 'up') return
       used.add(joining)
       joins++
@@ -73,9 +72,7 @@ export function correctedWalk(seed: number, steps: number): Walk {
     if (kernel.pending === 0 || dice.below(4) === 0) act(survey(kernel))
     else kernel.step()
     const verdicts = chord.suite.check(kernel)
-    const broken = chord.suite.properties.find(
-      ({ name }, i) => ALWAYS.includes(name) && verdicts[i]?.holds === false,
-    )
+    const broken = chord.suite.properties.find(({ name }, i) => ALWAYS.includes(name) && verdicts[i]?.holds === false)
     if (broken !== undefined) {
       return {
         broken: `${broken.name} is broken after step ${kernel.steps} of seed ${seed}`,
@@ -90,8 +87,7 @@ export function correctedWalk(seed: number, steps: number): Walk {
 /** Lists that are about to be adopted: whoever is to adopt one may depend on it already. */
 function listsInFlight(messages: readonly ChordMessage[]): Id[][] {
   return messages.flatMap((message) => {
-    if (message.kind === 'predecessor' || message.kind === 'successors')
-      return [[...(message.successors ?? [])]]
+    if (message.kind === 'predecessor' || message.kind === 'successors') return [[...(message.successors ?? [])]]
     return message.kind === 'joined' ? [[message.successor, ...(message.backups ?? [])]] : []
   })
 }

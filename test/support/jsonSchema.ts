@@ -77,10 +77,8 @@ const checks: Readonly<Record<string, Check>> = {
   exclusiveMinimum: ({ exclusiveMinimum = -Infinity }, value: number) =>
     typeof value !== 'number' || value > exclusiveMinimum,
   minLength: ({ minLength = 0 }, value: string) => typeof value !== 'string' || value.length >= minLength,
-  maxLength: ({ maxLength = Infinity }, value: string) =>
-    typeof value !== 'string' || value.length <= maxLength,
-  pattern: ({ pattern = '' }, value: string) =>
-    typeof value !== 'string' || new RegExp(pattern, 'u').test(value),
+  maxLength: ({ maxLength = Infinity }, value: string) => typeof value !== 'string' || value.length <= maxLength,
+  pattern: ({ pattern = '' }, value: string) => typeof value !== 'string' || new RegExp(pattern, 'u').test(value),
 }
 
 const annotations = ['$schema', 'title', 'description', 'default']

@@ -31,10 +31,7 @@ export function responsibleFor(key, nodes, { overlay, bits, digitBits = 2 }) {
     const digit = (id, weight) => Math.floor(id / weight) % base
     const weights = Array.from({ length: bits / digitBits }, (_, i) => base ** i)
     return least((id) =>
-      weights.reduce(
-        (sum, weight) => sum + ((digit(id, weight) - digit(key, weight) + base) % base) * weight,
-        0,
-      ),
+      weights.reduce((sum, weight) => sum + ((digit(id, weight) - digit(key, weight) + base) % base) * weight, 0),
     )
   }
   // The key's bits, and then 3/8 of a cell along each axis.

@@ -56,9 +56,7 @@ export const relay: RelayProtocol = {
         restored: markMilestone('even again'),
         check: (world) =>
           holdsUnless(
-            world.addresses.filter(
-              (at) => world.status(at) === 'up' && (world.state(at)?.heard.length ?? 0) % 2 === 1,
-            ),
+            world.addresses.filter((at) => world.status(at) === 'up' && (world.state(at)?.heard.length ?? 0) % 2 === 1),
           ),
       },
     ],
@@ -78,8 +76,7 @@ export const relay: RelayProtocol = {
     namesOf(scenario).map((name) => [name, { peers: namesOf(scenario), heard: [], work: 0, waiting: null }]),
   instructions(action, world) {
     const { do: verb, node: at, at_ms: _time, at_step: _step, mark: _mark, ...rest } = action
-    const targets =
-      at === 'all' ? world.addresses.filter((one) => world.status(one) === 'up') : [at as Address]
+    const targets = at === 'all' ? world.addresses.filter((one) => world.status(one) === 'up') : [at as Address]
     return targets.map((target) => ({
       do: 'command',
       node: target,
@@ -87,8 +84,7 @@ export const relay: RelayProtocol = {
     }))
   },
   judge: (operation, world) => ({ heardThen: world.state(operation.node)?.heard.length ?? null }),
-  unfinished: (world) =>
-    world.addresses.some((at) => world.status(at) === 'up' && (world.state(at)?.work ?? 0) > 0),
+  unfinished: (world) => world.addresses.some((at) => world.status(at) === 'up' && (world.state(at)?.work ?? 0) > 0),
   label: (message) => (message.kind === 'word' ? message.word : message.kind),
   result: (world) => ({
     heard: Object.fromEntries(world.addresses.map((at) => [at, world.state(at)?.heard])),

@@ -33,13 +33,7 @@ export function EmbeddedPage() {
 /** The name of the product, which opens the whole page at the same place. */
 function Home({ link = './' }: { link?: string | undefined }) {
   return (
-    <a
-      className={styles.home}
-      href={link}
-      target="_blank"
-      rel="noopener"
-      title="Open this step in Clusterscope"
-    >
+    <a className={styles.home} href={link} target="_blank" rel="noopener" title="Open this step in Clusterscope">
       <Brand />
       <span>Clusterscope</span>
     </a>

@@ -87,8 +87,7 @@ const TRACE: Kind = {
   label: 'JSON Lines',
   ending: 'jsonl',
   type: 'application/jsonl',
-  make: ({ protocol, tree, branch, length }, work) =>
-    traceOf(protocol, tree.branch(branch).scenario, length, work),
+  make: ({ protocol, tree, branch, length }, work) => traceOf(protocol, tree.branch(branch).scenario, length, work),
 }
 
 /** The run on screen as files for slides, hand-outs and scripts. */
@@ -107,9 +106,7 @@ export function TakeAlong() {
         min={0}
         max={opened.length}
         value={value}
-        onChange={({ target }) =>
-          set(Math.max(0, Math.min(opened.length, Math.floor(target.valueAsNumber) || 0)))
-        }
+        onChange={({ target }) => set(Math.max(0, Math.min(opened.length, Math.floor(target.valueAsNumber) || 0)))}
       />
     </label>
   )

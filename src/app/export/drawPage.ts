@@ -32,8 +32,7 @@ export function drawPage(element: Element, origin: Origin): SVGElement {
     if (width > 0) group.append(draw('image', { x, y, width, height, href: element.toDataURL() }))
   } else {
     if (style.visibility === 'visible')
-      for (const box of element.getClientRects())
-        group.append(...drawBox(viewportRect(element, box), style, origin))
+      for (const box of element.getClientRects()) group.append(...drawBox(viewportRect(element, box), style, origin))
     group.append(...drawMark(element, style, origin))
     for (const child of element.childNodes) {
       if (child instanceof Element) group.append(drawPage(child, origin))
@@ -58,9 +57,7 @@ function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin): SVGE
   const { width, height } = box
   if (width === 0 || height === 0) return []
   // A highlighter is a gradient: its colour is the one that is seen.
-  const marked = style.backgroundImage
-    .match(/(?:rgba?|color)\([^)]+\)/g)
-    ?.find((one) => colourOf(one) !== 'none')
+  const marked = style.backgroundImage.match(/(?:rgba?|color)\([^)]+\)/g)?.find((one) => colourOf(one) !== 'none')
   const fill = colourOf(marked ?? style.backgroundColor)
   const borders = SIDES.map((side) => {
     const wide = Number.parseFloat(style.getPropertyValue(`border-${side}-width`))
@@ -96,9 +93,7 @@ function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin): SVGE
   // The line under what has changed is a shadow, which takes no room.
   const [, under, thick] = style.boxShadow.match(/^(.+) 0px -([\d.]+)px 0px 0px inset$/) ?? []
   if (under !== undefined)
-    drawn.push(
-      draw('rect', { x, y: y + height - Number(thick), width, height: Number(thick), fill: colourOf(under) }),
-    )
+    drawn.push(draw('rect', { x, y: y + height - Number(thick), width, height: Number(thick), fill: colourOf(under) }))
   if (isEven) return drawn
   for (const { side, wide, stroke } of borders) {
     if (wide === 0) continue
@@ -186,9 +181,7 @@ function drawWords(text: Text, parent: Element, style: CSSStyleDeclaration, orig
         'font-size': `${Number.parseFloat(style.fontSize) * cssZoomOf(parent)}px`,
         // The program that shows the file may shape the letters differently. The line must still meet the next part.
         // A single word is left alone: WebKit rounds its width up, which would swallow the space after it.
-        ...(isComplete && words.includes(' ') && !/\S {2}/.test(text.data)
-          ? { textLength: right - left }
-          : {}),
+        ...(isComplete && words.includes(' ') && !/\S {2}/.test(text.data) ? { textLength: right - left } : {}),
         'font-weight': style.fontWeight,
         ...(style.fontStyle === 'normal' ? {} : { 'font-style': style.fontStyle }),
         ...(style.letterSpacing === 'normal' ? {} : { 'letter-spacing': style.letterSpacing }),

@@ -10,12 +10,9 @@ export async function fontFaces(drawing: Element): Promise<string> {
   }
   const faces = [...document.styleSheets].flatMap((sheet) =>
     [...sheet.cssRules].flatMap((rule) => {
-      if (!(rule instanceof CSSFontFaceRule) || !used.has(nameOf(rule.style.getPropertyValue('font-family'))))
-        return []
+      if (!(rule instanceof CSSFontFaceRule) || !used.has(nameOf(rule.style.getPropertyValue('font-family')))) return []
       const address = /url\("?([^")]+)"?\)/.exec(rule.style.getPropertyValue('src'))?.[1]
-      return address === undefined
-        ? []
-        : [{ rule, address: new URL(address, sheet.href ?? location.href).href }]
+      return address === undefined ? [] : [{ rule, address: new URL(address, sheet.href ?? location.href).href }]
     }),
   )
   const rules = await Promise.all(

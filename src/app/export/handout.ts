@@ -7,11 +7,7 @@ const EDGE = 48
 const WIDTH = PAPER.width - 2 * EDGE
 
 /** Words as a picture, three pixels to a point. */
-export type PaintWords = (
-  words: string,
-  size: number,
-  width: number,
-) => Promise<{ png: Uint8Array; height: number }>
+export type PaintWords = (words: string, size: number, width: number) => Promise<{ png: Uint8Array; height: number }>
 
 /**
  * A hand-out with a page for each beat: its claim, its picture, its question.

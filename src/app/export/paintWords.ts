@@ -9,12 +9,9 @@ export const paintWords: PaintWords = async (words, size, width) => {
   context.font = font
   const lines = ['']
   // Some scripts have no spaces: there a line ends after any letter.
-  for (const part of words.split(
-    /(?<=\s|\p{Script=Han}|\p{Script=Hiragana}|\p{Script=Katakana}|\p{Script=Thai})/u,
-  )) {
+  for (const part of words.split(/(?<=\s|\p{Script=Han}|\p{Script=Hiragana}|\p{Script=Katakana}|\p{Script=Thai})/u)) {
     const longer = `${lines.at(-1)}${part}`
-    if (lines.at(-1) === '' || context.measureText(longer).width <= 3 * width)
-      lines[lines.length - 1] = longer
+    if (lines.at(-1) === '' || context.measureText(longer).width <= 3 * width) lines[lines.length - 1] = longer
     else lines.push(part)
   }
   const height = 1.35 * size * lines.length

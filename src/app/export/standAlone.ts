@@ -3,11 +3,7 @@ export const SVG = 'http://www.w3.org/2000/svg'
 type Attributes = Readonly<Record<string, string | number>>
 
 /** A new element of a drawing. */
-export function draw(
-  name: string,
-  attributes: Attributes,
-  ...children: readonly (Node | string)[]
-): SVGElement {
+export function draw(name: string, attributes: Attributes, ...children: readonly (Node | string)[]): SVGElement {
   const element = document.createElementNS(SVG, name)
   for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, String(value))
   element.append(...children)
@@ -80,9 +76,7 @@ export function copyDrawing(element: Element, isTop = true): Element | undefined
 }
 
 const plainValue = (value: string) =>
-  /^(?:rgba|color|oklab|oklch)\(/.test(value)
-    ? colourOf(value)
-    : value.replace(/url\("(#[^"]+)"\)/g, 'url($1)')
+  /^(?:rgba|color|oklab|oklch)\(/.test(value) ? colourOf(value) : value.replace(/url\("(#[^"]+)"\)/g, 'url($1)')
 
 const colours = new Map<string, string>()
 let pixel: CanvasRenderingContext2D | null | undefined
@@ -114,8 +108,7 @@ export function definitionsFor(drawing: Element): SVGElement {
   const look = (part: Element) => {
     for (const element of [part, ...part.querySelectorAll('*')]) {
       for (const { name, value } of element.attributes) {
-        const id =
-          /^url\(#(.+)\)$/.exec(value)?.[1] ?? (name === 'href' ? value.replace(/^#/, '') : undefined)
+        const id = /^url\(#(.+)\)$/.exec(value)?.[1] ?? (name === 'href' ? value.replace(/^#/, '') : undefined)
         if (id === undefined || found.has(id)) continue
         found.add(id)
         const target = drawing.querySelector(`#${CSS.escape(id)}`) ? null : document.getElementById(id)

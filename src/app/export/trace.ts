@@ -8,12 +8,7 @@ import type { Work } from './work.ts'
 const STEPS_AT_ONCE = 500
 
 /** What `clusterscope trace` prints of a scenario, in pieces. */
-export async function traceOf(
-  protocol: AnyProtocol,
-  scenario: Scenario,
-  steps: number,
-  work: Work,
-): Promise<string[]> {
+export async function traceOf(protocol: AnyProtocol, scenario: Scenario, steps: number, work: Work): Promise<string[]> {
   const tell = stepTeller(protocol, scenario, false)
   const stream = new StepStream(protocol, scenario)
   const pieces: string[] = []

@@ -94,11 +94,7 @@ export function stretchOf({ recording }: Opened, from: number, to: number): read
 const WIDEST = 960
 
 /** What an animation of these steps shows, as pixels. */
-export async function* framesAt(
-  opened: Opened,
-  steps: readonly number[],
-  work: Work,
-): AsyncGenerator<ImageData> {
+export async function* framesAt(opened: Opened, steps: readonly number[], work: Work): AsyncGenerator<ImageData> {
   for await (const { picture } of picturesAt(opened, steps, true, work)) {
     const canvas = await paint(picture, Math.min(1, WIDEST / picture.width))
     const context = canvas.getContext('2d')

@@ -24,8 +24,7 @@ export function TourNote({ part }: { part: Part }) {
     measure()
     // An anchor also moves when the window or a pane above it changes size.
     const observer = new ResizeObserver(measure)
-    for (const element of document.querySelectorAll(`body, [data-pane], ${selector}`))
-      observer.observe(element)
+    for (const element of document.querySelectorAll(`body, [data-pane], ${selector}`)) observer.observe(element)
     return () => observer.disconnect()
   }, [selector])
   return (

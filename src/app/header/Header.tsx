@@ -38,11 +38,7 @@ export function Header({ lab, page, views }: Props) {
           <>
             <PredictButton />
             <ShareMenu />
-            <Button
-              weight="quiet"
-              title="Presenter mode (P)"
-              onClick={() => useView.getState().present(true)}
-            >
+            <Button weight="quiet" title="Presenter mode (P)" onClick={() => useView.getState().present(true)}>
               <Monitor size={18} aria-hidden="true" />
               <span className={styles.label}>Present</span>
             </Button>

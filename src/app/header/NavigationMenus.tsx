@@ -16,8 +16,7 @@ const CHEVRON = <ChevronDown size={15} aria-hidden="true" />
 export function NavigationMenus({ lab = '', page }: { lab: string | undefined; page: Page | undefined }) {
   const followedLecture = useLecture(({ lecture }) => lecture)
   const scenarioName = useSession(({ opened }) => opened && builtInNameOf(opened))
-  const currentLecture =
-    page?.kind === 'lecture' ? page.id : page?.kind === 'home' ? undefined : followedLecture
+  const currentLecture = page?.kind === 'lecture' ? page.id : page?.kind === 'home' ? undefined : followedLecture
   const currentTopic = topicOf(lab, page?.kind === 'lab' ? page.id : scenarioName)
   const lectureLinks = (className?: string) =>
     [LECTURE_1, LECTURE_2].map(({ id, title, about }) => (

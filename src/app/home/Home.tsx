@@ -48,8 +48,8 @@ export function Home() {
       <section className={styles.core}>
         <h2>Core topics</h2>
         <p className={styles.manual}>
-          New here? Follow the <a href={manualUrl('tutorial')}>tutorial</a> or read the{' '}
-          <a href={manualUrl()}>manual</a>.
+          New here? Follow the <a href={manualUrl('tutorial')}>tutorial</a> or read the <a href={manualUrl()}>manual</a>
+          .
         </p>
         <ul>
           {Object.entries(CARDS).map(([id, text]) => {

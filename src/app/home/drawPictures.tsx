@@ -94,10 +94,7 @@ async function drawStop({ Drawing }: Thumbnail, name: string): Promise<StopPictu
   const { config, beats = [] } = scenario
   const placed = placeBeats(recording, beats, true)
   const frame = recording.frame(placed[placed.length >> 1]?.step ?? 0)
-  const svg = withoutStyles(
-    renderToStaticMarkup(<Drawing frame={frame} config={config} {...STOP_PICTURE} />),
-    name,
-  )
+  const svg = withoutStyles(renderToStaticMarkup(<Drawing frame={frame} config={config} {...STOP_PICTURE} />), name)
   return { svg, beats: placed.length }
 }
 

@@ -12,15 +12,10 @@ export function LayerBar({ lens, whole }: { lens: Lens; whole: string }) {
   const presenting = useView((view) => view.presenting)
   // Else the whole run would show between two layers. What cannot be loaded is said when it is asked for.
   useEffect(() => {
-    for (const lab of labs)
-      if (lens.all().some((one) => one.lab === lab.id)) loadLabViews(lab).catch(() => {})
+    for (const lab of labs) if (lens.all().some((one) => one.lab === lab.id)) loadLabViews(lab).catch(() => {})
   }, [lens])
   return (
-    <nav
-      className={`${styles.bar} ${presenting ? styles.presenting : ''}`}
-      aria-label="Layers"
-      data-layer-bar
-    >
+    <nav className={`${styles.bar} ${presenting ? styles.presenting : ''}`} aria-label="Layers" data-layer-bar>
       <button
         type="button"
         className={styles.back}

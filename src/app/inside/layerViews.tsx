@@ -11,9 +11,7 @@ export function layerViews(lens: Lens, own: LabViews, whole: LabViews) {
   const source = { ...whole, glossary: { ...whole.glossary, ...own.glossary } }
 
   function Whole({ children }: { children: ReactNode }) {
-    const selected = useView((view) =>
-      view.selected === undefined ? undefined : lens.part.outer(view.selected),
-    )
+    const selected = useView((view) => (view.selected === undefined ? undefined : lens.part.outer(view.selected)))
     return (
       <SessionOverride value={undefined}>
         <ViewOverride value={{ selected }}>

@@ -45,20 +45,13 @@ export function LecturePage({ id }: { id: string }) {
           Search topics or slides
           <kbd>/</kbd>
         </button>
-        <button
-          type="button"
-          className={styles.again}
-          onClick={() => useDialogs.getState().show(`slides:${id}`)}
-        >
+        <button type="button" className={styles.again} onClick={() => useDialogs.getState().show(`slides:${id}`)}>
           Export as PowerPoint…
         </button>
       </section>
       <ol className={styles.road} aria-label={`Contents of ${lecture.title}`}>
         {stops.map((stop, i) => (
-          <li
-            key={`${stop.rows.join()} ${stop.question}`}
-            data-tense={i < now ? 'past' : i === now ? 'now' : 'future'}
-          >
+          <li key={`${stop.rows.join()} ${stop.question}`} data-tense={i < now ? 'past' : i === now ? 'now' : 'future'}>
             <StopCard stop={stop} isNow={i === now} onOpen={() => go(stop)} />
           </li>
         ))}

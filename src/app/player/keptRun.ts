@@ -26,17 +26,12 @@ export function pageWith(player: string, scenario: Scenario, step: number, pace:
   const { basedOn: _, ...document } = documentOf(scenario)
   const run: KeptRun = { scenario: document, files: scenario.files, step, pace }
   const title = scenario.title.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
-  return player
-    .replace(/(?<=<title>)[^<]*/, () => title || 'Clusterscope')
-    .replace(RUN, () => RUN + asData(run))
+  return player.replace(/(?<=<title>)[^<]*/, () => title || 'Clusterscope').replace(RUN, () => RUN + asData(run))
 }
 
 /** JSON that no part of a page can end, whatever texts are in it. */
 const asData = (value: unknown) =>
-  JSON.stringify(value).replace(
-    /[<\u2028\u2029]/g,
-    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  )
+  JSON.stringify(value).replace(/[<\u2028\u2029]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`)
 
 /** The run that the page holds; undefined where there is none. */
 export function keptRun(): KeptRun | undefined {

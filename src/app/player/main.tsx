@@ -25,8 +25,7 @@ const root = createRoot(document.getElementById('root') as HTMLElement)
 /** Shows the run that the page holds. Nothing is fetched and nothing is stored: the page may stand anywhere. */
 async function start(): Promise<void> {
   const run = keptRun()
-  if (run === undefined)
-    throw new Error('This file contains no run. To create one, choose “Export…” in Clusterscope.')
+  if (run === undefined) throw new Error('This file contains no run. To create one, choose “Export…” in Clusterscope.')
   const { lab } = run.scenario
   await loadProtocol(lab)
   const checked = checkScenario(run.scenario, formats)

@@ -52,16 +52,13 @@ export function Clock({ shown }: { shown: Shown | undefined }) {
             max={LONGEST}
             defaultValue={minutes}
             onChange={({ target }) => {
-              if (target.validity.valid && target.value !== '')
-                usePlanned.setState({ minutes: target.valueAsNumber })
+              if (target.validity.valid && target.value !== '') usePlanned.setState({ minutes: target.valueAsNumber })
             }}
             onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.blur()}
           />
           min
         </label>
-        <Button onClick={() => setStart({ at_ms: Date.now(), done: progress?.done })}>
-          Restart the timer
-        </Button>
+        <Button onClick={() => setStart({ at_ms: Date.now(), done: progress?.done })}>Restart the timer</Button>
       </p>
     </section>
   )

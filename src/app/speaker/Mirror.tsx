@@ -6,15 +6,7 @@ import styles from './Speaker.module.css'
 const PROJECTION = 1920
 
 /** What the window that presents shows, or will show next: the same page, made small. */
-export function Mirror({
-  name,
-  link,
-  isAhead = false,
-}: {
-  name: string
-  link: string | undefined
-  isAhead?: boolean
-}) {
+export function Mirror({ name, link, isAhead = false }: { name: string; link: string | undefined; isAhead?: boolean }) {
   const box = useRef<HTMLDivElement>(null)
   const width = useSize(box)?.width ?? 0
   // It goes on by itself.

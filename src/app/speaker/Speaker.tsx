@@ -27,11 +27,7 @@ export function Speaker() {
       <div className={styles.stage}>
         <Head shown={shown} />
         <div className={styles.screen}>
-          {name === undefined ? (
-            <Closed shown={shown} />
-          ) : (
-            shown && <Mirror key={name} name={name} link={shown.link} />
-          )}
+          {name === undefined ? <Closed shown={shown} /> : shown && <Mirror key={name} name={name} link={shown.link} />}
         </div>
         {shown && <Notes shown={shown} />}
         {shown && <Line shown={shown} />}
@@ -104,10 +100,7 @@ function Closed({ shown }: { shown: Shown | undefined }) {
   return (
     <div className={styles.closed} role="status">
       <p>{shown ? 'The presentation window was closed.' : 'No presentation window is open.'}</p>
-      <Button
-        weight="solid"
-        onClick={() => window.open(`./${hash}`, '_blank', 'popup,width=1440,height=900')}
-      >
+      <Button weight="solid" onClick={() => window.open(`./${hash}`, '_blank', 'popup,width=1440,height=900')}>
         {shown ? 'Reopen the presentation' : 'Open a presentation window'}
       </Button>
     </div>
@@ -138,12 +131,7 @@ function Line({ shown }: { shown: Shown }) {
   return (
     <ol className={styles.line} aria-label="Key steps">
       {lineOf(shown).map(({ name, tense, isStop }) => (
-        <li
-          key={name}
-          data-tense={tense}
-          data-stop={isStop}
-          aria-current={tense === 'now' ? 'step' : undefined}
-        >
+        <li key={name} data-tense={tense} data-stop={isStop} aria-current={tense === 'now' ? 'step' : undefined}>
           <span>{name}</span>
         </li>
       ))}
@@ -157,11 +145,7 @@ function Next({ shown, name }: { shown: Shown; name: string | undefined }) {
     <section className={styles.next} aria-label="Next">
       <h2>{next?.kind === 'stop' ? 'Next in the lecture' : 'Next key step'}</h2>
       <div className={styles.coming}>
-        {next ? (
-          <Claim words={next.words} />
-        ) : (
-          <p>{shown.lecture ? LECTURE_ENDS : 'There are no more key steps.'}</p>
-        )}
+        {next ? <Claim words={next.words} /> : <p>{shown.lecture ? LECTURE_ENDS : 'There are no more key steps.'}</p>}
         {name !== undefined && shown.ahead !== undefined && (
           <div className={styles.ahead}>
             <Mirror key={name} name={name} link={shown.ahead} isAhead />
@@ -179,9 +163,7 @@ function Code({ shown, run }: { shown: Shown; run: Presenting['run'] }) {
         <div>
           <h2>QR code for this step</h2>
           <p>Students can scan it and continue on their own.</p>
-          <Button onClick={() => run('qr')}>
-            {shown.isCodeBig ? 'Hide from audience' : 'Show to audience'}
-          </Button>
+          <Button onClick={() => run('qr')}>{shown.isCodeBig ? 'Hide from audience' : 'Show to audience'}</Button>
         </div>
       </QrCode>
     </section>

@@ -29,12 +29,7 @@ export function progressOf(shown: Shown, beatsAt: (path: string) => number): Pro
  *
  * @param first what was done at the start: a lecture may go on from its middle.
  */
-export function aheadBy(
-  elapsed_ms: number,
-  planned_ms: number,
-  { done, all }: Progress,
-  first: number,
-): number {
+export function aheadBy(elapsed_ms: number, planned_ms: number, { done, all }: Progress, first: number): number {
   if (all <= first) return 0
   return (planned_ms * Math.max(0, done - first)) / (all - first) - elapsed_ms
 }

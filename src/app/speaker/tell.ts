@@ -35,9 +35,7 @@ export function tellSpeaker(): () => void {
   window.addEventListener('pagehide', leave)
   window.addEventListener('pageshow', arrive)
   arrive()
-  const stops = [useSession, usePlayer, useView, useLecture, useDialogs, useWalk].map((store) =>
-    store.subscribe(tell),
-  )
+  const stops = [useSession, usePlayer, useView, useLecture, useDialogs, useWalk].map((store) => store.subscribe(tell))
   return () => {
     for (const stop of stops) stop()
     window.removeEventListener('pagehide', leave)

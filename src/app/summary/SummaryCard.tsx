@@ -17,9 +17,7 @@ export function SummaryCard() {
   const opened = useSession((session) => session.opened)
   const views = use(LabContext)?.views
   if (opened === undefined || views === undefined) return null
-  const { summary, suggestion, next }: Partial<Lesson> = views.lessons
-    ? summaryContent(opened, views.lessons)
-    : {}
+  const { summary, suggestion, next }: Partial<Lesson> = views.lessons ? summaryContent(opened, views.lessons) : {}
   return (
     <section className={styles.card} aria-label="Summary" data-summary>
       <h2>Summary</h2>
@@ -42,14 +40,10 @@ export function SummaryCard() {
   )
 }
 
-const follow = (suggestion: Suggestion) =>
-  'path' in suggestion ? openPath(suggestion.path) : suggestion.run()
+const follow = (suggestion: Suggestion) => ('path' in suggestion ? openPath(suggestion.path) : suggestion.run())
 
 function Outcome({ opened: { recording, protocol, scenario }, views }: { opened: Opened; views: LabViews }) {
-  return useMemo(
-    () => summarizeRun(recording, protocol, scenario, views),
-    [recording, protocol, scenario, views],
-  )
+  return useMemo(() => summarizeRun(recording, protocol, scenario, views), [recording, protocol, scenario, views])
 }
 
 /** A lecture has its own order, which replaces the next topic. */

@@ -15,11 +15,7 @@ export function useSummaryPlace(opened: Opened | undefined): HTMLElement | 'side
   const predicting = useView((view) => view.predicting)
   const isExporting = useWalk((walk) => walk.isWalking)
   const isDue =
-    opened !== undefined &&
-    isAtEndOfRun(opened) &&
-    opened.scenario.goal === undefined &&
-    !predicting &&
-    !isExporting
+    opened !== undefined && isAtEndOfRun(opened) && opened.scenario.goal === undefined && !predicting && !isExporting
   const isForSidebar = isDue && slot === null
   useEffect(() => {
     if (!isForSidebar) return

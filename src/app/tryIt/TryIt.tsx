@@ -24,12 +24,7 @@ function TryIt() {
         return (
           entry && (
             <li key={id}>
-              <button
-                type="button"
-                aria-disabled={entry.start === undefined}
-                onClick={entry.start}
-                data-try={id}
-              >
+              <button type="button" aria-disabled={entry.start === undefined} onClick={entry.start} data-try={id}>
                 <Icon size={19} aria-hidden="true" />
                 <b>{title}</b> <span>{entry.description}</span>
               </button>

@@ -16,9 +16,7 @@ export function planFeature(feature: Feature, context: FeatureContext): Entry | 
   const examples: Readonly<Record<string, string>> = context.views.tryIt?.examples ?? {}
   const name = examples[feature.id]
   const example =
-    name === undefined
-      ? feature.example
-      : { lab: context.opened.scenario.lab, name, notice: 'Opens another scenario.' }
+    name === undefined ? feature.example : { lab: context.opened.scenario.lab, name, notice: 'Opens another scenario.' }
   if (example === undefined) return { description: plan.obstacle }
   return {
     description: `${feature.description} ${example.notice}`,

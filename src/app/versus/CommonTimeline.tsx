@@ -39,10 +39,7 @@ export function CommonTimeline({ pairing, position, known, onGo }: Props) {
     if (position === length) onGo(0)
     setPlaying(!playing)
   }
-  const stops = [
-    ...pairing.apart.map(({ from }) => from),
-    ...pairing.actions.map((action) => action.position),
-  ]
+  const stops = [...pairing.apart.map(({ from }) => from), ...pairing.actions.map((action) => action.position)]
   const moves = movesAlong(
     length,
     stops.sort((a, b) => a - b),

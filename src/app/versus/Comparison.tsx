@@ -46,11 +46,7 @@ export function Comparison({ sides, wanted, onGo, onChoose }: Props) {
     <div className={styles.comparison} data-position={position}>
       {both(sides, (side, i) => (
         <SessionOverride key={i} value={sessions[i]}>
-          <section
-            className={styles.side}
-            aria-label={`Run ${SIDES[i]}`}
-            data-step={sessions[i].opened.cursor}
-          >
+          <section className={styles.side} aria-label={`Run ${SIDES[i]}`} data-step={sessions[i].opened.cursor}>
             <OnSide value={SIDES[i]}>
               <SideHead
                 name={SIDES[i]}

@@ -40,13 +40,7 @@ export function SideStage({ name, views, opened, waits, marked }: Props) {
             </FigureZoom>
           </div>
           {boxes.map(({ node, ...place }) => (
-            <span
-              key={node}
-              className={styles.differs}
-              style={place}
-              data-differs={node}
-              aria-hidden="true"
-            />
+            <span key={node} className={styles.differs} style={place} data-differs={node} aria-hidden="true" />
           ))}
         </div>
       </LaneSourceContext>

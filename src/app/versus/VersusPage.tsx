@@ -71,8 +71,7 @@ export function VersusPage({ lab, rest, keep, runs }: PageProps) {
 }
 
 /** Half a link, less the words between the two. */
-const fits = (path: string | undefined): path is string =>
-  path !== undefined && path.length < MAX_LINK / 2 - 100
+const fits = (path: string | undefined): path is string => path !== undefined && path.length < MAX_LINK / 2 - 100
 
 /** Undefined where they are too large for a link. */
 function ofSession(lab: string): Both<string> | undefined {

@@ -5,10 +5,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 type NodeBox = Readonly<Record<'node' | 'left' | 'top' | 'width' | 'height', string>>
 
 /** Where a stage has drawn some nodes, whichever lab's it is; of a node that is drawn several times, the largest mark. */
-export function useNodeBoxes(
-  stage: RefObject<HTMLElement | null>,
-  nodes: readonly Address[],
-): readonly NodeBox[] {
+export function useNodeBoxes(stage: RefObject<HTMLElement | null>, nodes: readonly Address[]): readonly NodeBox[] {
   const [boxes, setBoxes] = useState<readonly NodeBox[]>([])
   useLayoutEffect(() => {
     const element = stage.current

@@ -5,16 +5,13 @@ import { branchWords } from '../../ui/timeline/BranchItems.tsx'
 import { grouped } from '../../ui/timeline/words.ts'
 import type { Side } from './useSide.ts'
 
-const originalOf = ({ opened }: Side) =>
-  opened.source.builtIn ?? opened.scenario.basedOn ?? opened.scenario.title
+const originalOf = ({ opened }: Side) => opened.source.builtIn ?? opened.scenario.basedOn ?? opened.scenario.title
 
 /** A run by what tells it from the other one: its lab, its scenario, its values or its branch. */
 export function titleOf(side: Side, other: Side): string {
   const { opened, scenario, protocol, lab } = side
   const branch =
-    opened.tree.branches.length > 1
-      ? [`Branch ${opened.branch + 1}, ${branchWords(opened, opened.branch)}`]
-      : []
+    opened.tree.branches.length > 1 ? [`Branch ${opened.branch + 1}, ${branchWords(opened, opened.branch)}`] : []
   if (lab.id !== other.lab.id) return [`${lab.title}: ${scenario.title}`, ...branch].join(', ')
   if (originalOf(side) !== originalOf(other)) return [scenario.title, ...branch].join(', ')
   const values = changesBetween(protocol, scenario, other.scenario).map(({ now }) => now)

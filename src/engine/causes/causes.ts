@@ -45,8 +45,7 @@ export class Causes {
     for (let effect = step; ; ) {
       const cause = this.#recording.step(effect.causedBy ?? 0)
       if (cause === undefined) return undefined
-      const isRound =
-        effect.kind === 'timer' && cause.kind === 'timer' && isSameData(effect.input, cause.input)
+      const isRound = effect.kind === 'timer' && cause.kind === 'timer' && isSameData(effect.input, cause.input)
       if (isRound) return undefined
       if (!isRoutine(cause)) return cause
       if (cause.kind === 'timer') return undefined
@@ -154,8 +153,7 @@ export class Causes {
     try {
       return nextState(
         state,
-        (draft) =>
-          void handleAgain(this.#behaviour, { kind: 'message', node: to, from, input: message }, draft),
+        (draft) => void handleAgain(this.#behaviour, { kind: 'message', node: to, from, input: message }, draft),
       )
     } catch {
       return undefined

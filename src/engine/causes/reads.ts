@@ -16,10 +16,7 @@ export const isCompound = (value: unknown): value is Compound =>
   (typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype)
 
 export const valueAt = (state: unknown, path: Path): unknown =>
-  path.reduce(
-    (value, name) => (isCompound(value) && Object.hasOwn(value, name) ? value[name] : undefined),
-    state,
-  )
+  path.reduce((value, name) => (isCompound(value) && Object.hasOwn(value, name) ? value[name] : undefined), state)
 
 /** On a state that never was, a handler need not come to an end. */
 const MOST_READS = 300_000
@@ -34,9 +31,7 @@ export function watched(state: unknown): { readonly copy: unknown; readonly read
     const met = new Set<string | symbol>()
     const meet = (copy: Compound, name: string | symbol) => {
       if (--left < 0)
-        throw new RangeError(
-          'The causes of this step cannot be traced, because its code reads too many state fields',
-        )
+        throw new RangeError('The causes of this step cannot be traced, because its code reads too many state fields')
       if (typeof name === 'string' && !met.has(name)) {
         const part = nothingRead()
         met.add(name)

@@ -50,9 +50,7 @@ export function pairEvents(records: readonly Placed[], faults: LineFault[]): Pla
     const wrong = (text: string) => faults.push({ line: event.line, path: '', text })
     if (event.type === 'invoke') {
       if (called !== undefined)
-        wrong(
-          `process ${process} starts a new operation before completing the one on line ${called.event.line}`,
-        )
+        wrong(`process ${process} starts a new operation before completing the one on line ${called.event.line}`)
       open.set(process, { place: found.length, event })
       found.push(operationOf(event, undefined, moment, null))
     } else if (called === undefined)
@@ -66,12 +64,7 @@ export function pairEvents(records: readonly Placed[], faults: LineFault[]): Pla
   return found
 }
 
-function operationOf(
-  called: Event,
-  done: Event | undefined,
-  call: number,
-  end: number | null,
-): PlacedOperation {
+function operationOf(called: Event, done: Event | undefined, call: number, end: number | null): PlacedOperation {
   const type = done?.type ?? 'info'
   const isGet = called.do === 'get'
   const given: GivenOperation = {
@@ -107,20 +100,14 @@ function eventsIn({ line, value: record }: Placed, faults: LineFault[]): Event[]
   if (process === 'nemesis') return []
   if (!isScalar(process)) return wrong('process', 'a number or a string', process)
   const type = TYPES[record.type as keyof typeof TYPES]
-  if (type === undefined)
-    return wrong('type', 'one of invoke, ok, fail, info', record.type, Object.keys(TYPES))
+  if (type === undefined) return wrong('type', 'one of invoke, ok, fail, info', record.type, Object.keys(TYPES))
   const verb = VERBS[(record.f ?? record.do) as keyof typeof VERBS]
-  if (verb === undefined)
-    return wrong('f', 'one of read, write, cas', record.f ?? record.do, Object.keys(VERBS))
+  if (verb === undefined) return wrong('f', 'one of read, write, cas', record.f ?? record.do, Object.keys(VERBS))
   const { key, value, expect } = partsOf(verb, record)
   if (key !== undefined && !isScalar(key)) return wrong('key', 'a number or a string', key)
   const isCalled = type === 'invoke' && verb !== 'get'
   if (!isScalar(value) && !(value === null && !(isCalled && verb === 'cas'))) {
-    return wrong(
-      'value',
-      verb === 'cas' ? 'the old value and the new one' : 'a string, a number, true or false',
-      value,
-    )
+    return wrong('value', verb === 'cas' ? 'the old value and the new one' : 'a string, a number, true or false', value)
   }
   const time = typeof record.time === 'number' || record.time instanceof LongNumber ? record.time : undefined
   const isFailed = type === 'ok' && record.ok === false

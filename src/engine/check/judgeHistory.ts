@@ -25,9 +25,7 @@ export function judgeHistory(
   const judged = operations.filter(({ isVoid }) => !isVoid)
   if (judged.length === 0) {
     const why =
-      operations.length === 0
-        ? 'the history has no operations'
-        : 'every operation in the history failed without effect'
+      operations.length === 0 ? 'the history has no operations' : 'every operation in the history failed without effect'
     return { verdict: null, witness: [], why }
   }
   const first = contentOf(initial)

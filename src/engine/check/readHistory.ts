@@ -98,10 +98,7 @@ const common = {
   key: v.optional(about('Each key is checked for linearizability separately.', scalar), ''),
   ok: v.optional(v.boolean()),
   call: about('The time at which the operation was invoked, in any unit.', time),
-  return: about(
-    'The time at which the operation returned, or null if its outcome is unknown.',
-    v.nullable(time),
-  ),
+  return: about('The time at which the operation returned, or null if its outcome is unknown.', v.nullable(time)),
 }
 
 /** Files that have every field in every line have this one, too, where nothing is expected. */

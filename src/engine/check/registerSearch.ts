@@ -151,8 +151,7 @@ export class RegisterSearch {
   /** Puts whose values nobody will see take effect right before the next put: it hides them, and nowhere do they fit better. */
   #takeUnseen(next: number, from: number): number {
     return this.#takeAll(
-      (one, place) =>
-        place !== next && one.do === 'put' && one.return !== null && !this.#demand.isWanted(one.value),
+      (one, place) => place !== next && one.do === 'put' && one.return !== null && !this.#demand.isWanted(one.value),
       from,
     )
   }
@@ -175,11 +174,7 @@ export class RegisterSearch {
   #fitting(fits: (one: RegisterOperation, place: number) => boolean): number[] {
     const places: number[] = []
     let earliest = Number.POSITIVE_INFINITY
-    for (
-      let place = this.#next[this.#head] as number;
-      place !== this.#head;
-      place = this.#next[place] as number
-    ) {
+    for (let place = this.#next[this.#head] as number; place !== this.#head; place = this.#next[place] as number) {
       const one = this.#at(place)
       if (one.call > earliest) break
       this.#looked++
@@ -215,11 +210,7 @@ export class RegisterSearch {
   /** Names what is in the order: all up to the furthest place but those that are left, and the value if it is wanted. */
   #configuration(value: string | null, furthest: number): string {
     const left: number[] = []
-    for (
-      let place = this.#next[this.#head] as number;
-      place < furthest;
-      place = this.#next[place] as number
-    ) {
+    for (let place = this.#next[this.#head] as number; place < furthest; place = this.#next[place] as number) {
       left.push(place)
     }
     this.#looked += left.length

@@ -10,11 +10,7 @@ import { ValueDemand } from './valueDemand.ts'
  * @param blocked What was called later than this has no part in it (`RegisterSearch.blocked`).
  * @param bound Configurations that are tried in all before the set is left as it is.
  */
-export function smallestViolation(
-  operations: readonly RegisterOperation[],
-  blocked: number,
-  bound: number,
-): number[] {
+export function smallestViolation(operations: readonly RegisterOperation[], blocked: number, bound: number): number[] {
   // No attempt failed because of anything that was called later.
   let kept = operations.flatMap(({ call }, i) => (call <= blocked ? [i] : []))
   let left = bound
@@ -31,11 +27,7 @@ export function smallestViolation(
   const operation = (i: number) => operations[i] as RegisterOperation
   const leaveOut = (canGo: (one: RegisterOperation) => boolean) => {
     let candidates = kept.filter((i) => canGo(operation(i)))
-    for (
-      let size = Math.ceil(candidates.length / 2);
-      size >= 1;
-      size = size === 1 ? 0 : Math.ceil(size / 2)
-    ) {
+    for (let size = Math.ceil(candidates.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
       for (let start = 0; start < candidates.length; ) {
         const chunk = new Set(candidates.slice(start, start + size))
         const rest = kept.filter((i) => !chunk.has(i))

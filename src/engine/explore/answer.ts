@@ -22,7 +22,6 @@ export function formatNoViolation(explored: Explored): string {
     return `${finding}: ${reason} (${formatCount(states, 'state')} checked).`
   }
   const reachable = formatCount(states, 'reachable state')
-  if (temporarilyFalse)
-    return `The invariant can be temporarily false, but it cannot stay false (${reachable}).`
+  if (temporarilyFalse) return `The invariant can be temporarily false, but it cannot stay false (${reachable}).`
   return `No violation in the ${reachable}.${waitsForTimers ? ' The search limits the number of timeouts, so some runs were not checked.' : ''}`
 }

@@ -207,9 +207,7 @@ export class Cells<S, M, T, C> {
         stops = true
       },
     }
-    const after = nextState(state, (draft) =>
-      handle(this.#behaviour.role(self), draft, input, this.addresses, context),
-    )
+    const after = nextState(state, (draft) => handle(this.#behaviour.role(self), draft, input, this.addresses, context))
     const next = {
       status: stops ? ('stopped' as const) : status,
       state: after,

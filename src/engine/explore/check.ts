@@ -96,8 +96,7 @@ export function rulesOf<S, M, T, C>({
     mayInWords,
   } = protocol.exploring?.(scenario, property, { ...BOUNDS, ...bounds }) ?? {}
   const { losses, duplicates, crashes, rounds } = { ...BOUNDS, ...bounds }
-  const times = (count: number, one: string, many: string) =>
-    count === 1 ? `one ${one}` : `${count} ${many}`
+  const times = (count: number, one: string, many: string) => (count === 1 ? `one ${one}` : `${count} ${many}`)
   const faults = [
     ...(losses > 0 ? [times(losses, 'message is lost', 'messages are lost')] : []),
     ...(duplicates > 0 ? [times(duplicates, 'message is duplicated', 'messages are duplicated')] : []),

@@ -268,8 +268,7 @@ export class Explorer<S, M, T, C> {
     this.#expansion = undefined
     if (!isEnd) return
     // What holds eventually must hold where nothing comes any more.
-    if (this.#recovery?.statusOf(place) === 'false')
-      this.#setViolation(place, this.#question.property as string)
+    if (this.#recovery?.statusOf(place) === 'false') this.#setViolation(place, this.#question.property as string)
     else this.#isCut ||= this.#needsTimers(row)
   }
 

@@ -112,9 +112,7 @@ export class Futures<S, M, T, C> {
     const verdicts = suite.check(kernel)
     const broken = suite.properties.filter((property, i) => {
       const verdict = verdicts[i]
-      return (
-        verdict !== undefined && isBroken({ ...property, kind: 'always' }, verdict, this.#scenario.config)
-      )
+      return verdict !== undefined && isBroken({ ...property, kind: 'always' }, verdict, this.#scenario.config)
     })
     return { order, finds, milestones, broken: broken.map(({ name }) => name) }
   }

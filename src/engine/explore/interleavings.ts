@@ -87,8 +87,7 @@ export class Interleavings<S, M, T, C> {
     const sumOf = (some: readonly State[]) =>
       flow && some.map((state) => flow.get(state) as Flow).reduce(added, NO_FLOW)
     const count = sumOf(ends)?.count
-    const listed =
-      count !== undefined && count <= mostListed ? [...waysFrom(states[0] as State, [])] : undefined
+    const listed = count !== undefined && count <= mostListed ? [...waysFrom(states[0] as State, [])] : undefined
     const results = [...new Set(ends.map(({ ending }) => ending?.words))].map((words): Result => {
       const own = ends.filter(({ ending }) => ending?.words === words)
       const first = own[0] as State
@@ -102,8 +101,7 @@ export class Interleavings<S, M, T, C> {
       }
     })
     results.sort(
-      (a, b) =>
-        Number(a.isWrong) - Number(b.isWrong) || b.words.localeCompare(a.words, 'en', { numeric: true }),
+      (a, b) => Number(a.isWrong) - Number(b.isWrong) || b.words.localeCompare(a.words, 'en', { numeric: true }),
     )
     const levels: { states: number; wrong: number }[] = []
     for (const { level, ending } of states) {

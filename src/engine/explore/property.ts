@@ -80,11 +80,7 @@ export interface VerdictChange {
 export type MilestoneRule = (change: VerdictChange) => Milestone | undefined
 
 /** Whether it is a failure that a property stands so, in a run of this configuration. */
-export function isBroken(
-  { kind, alwaysIn }: Property,
-  { holds, outside }: Verdict,
-  config: unknown,
-): boolean {
+export function isBroken({ kind, alwaysIn }: Property, { holds, outside }: Verdict, config: unknown): boolean {
   return !holds && outside === undefined && (kind === 'always' || alwaysIn?.(config) === true)
 }
 

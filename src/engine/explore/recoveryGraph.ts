@@ -39,11 +39,7 @@ export class RecoveryGraph {
     }
     for (const [state, status] of this.#statuses.entries()) if (goals.includes(status)) mark(state)
     for (let state = stack.pop(); state !== undefined; state = stack.pop())
-      for (
-        let edge = this.#firstEdge[state] as number;
-        edge !== NO_EDGE;
-        edge = this.#nextEdge[edge] as number
-      )
+      for (let edge = this.#firstEdge[state] as number; edge !== NO_EDGE; edge = this.#nextEdge[edge] as number)
         mark(this.#source[edge] as number)
     const trapped = reachesGoal.indexOf(0)
     return trapped < 0 ? undefined : trapped

@@ -67,9 +67,7 @@ export class Renaming<S, M, T, C> {
       // A list of such names is a set: who came first makes no difference.
       return items.every((item) => this.#names.has(item as Address)) ? items.sort(byText) : items
     }
-    return Object.fromEntries(
-      Object.entries(value).map(([name, inner]) => [this.#rename(name), this.#rename(inner)]),
-    )
+    return Object.fromEntries(Object.entries(value).map(([name, inner]) => [this.#rename(name), this.#rename(inner)]))
   }
 }
 

@@ -27,10 +27,7 @@ export function replayOf<S, M, T, C>(
   const choices = way.choices.length === 0 ? [] : [...choicesUntil(question), ...way.choices]
   const start: Scenario = { ...scenario, actions: before, ...(choices.length > 0 ? { choices } : {}) }
   // The way may lead past the time at which the scenario ends.
-  const run = new Run(
-    protocol,
-    start.until_ms === undefined ? start : { ...start, until_ms: Number.MAX_SAFE_INTEGER },
-  )
+  const run = new Run(protocol, start.until_ms === undefined ? start : { ...start, until_ms: Number.MAX_SAFE_INTEGER })
   run.toEnd(steps)
   const { kernel } = run
   const actual = new Actual(kernel, way.addresses, protocol.label)

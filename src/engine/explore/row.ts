@@ -12,11 +12,9 @@ const SPENDS = { drop: 0, duplicate: 8, crash: 16, fire: 24 } as const
 type Spend = keyof typeof SPENDS
 export const MOST_SPENT = 255
 
-export const spentOf = (row: Row, kind: Spend): number =>
-  ((row[SPENT] as number) >>> SPENDS[kind]) & MOST_SPENT
+export const spentOf = (row: Row, kind: Spend): number => ((row[SPENT] as number) >>> SPENDS[kind]) & MOST_SPENT
 
-export const spend = (row: Row, kind: Spend): Row =>
-  row.with(SPENT, (row[SPENT] as number) + 2 ** SPENDS[kind])
+export const spend = (row: Row, kind: Spend): Row => row.with(SPENT, (row[SPENT] as number) + 2 ** SPENDS[kind])
 
 /** Puts a number where it belongs among those from `start` on, which ascend. */
 export function insert(row: number[], number: number, start: number): void {

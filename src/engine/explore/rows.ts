@@ -32,12 +32,7 @@ export class Rows<S, M, T, C> {
   readonly #script: Script
   readonly #exploring: Exploring<S, M, T>
 
-  constructor(
-    cells: Cells<S, M, T, C>,
-    kernel: Kernel<S, M, T, C>,
-    script: Script,
-    exploring: Exploring<S, M, T>,
-  ) {
+  constructor(cells: Cells<S, M, T, C>, kernel: Kernel<S, M, T, C>, script: Script, exploring: Exploring<S, M, T>) {
     this.cells = cells
     this.histories = new Histories(kernel.operations, cells.memory, exploring.recalls)
     this.#script = script
@@ -95,8 +90,7 @@ export class Rows<S, M, T, C> {
   timeOf(row: Row): Microseconds {
     let ticks = 0
     this.#script.parts.forEach(({ actions }, part) => {
-      for (let i = 0; i < (row[PARTS + part] as number); i++)
-        if (this.timed.has(actions[i] as Action)) ticks++
+      for (let i = 0; i < (row[PARTS + part] as number); i++) if (this.timed.has(actions[i] as Action)) ticks++
     })
     return this.#start_us + ticks * TICK_us
   }

@@ -32,10 +32,7 @@ export interface Space<S, M, T, C> {
   readonly sameness: Sameness<S, M, T, C>
 }
 
-export function spaceOf<S, M, T, C>(
-  question: Question<S, M, T, C>,
-  memory = new MemoryBudget(),
-): Space<S, M, T, C> {
+export function spaceOf<S, M, T, C>(question: Question<S, M, T, C>, memory = new MemoryBudget()): Space<S, M, T, C> {
   const { protocol, scenario, run, property, bounds, settles = false } = question
   const exploring = protocol.exploring?.(scenario, property, { ...BOUNDS, ...bounds }) ?? {}
   const { kernel } = run
@@ -43,9 +40,7 @@ export function spaceOf<S, M, T, C>(
   while (run.isIntervening) run.step()
   const planned = run.planned.filter((action) => exploring.onlyOrders?.(action) !== true)
   const script = new Script(planned, scenario.may ?? [], kernel.addresses, (action) =>
-    Array.from(instructionsOf(action, protocol, scenario, kernel), (one) =>
-      'node' in one ? [one.node] : [],
-    ).flat(),
+    Array.from(instructionsOf(action, protocol, scenario, kernel), (one) => ('node' in one ? [one.node] : [])).flat(),
   )
   const cells = new Cells(protocol.behaviour(scenario), script.addresses, exploring, memory)
   const rows = new Rows(cells, kernel, script, exploring)

@@ -233,8 +233,7 @@ export class Successors<S, M, T, C> {
         if (!isTaken && message === input) isTaken = true
         else if (this.#rows.matters(message, next)) next.push(message)
       }
-      for (const message of step.sent)
-        if (this.#rows.matters(message, next)) insert(next, message, messagesAt)
+      for (const message of step.sent) if (this.#rows.matters(message, next)) insert(next, message, messagesAt)
       return { row: next, choices: step.choices }
     })
   }

@@ -66,14 +66,7 @@ export class EventQueue {
   }
 
   /** Adds an event. No two pending events may have the same `seq`. */
-  push(
-    dueAt: Microseconds,
-    seq: number,
-    kind: EventKind,
-    to: number,
-    from: number,
-    payload: unknown,
-  ): EventHandle {
+  push(dueAt: Microseconds, seq: number, kind: EventKind, to: number, from: number, payload: unknown): EventHandle {
     if (!Number.isSafeInteger(dueAt) || dueAt < 0)
       throw new RangeError(`Simulated time must be a whole number of microseconds, not ${dueAt}`)
     if (dueAt < this.#base) this.#moveBaseTo(dueAt)
@@ -133,8 +126,7 @@ export class EventQueue {
       const bucket = this.#buckets[number] as EventBucket
       for (let i = number === 0 ? this.#taken : 0; i < bucket.length; i++) {
         const slot = bucket.slots[i] as number
-        if (slots.seq(slot) === seq && !slots.isCancelled(slot))
-          return this.#pending(bucket.dues[i] as number, slot)
+        if (slots.seq(slot) === seq && !slots.isCancelled(slot)) return this.#pending(bucket.dues[i] as number, slot)
       }
     }
     return undefined

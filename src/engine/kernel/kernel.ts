@@ -210,9 +210,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
       case 'recover':
         return this.#changePower('recover', instruction.node)
       case 'partition':
-        return this.#worldStep('partition', instruction.groups, () =>
-          this.#network.partition(instruction.groups),
-        )
+        return this.#worldStep('partition', instruction.groups, () => this.#network.partition(instruction.groups))
       case 'heal':
         return this.#worldStep('heal', null, () => this.#network.heal())
       case 'steady':
@@ -282,9 +280,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     this.#queue.forEach((event) => {
       if (event.kind === EventKind.message || this.addresses[event.to] !== node) return
       const isEarlier =
-        found === undefined ||
-        event.dueAt < found.dueAt ||
-        (event.dueAt === found.dueAt && event.seq < found.seq)
+        found === undefined || event.dueAt < found.dueAt || (event.dueAt === found.dueAt && event.seq < found.seq)
       if (isEarlier && canonicalText(event.payload) === wanted) found = event
     })
     if (found === undefined) return false

@@ -25,8 +25,7 @@ export class TouchLog {
   between(first: number, last: number): number[] | undefined {
     if (first <= this.#forgotten || last - first >= this.#nodes.length) return undefined
     const nodes: number[] = []
-    for (let step = first; step <= last; step++)
-      nodes.push(this.#nodes[step & (this.#nodes.length - 1)] as number)
+    for (let step = first; step <= last; step++) nodes.push(this.#nodes[step & (this.#nodes.length - 1)] as number)
     return nodes
   }
 }

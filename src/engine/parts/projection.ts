@@ -23,8 +23,7 @@ const ELSEWHERE: StepEvent = {
   timerSeq: null,
 }
 
-export const isElsewhere = (event: StepEvent): boolean =>
-  event instanceof RecordedStep && event.event === ELSEWHERE
+export const isElsewhere = (event: StepEvent): boolean => event instanceof RecordedStep && event.event === ELSEWHERE
 
 /**
  * A recording of several parts as one of them knows it: its own addresses, messages and lines, and a command for what is
@@ -71,8 +70,7 @@ export class Projection implements Explainer<unknown> {
 
   notesOf(step: RecordedStep<unknown>): readonly Note[] {
     const original = this.#whole.step(step.index) as Step<unknown>
-    if (!isElsewhere(step) || !step.isRoutine)
-      return original.notes.map((note) => innerNote(this.#part, note))
+    if (!isElsewhere(step) || !step.isRoutine) return original.notes.map((note) => innerNote(this.#part, note))
     const [first] = plain(narrate(original, this.#names)).split(/\.(?: |$)/)
     return [{ routine: true, says: [`Meanwhile, in another layer: ${first}`] }]
   }
@@ -113,9 +111,7 @@ export class Projection implements Explainer<unknown> {
 
   #readOperations(): void {
     const all = this.#whole.operationRecords
-    const begun = all
-      .slice(this.#read.operations)
-      .filter(({ operation }) => this.#nodes.includes(operation.node))
+    const begun = all.slice(this.#read.operations).filter(({ operation }) => this.#nodes.includes(operation.node))
     const open = [...this.#open.operations, ...begun]
     for (const { operation, invokedStep } of begun)
       this.#own.setOperation(localOperation(this.#part, operation), invokedStep)
@@ -137,9 +133,7 @@ export class Projection implements Explainer<unknown> {
       this,
     )
     own.verdicts = step.verdicts
-    own.networkPartition = step.networkPartition?.map((group) =>
-      group.flatMap((node) => this.#part.inner(node) ?? []),
-    )
+    own.networkPartition = step.networkPartition?.map((group) => group.flatMap((node) => this.#part.inner(node) ?? []))
     // The nodes of a machine crash one after the other, and the last one tells of it for all.
     const isTold = isHere || (step.kind === 'crash' && step.milestone !== undefined)
     own.isRoutine = !isTold || isRoutine(step)
@@ -184,9 +178,7 @@ export class Projection implements Explainer<unknown> {
 function innerNote(part: Part, note: Note): Note {
   const { line, says, sends } = note
   const renamed = (sentence: Sentence) =>
-    sentence.map((one) =>
-      typeof one === 'object' && 'node' in one ? { node: part.inner(one.node) ?? one.node } : one,
-    )
+    sentence.map((one) => (typeof one === 'object' && 'node' in one ? { node: part.inner(one.node) ?? one.node } : one))
   return {
     ...note,
     ...(line && { line: line.slice(part.name.length + 1) }),

@@ -48,8 +48,7 @@ function contextOf(part: Part, ctx: Context<Envelope, unknown>): PartContext<unk
   return {
     self: part.inner(ctx.self) as Address,
     send: (to, body) => ctx.send(part.outer(to), { kind: wordOf(body), part: part.name, body }),
-    hand: (other, to, body) =>
-      ctx.send(other.outer(to), { kind: body.do, part: other.name, body, isHandover: true }),
+    hand: (other, to, body) => ctx.send(other.outer(to), { kind: body.do, part: other.name, body, isHandover: true }),
     setTimer: (timer, delay_us, kind) => ctx.setTimer(timer, delay_us, kind),
     cancelTimer: (id) => ctx.cancelTimer(id),
     choose: (count) => ctx.choose(count),

@@ -13,10 +13,7 @@ export function isSameData(a: unknown, b: unknown): boolean {
   if (!isCompound(a) || !isCompound(b) || Array.isArray(a) !== Array.isArray(b)) return false
   const names = Object.keys(a)
   const others = Object.keys(b)
-  return (
-    names.length === others.length &&
-    names.every((name, i) => name === others[i] && isSameData(a[name], b[name]))
-  )
+  return names.length === others.length && names.every((name, i) => name === others[i] && isSameData(a[name], b[name]))
 }
 
 /**
@@ -25,13 +22,10 @@ export function isSameData(a: unknown, b: unknown): boolean {
  * what has changed.
  */
 export function differingEntries(before: unknown, after: unknown): Difference | undefined {
-  if (!isCompound(before) || !isCompound(after) || Array.isArray(before) !== Array.isArray(after))
-    return undefined
+  if (!isCompound(before) || !isCompound(after) || Array.isArray(before) !== Array.isArray(after)) return undefined
   if (!isLarge(before) && !isLarge(after)) return undefined
   const found = { before: {} as Record<string, unknown>, after: {} as Record<string, unknown> }
-  const [old, now] = Array.isArray(before)
-    ? movedApart(before, after as unknown as unknown[])
-    : [before, after]
+  const [old, now] = Array.isArray(before) ? movedApart(before, after as unknown as unknown[]) : [before, after]
   for (const name in old) {
     if (!(name in now)) found.before[name] = old[name]
     else if (!isSameData(old[name], now[name])) {

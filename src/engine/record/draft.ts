@@ -21,9 +21,7 @@ class Draft {
   constructor(base: Container) {
     this.base = base
     // What a proxy stands for must be a list where its values are to look like one.
-    this.proxy = (Array.isArray(base)
-      ? new Proxy([this], ofLists)
-      : new Proxy(this, ofRecords)) as unknown as Container
+    this.proxy = (Array.isArray(base) ? new Proxy([this], ofLists) : new Proxy(this, ofRecords)) as unknown as Container
   }
 
   get now(): Container {

@@ -98,8 +98,7 @@ export class Frame<S> implements World<S> {
 
   #located(verdicts: readonly Verdict[]): readonly Verdict[] {
     const { check } = this.recording
-    const isOpen = ({ holds, outside, where }: Verdict) =>
-      !holds && outside === undefined && where === undefined
+    const isOpen = ({ holds, outside, where }: Verdict) => !holds && outside === undefined && where === undefined
     if (check === undefined || !verdicts.some(isOpen)) return verdicts
     const found = check(this)
     return verdicts.map((verdict, i) => (isOpen(verdict) ? { ...verdict, where: found[i]?.where } : verdict))
@@ -123,9 +122,7 @@ export class Frame<S> implements World<S> {
     const ids = last.messageId === null ? last.sent : [last.messageId, ...last.sent]
     return ids
       .map((id) => this.recording.message(id))
-      .filter(
-        (record): record is MessageRecord => record?.lost !== undefined && record.endStep === last.index,
-      )
+      .filter((record): record is MessageRecord => record?.lost !== undefined && record.endStep === last.index)
   }
 
   /** Timers that are set, in the order of their setting. */

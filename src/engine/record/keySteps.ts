@@ -29,16 +29,11 @@ export function resolveKeySteps(
 }
 
 /** One warning for each key step that a complete recording does not reach. */
-export function unresolvedKeyStepWarnings(
-  recording: Recording<unknown>,
-  keySteps: readonly Beat[],
-): string[] {
+export function unresolvedKeyStepWarnings(recording: Recording<unknown>, keySteps: readonly Beat[]): string[] {
   const steps = resolveKeySteps(recording, keySteps, true)
   return keySteps.flatMap(({ at }, i) =>
     steps[i] === undefined
-      ? [
-          `beats[${i}].at: this run has no milestone or event ${JSON.stringify(at)}, so the key step is skipped.`,
-        ]
+      ? [`beats[${i}].at: this run has no milestone or event ${JSON.stringify(at)}, so the key step is skipped.`]
       : [],
   )
 }

@@ -151,8 +151,7 @@ export class Recorder<S, M, T, C> {
         step().statusBefore = recording.statusAt(kernel.addresses[node] as Address, current())
         step().statusAfter = status
       },
-      sent: (id, from, to, message, dueAt, copyOf, lost) =>
-        this.#remember(id, from, to, message, dueAt, copyOf, lost),
+      sent: (id, from, to, message, dueAt, copyOf, lost) => this.#remember(id, from, to, message, dueAt, copyOf, lost),
       ended: (_id, lost) => {
         if (lost !== undefined) step().lost = lost
         const record = this.#message
@@ -236,8 +235,7 @@ export class Recorder<S, M, T, C> {
     const isChanged = this.#touched >= 0 && (before !== after || statusAfter !== undefined)
     if (isChanged) this.recording.changeNode(this.#touched, step)
     step.isRoutine =
-      hasRoutine(this.#notes) ||
-      (step.kind === 'lost' && this.#protocol.isLossRoutine?.(step.input as M) === true)
+      hasRoutine(this.#notes) || (step.kind === 'lost' && this.#protocol.isLossRoutine?.(step.input as M) === true)
     // Of many crashes at once the last one is judged. Operations, and what is lost on its way, are part of the world, too.
     const verdictsBefore = this.#judged
     if (step.kind === 'crash' && step.isRoutine) this.#verdicts = this.#inBetween
@@ -292,9 +290,7 @@ function lastJudged(recording: Recording<unknown>): readonly Verdict[] {
 function sameVerdicts(now: readonly Verdict[], before: readonly Verdict[]): boolean {
   return now.every((verdict, i) => {
     const { holds, where, outside } = before[i] as Verdict
-    return (
-      verdict.holds === holds && verdict.outside === outside && sameList(verdict.where ?? [], where ?? [])
-    )
+    return verdict.holds === holds && verdict.outside === outside && sameList(verdict.where ?? [], where ?? [])
   })
 }
 

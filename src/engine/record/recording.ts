@@ -177,8 +177,7 @@ export class Recording<S> implements Recorded<S> {
     const { changes, statuses } = this.#nodes[index] as NodeHistory<S>
     if (step.before !== step.after) changes.push(step)
     const { statusAfter } = step
-    if (statusAfter !== undefined && statuses.at(-1)?.[1] !== statusAfter)
-      statuses.push([step.index, statusAfter])
+    if (statusAfter !== undefined && statuses.at(-1)?.[1] !== statusAfter) statuses.push([step.index, statusAfter])
   }
 
   /** Messages and timers share one count, so that each number belongs to one of them. */
@@ -210,8 +209,7 @@ export class Recording<S> implements Recorded<S> {
     const before = judged.length === 0 ? this.initialVerdicts : judged[judged.length - 1]?.verdicts
     if (step.verdicts !== before) judged.push(step)
     let oldest = this.#oldestInFlight[this.#oldestInFlight.length - 1] as number
-    while (oldest < this.messages.length && (this.messages[oldest] as MessageRecord).endStep <= step.index)
-      oldest++
+    while (oldest < this.messages.length && (this.messages[oldest] as MessageRecord).endStep <= step.index) oldest++
     this.#oldestInFlight.push(oldest)
   }
 
@@ -230,9 +228,7 @@ export class Recording<S> implements Recorded<S> {
     for (const record of this.messages) {
       if (record.sentStep > cursor) break
       copy.addMessage(
-        record.endStep <= cursor
-          ? record
-          : { ...asPlanned(record, cursor), endStep: Infinity, lost: undefined },
+        record.endStep <= cursor ? record : { ...asPlanned(record, cursor), endStep: Infinity, lost: undefined },
       )
     }
     for (const timer of this.timers) {

@@ -149,8 +149,7 @@ export class StepStream<S, M, T, C> {
   #end(): void {
     const { kernel, mark, action } = this.#run
     const event = this.#event as StepEvent
-    const isChange =
-      this.#before !== this.#after || this.#statusAfter !== undefined || this.#lost !== undefined
+    const isChange = this.#before !== this.#after || this.#statusAfter !== undefined || this.#lost !== undefined
     // Of many crashes at once the last one is judged.
     const isOneOfMany = event.kind === 'crash' && this.#notes.some(({ routine }) => routine)
     const verdictsBefore = this.#judged

@@ -1,10 +1,4 @@
-import {
-  NOT_APPLICABLE,
-  type Outcome,
-  outcomeOf,
-  type PropertySuite,
-  type Verdict,
-} from '../explore/property.ts'
+import { NOT_APPLICABLE, type Outcome, outcomeOf, type PropertySuite, type Verdict } from '../explore/property.ts'
 import type { StepEvent } from '../kernel/tap.ts'
 import type { World } from '../kernel/world.ts'
 import type { Beat } from '../scenario/scenario.ts'
@@ -75,9 +69,7 @@ function itemOf(list: readonly unknown[], part: string): unknown {
     const { id, name } = Object(item) as { id?: unknown; name?: unknown }
     return id ?? name
   }
-  return nameOf(list[0]) === undefined
-    ? list[Number(part)]
-    : list.find((item) => String(nameOf(item)) === part)
+  return nameOf(list[0]) === undefined ? list[Number(part)] : list.find((item) => String(nameOf(item)) === part)
 }
 
 function isSame(found: unknown, wanted: unknown): boolean {

@@ -39,8 +39,7 @@ export function messageName({ messages }: Traced, id: MessageId): string | undef
   const named = messages.find((message) => message.id === id)
   if (named === undefined) return undefined
   const words = messageWords(named)
-  const isAlike = (other: TracedMessage) =>
-    other.id <= id && other.to === named.to && messageWords(other) === words
+  const isAlike = (other: TracedMessage) => other.id <= id && other.to === named.to && messageWords(other) === words
   return numbered(words, messages.filter(isAlike).length)
 }
 

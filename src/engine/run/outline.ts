@@ -7,11 +7,7 @@ import type { Protocol } from './protocol.ts'
 import { Run } from './run.ts'
 
 /** What happens in a run, without the states: enough to name its events, and nearly as fast as the run alone. */
-export function outlineOf<S, M, T, C>(
-  protocol: Protocol<S, M, T, C>,
-  scenario: Scenario,
-  maxSteps: number,
-): Traced {
+export function outlineOf<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Scenario, maxSteps: number): Traced {
   const run = new Run(protocol, scenario)
   const outline = outlining(run)
   run.toEnd(maxSteps)

@@ -54,12 +54,8 @@ export function placeActions<S, M, T, C>(
       withPlaced(before && strays.filter(({ message }) => message !== undefined)),
       MAX_STEPS,
     )
-    const comesLast =
-      before !== undefined && action.message === undefined && endsAt(protocol, before, stepOf(action))
-    const found = place(
-      comesLast ? { ...action, at_step: run.steps.length, at_event: undefined } : action,
-      run,
-    )
+    const comesLast = before !== undefined && action.message === undefined && endsAt(protocol, before, stepOf(action))
+    const found = place(comesLast ? { ...action, at_step: run.steps.length, at_event: undefined } : action, run)
     places.set(action, found.action)
     if (found.isStray) strays.push(found.action)
   }
@@ -84,10 +80,7 @@ function stepOf({ at_step }: Action): number {
 
 function namesOf(action: Action, run: Traced): readonly (string | undefined)[] {
   const { message } = action
-  return [
-    eventName(run, stepOf(action)),
-    message === undefined ? undefined : messageName(run, Number(message)),
-  ]
+  return [eventName(run, stepOf(action)), message === undefined ? undefined : messageName(run, Number(message))]
 }
 
 function isInPlace(action: Action, run: Traced): boolean {

@@ -83,10 +83,7 @@ export class Run<S, M, T, C> {
       scenario.choices,
     )
     this.kernel.config = scenario.config
-    for (const [address, state] of protocol.population(
-      scenario,
-      new RandomStream(scenario.seed, 'workload'),
-    )) {
+    for (const [address, state] of protocol.population(scenario, new RandomStream(scenario.seed, 'workload'))) {
       this.kernel.addNode(address, state)
     }
     const opening = protocol.opening?.(scenario, this.kernel) ?? []
@@ -97,8 +94,7 @@ export class Run<S, M, T, C> {
     const actions = scenario.actions.map((action, index): Placed => ({ action, index }))
     this.#planned = actions.filter(({ action }) => action.at_step === undefined)
     this.#placed = placedByStep(actions)
-    this.#until_us =
-      scenario.until_ms === undefined ? Number.POSITIVE_INFINITY : fromMilliseconds(scenario.until_ms)
+    this.#until_us = scenario.until_ms === undefined ? Number.POSITIVE_INFINITY : fromMilliseconds(scenario.until_ms)
   }
 
   /** Whether nothing is under way of what was done and what it set going. */
@@ -180,9 +176,7 @@ export class Run<S, M, T, C> {
   }
 
   #startOnDemand(): boolean {
-    const instruction = this.kernel.settled
-      ? this.#protocol.whenSettled?.(this.kernel, this.#scenario)
-      : undefined
+    const instruction = this.kernel.settled ? this.#protocol.whenSettled?.(this.kernel, this.#scenario) : undefined
     return instruction !== undefined && this.kernel.execute(instruction)
   }
 

@@ -18,9 +18,7 @@ export function formatSkippedActions(skipped: readonly SkippedAction[], max: num
         : `the node or message that the action needs was not available after step ${step}`
     return `${formatAction(action, index)} was skipped: ${reason}.`
   })
-  return skipped.length > max
-    ? [...lines, `${skipped.length - max} more skipped actions are not listed.`]
-    : lines
+  return skipped.length > max ? [...lines, `${skipped.length - max} more skipped actions are not listed.`] : lines
 }
 
 /** For example `actions[1] (drop, message 157)`. */

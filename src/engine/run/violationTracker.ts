@@ -6,13 +6,7 @@ import type { Scenario } from '../scenario/scenario.ts'
 import type { InvariantMonitor } from './invariantMonitor.ts'
 import type { Protocol } from './protocol.ts'
 import { Run } from './run.ts'
-import {
-  isViolation,
-  listViolations,
-  type Violation,
-  type ViolationOptions,
-  wantsViolations,
-} from './violations.ts'
+import { isViolation, listViolations, type Violation, type ViolationOptions, wantsViolations } from './violations.ts'
 
 /** Finds the first violation of each invariant in a run that is not recorded. */
 export interface ViolationTracker<S> {
@@ -35,8 +29,7 @@ export function trackViolations<S, M, T, C>(
   options: ViolationOptions,
 ): ViolationTracker<S> {
   const { kernel } = run
-  if (!wantsViolations(options, kernel.addresses.length))
-    return { observe: (tap) => tap, violations: () => null }
+  if (!wantsViolations(options, kernel.addresses.length)) return { observe: (tap) => tap, violations: () => null }
   const { suite } = protocol
   const firstSteps = new Map<string, number>()
   const monitors = new Map<string, InvariantMonitor>()
@@ -111,9 +104,7 @@ export function trackViolations<S, M, T, C>(
         suite.properties,
         ({ name }, index) =>
           firstSteps.get(name) ??
-          (isViolation(verdicts[index])
-            ? locatePermanentViolation(protocol, scenario, name, kernel.steps)
-            : undefined),
+          (isViolation(verdicts[index]) ? locatePermanentViolation(protocol, scenario, name, kernel.steps) : undefined),
       ),
   }
 }

@@ -73,9 +73,7 @@ export function shown(value: unknown): string {
 
 /** The path of a field: `['actions', 3, 'node']` is `actions[3].node`. */
 export function pathText(path: readonly (string | number)[]): string {
-  return path
-    .map((part, i) => (typeof part === 'number' ? `[${part}]` : i === 0 ? part : `.${part}`))
-    .join('')
+  return path.map((part, i) => (typeof part === 'number' ? `[${part}]` : i === 0 ? part : `.${part}`)).join('')
 }
 
 /** The faults that a schema found; one for each field, the innermost of a choice between shapes. */

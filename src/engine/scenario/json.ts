@@ -26,9 +26,7 @@ export function whereNotJson(text: string, { hasLines = true } = {}): string {
   const before = text.slice(0, at).split('\n')
   const column = (before[before.length - 1] as string).length + 1
   const got =
-    at >= text.length
-      ? 'but the input ends here'
-      : `got ${JSON.stringify(matchAt(WORD, text, at) ?? text[at])}`
+    at >= text.length ? 'but the input ends here' : `got ${JSON.stringify(matchAt(WORD, text, at) ?? text[at])}`
   return `${hasLines ? `line ${before.length}, ` : ''}column ${column}: expected ${expected}, ${got}${formatJsonErrorCause(text, at)}`
 }
 

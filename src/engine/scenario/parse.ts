@@ -83,17 +83,12 @@ export function parseScenario(text: string, formats: Readonly<Record<string, Sce
 }
 
 /** Checks a scenario that is an object already. */
-export function checkScenario(
-  document: unknown,
-  formats: Readonly<Record<string, ScenarioFormat>>,
-): ParseResult {
+export function checkScenario(document: unknown, formats: Readonly<Record<string, ScenarioFormat>>): ParseResult {
   if (isDeeperThan(MAX_DEPTH, document)) {
     return refuse({ path: '', text: `lists and objects are nested more than ${MAX_DEPTH} levels deep` })
   }
   if (!isObject(document)) {
-    return refuse(
-      fault('', 'a scenario object with the fields schema, lab, title, config and actions', document),
-    )
+    return refuse(fault('', 'a scenario object with the fields schema, lab, title, config and actions', document))
   }
   const fields = document
   if (fields.schema === undefined && fields.lab === undefined) {
@@ -105,8 +100,7 @@ export function checkScenario(
   const newer = newerVersion(fields.schema)
   if (newer !== undefined) return refuse(newer)
   const labs = Object.keys(formats)
-  const format =
-    typeof fields.lab === 'string' && Object.hasOwn(formats, fields.lab) ? formats[fields.lab] : undefined
+  const format = typeof fields.lab === 'string' && Object.hasOwn(formats, fields.lab) ? formats[fields.lab] : undefined
   if (format === undefined) return refuse(fault('lab', `one of ${labs.join(', ')}`, fields.lab, labs))
   const resolved = format.resolve?.(fields) ?? { document, faults: [] }
   const checked = checkFields(resolved.document, format)
@@ -193,10 +187,7 @@ function unknownExpectations(
 /** Longest time that a scenario may let pass, in seconds: three years. More does not fit exact virtual time. */
 const MAX_ADVANCE_s = 1e8
 
-function tooMuchTime(
-  fields: Record<string, unknown>,
-  sound: (path: readonly (string | number)[]) => boolean,
-): Fault[] {
+function tooMuchTime(fields: Record<string, unknown>, sound: (path: readonly (string | number)[]) => boolean): Fault[] {
   if (!Array.isArray(fields.actions)) return []
   const total = fields.actions.reduce<number>(
     (sum, action: { do?: unknown; seconds?: unknown } | null, i) =>
@@ -223,11 +214,7 @@ function impossibleTimes(
     if (at_ms === undefined) return
     if (at_ms < latest)
       faults.push(
-        fault(
-          pathText(['actions', i, 'at_ms']),
-          `at least ${latest}, which is the time of an earlier action`,
-          at_ms,
-        ),
+        fault(pathText(['actions', i, 'at_ms']), `at least ${latest}, which is the time of an earlier action`, at_ms),
       )
     else latest = at_ms
   })

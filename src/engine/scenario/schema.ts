@@ -40,10 +40,7 @@ const exponential = {
 const pareto = {
   kind: v.literal('pareto'),
   xm: about('The minimum delay in milliseconds.', positive),
-  alpha: about(
-    'The shape of the distribution. A smaller value makes very long delays more likely.',
-    positive,
-  ),
+  alpha: about('The shape of the distribution. A smaller value makes very long delays more likely.', positive),
 }
 const weight = about(
   'How often this distribution is chosen, relative to the other distributions in the mixture.',
@@ -101,10 +98,7 @@ export const actionFields = {
     ),
   ),
   at_step: v.optional(
-    about(
-      'The action happens right after this step, even if messages are still in flight.',
-      integer(0, 10_000_000),
-    ),
+    about('The action happens right after this step, even if messages are still in flight.', integer(0, 10_000_000)),
   ),
   at_event: v.optional(
     about(
@@ -157,10 +151,7 @@ export function commonActions<A extends Schema, B extends Schema = A>(address: A
       node,
       timer: about(
         'The timer to fire, such as `{"kind": "heartbeat"}` for a Raft leader. The model checker writes this field in counterexamples.',
-        v.record(
-          v.pipe(v.string(), v.maxLength(60, 'at most 60 characters')),
-          v.union([v.string(), v.number()]),
-        ),
+        v.record(v.pipe(v.string(), v.maxLength(60, 'at most 60 characters')), v.union([v.string(), v.number()])),
       ),
     }),
     action('recover', 'Restarts a crashed node with the state that it had before the crash.', { node }),
@@ -262,19 +253,13 @@ function challengeFields<Step extends Schema>(step: Step) {
     nodes: v.optional(
       about(
         'The nodes that the action may be applied to. By default, any node.',
-        v.pipe(
-          v.array(v.union([v.string(), v.number()], 'the name of a node')),
-          v.maxLength(100, 'at most 100 nodes'),
-        ),
+        v.pipe(v.array(v.union([v.string(), v.number()], 'the name of a node')), v.maxLength(100, 'at most 100 nodes')),
       ),
     ),
   })
   return {
     goal: v.optional(
-      about(
-        'Turns the scenario into a challenge: the student must reach this goal with their own moves.',
-        goal,
-      ),
+      about('Turns the scenario into a challenge: the student must reach this goal with their own moves.', goal),
     ),
     allowed: v.optional(
       about(
@@ -333,10 +318,7 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     schema: about('The version of the file format.', v.literal(SCHEMA)),
     lab: about('The lab that runs this scenario.', v.literal(lab)),
     title: about('The title shown in the scenario picker.', text(120)),
-    summary: v.optional(
-      about('A one-paragraph description, shown in the scenario picker.', text(LIMITS.text)),
-      '',
-    ),
+    summary: v.optional(about('A one-paragraph description, shown in the scenario picker.', text(LIMITS.text)), ''),
     basedOn: v.optional(
       about(
         'If this scenario is an edited copy of a built-in scenario, the name of the original.',
@@ -372,18 +354,12 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
       ),
     ),
     until_ms: v.optional(
-      about(
-        'The simulated time at which the run ends. By default, the run ends when no work is left.',
-        atLeast(0),
-      ),
+      about('The simulated time at which the run ends. By default, the run ends when no work is left.', atLeast(0)),
     ),
     choices: v.optional(
       about(
         'Fixes the first random choices that nodes make. For example, [0, 2] selects the first option of the first choice and the third option of the second choice. Later choices depend on the seed.',
-        v.pipe(
-          v.array(integer(0, 1_000_000)),
-          v.maxLength(LIMITS.actions, `at most ${LIMITS.actions} choices`),
-        ),
+        v.pipe(v.array(integer(0, 1_000_000)), v.maxLength(LIMITS.actions, `at most ${LIMITS.actions} choices`)),
       ),
     ),
     expect: v.optional(

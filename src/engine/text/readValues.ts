@@ -100,9 +100,7 @@ class Reader {
         `"${atom}" is not a valid JSON value${formatJsonErrorCause(this.#text, this.#at - atom.length)}`,
       )
     if (atom.startsWith('#_'))
-      throw this.#error(
-        'commenting out a value with "#_" is not supported; delete "#_" and the value after it',
-      )
+      throw this.#error('commenting out a value with "#_" is not supported; delete "#_" and the value after it')
     if (!atom.startsWith('#') || atom.startsWith('##')) return valueOfAtom(atom)
     if (atom === '#' && this.#text[this.#at] === '{') {
       this.#at++

@@ -27,8 +27,7 @@ const MOST_IDENTIFIERS = 1_000_000
 export const loadBalance: Experiment = {
   name: 'chord/load-balance',
   title: 'Load balance',
-  summary:
-    'Measures how evenly keys are spread over the machines, with one or more virtual nodes per machine.',
+  summary: 'Measures how evenly keys are spread over the machines, with one or more virtual nodes per machine.',
   figures: {
     mean: 'Mean number of keys per machine.',
     p1: '1st percentile of the number of keys per machine, divided by the mean.',

@@ -27,12 +27,7 @@ export const pathLength: Experiment = {
   },
   parameters: [
     count('nodes', 'Number of nodes in the ring.', 1024, 100_000),
-    count(
-      'lookups',
-      'Number of lookups. Each starts at a random node and looks for a random key.',
-      20_000,
-      1_000_000,
-    ),
+    count('lookups', 'Number of lookups. Each starts at a random node and looks for a random key.', 20_000, 1_000_000),
     { ...count('bits', 'Number of bits in an identifier.', 32, 32, 3) },
     SEED,
   ],
@@ -70,19 +65,18 @@ export const pathLength: Experiment = {
     return [aboveLimit('nodes', `${2 ** bits}, the number of ${bits}-bit identifiers`, nodes)]
   },
   async run(values, control) {
-    const [nodes, lookups, bits, seed] = ['nodes', 'lookups', 'bits', 'seed'].map((name) =>
-      numberOf(values, name),
-    ) as [number, number, number, number]
+    const [nodes, lookups, bits, seed] = ['nodes', 'lookups', 'bits', 'seed'].map((name) => numberOf(values, name)) as [
+      number,
+      number,
+      number,
+      number,
+    ]
     const rest = rests(control)
     const rings = Math.max(1, Math.min(Math.ceil(lookups / LOOKUPS_A_RING), Math.floor(MOST_NODES / nodes)))
     const lengths: number[] = []
     for (let i = 0; i < rings; i++) {
       const restHere = () => rest(lengths.length / lookups)
-      const ring = await buildRing(
-        { bits, nodes: { count: nodes, placement: 'random' } },
-        ringSeed(seed, i),
-        restHere,
-      )
+      const ring = await buildRing({ bits, nodes: { count: nodes, placement: 'random' } }, ringSeed(seed, i), restHere)
       const until = Math.round((lookups * (i + 1)) / rings)
       while (lengths.length < until) {
         lengths.push(ring.lookup(ring.someone(), ring.identifier(bits)).forwardings)

@@ -39,8 +39,7 @@ export const RING_DEFAULTS: Omit<ChordConfig, 'nodes'> = {
 }
 
 /** Said of a result whose figures of answered lookups stand at 0 for want of any. */
-export const NONE_ANSWERED =
-  'No lookup was answered, so the path length could not be measured and is shown as 0.'
+export const NONE_ANSWERED = 'No lookup was answered, so the path length could not be measured and is shown as 0.'
 
 /** What one lookup came to. */
 export interface Lookup {

@@ -45,8 +45,7 @@ const LINE = 'a b\n'
 export const locality: Experiment = {
   name: 'mapreduce/locality',
   title: 'Data locality',
-  summary:
-    'How many map tasks read their block from the same node, from the same rack, or from another rack.',
+  summary: 'How many map tasks read their block from the same node, from the same rack, or from another rack.',
   parameters: [
     count('workers', 'Number of workers. Each is also a datanode.', 40, 200),
     count('racks', 'Number of racks. The workers are spread evenly over them.', 4, 50),
@@ -105,8 +104,7 @@ export const locality: Experiment = {
       await rest((clusterOf(run.kernel).master.job?.mapsDone ?? 0) / maps)
     }
     const { job } = clusterOf(run.kernel).master
-    if (job?.phase !== 'done')
-      throw new Error(job?.why ? formatFailureCode(job.why) : 'The job did not finish')
+    if (job?.phase !== 'done') throw new Error(job?.why ? formatFailureCode(job.why) : 'The job did not finish')
     // Attempts are numbered as they start.
     const first = job.maps.flatMap(({ attempts }) => attempts.slice(0, 1))
     const started = first.sort((a, b) => a.operation - b.operation).map((attempt) => attempt.locality)

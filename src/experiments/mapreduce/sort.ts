@@ -69,9 +69,7 @@ export function sortExperiment(
 ): Experiment {
   return {
     ...own,
-    parameters: PARAMETERS.map(
-      (one) => ({ ...one, default: standard[one.name] ?? one.default }) as Parameter,
-    ),
+    parameters: PARAMETERS.map((one) => ({ ...one, default: standard[one.name] ?? one.default }) as Parameter),
     figures: {
       makespan_s: 'Job time: seconds from submission until the last reducer finishes.',
       backups: 'Number of backup tasks started.',
@@ -100,13 +98,7 @@ export function sortExperiment(
       }
       const most = numberOf(values, 'workers') - numberOf(values, 'slow') - 1
       return numberOf(values, 'killed') > Math.max(0, most)
-        ? [
-            aboveLimit(
-              'killed',
-              `${Math.max(0, most)} with these numbers of workers and stragglers`,
-              values.killed,
-            ),
-          ]
+        ? [aboveLimit('killed', `${Math.max(0, most)} with these numbers of workers and stragglers`, values.killed)]
         : []
     },
     async run(values, control) {
@@ -165,9 +157,7 @@ async function sortRun(values: Values, control: Control): Promise<SortOutcome> {
       backups: attempts.filter(({ backup }) => backup).length,
       rerunMaps: job.maps.flatMap((map) => map.attempts.slice(1)).filter(({ backup }) => !backup).length,
     },
-    reduces_s: job.reduces.map(({ attempts, winner }) =>
-      endOf(attempts[winner?.attempt ?? 0]?.operation ?? 0),
-    ),
+    reduces_s: job.reduces.map(({ attempts, winner }) => endOf(attempts[winner?.attempt ?? 0]?.operation ?? 0)),
   }
 }
 

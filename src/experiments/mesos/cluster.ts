@@ -13,11 +13,7 @@ export type ClusterConfig = v.InferInput<typeof mesosConfigSchema>
 export type ActionInput = v.InferInput<typeof mesosActionSchema>
 
 /** A run may have more tasks than one that a page shows: only the schema is asked. */
-export function clusterScenario(
-  config: ClusterConfig,
-  actions: readonly ActionInput[],
-  seed: number,
-): Scenario {
+export function clusterScenario(config: ClusterConfig, actions: readonly ActionInput[], seed: number): Scenario {
   const document = { schema: SCHEMA, lab: 'mesos', title: 'An experiment', seed, config, actions }
   return v.parse(mesosFormat.schema, document) as Scenario
 }

@@ -38,8 +38,7 @@ export const delayScheduling: Experiment = {
     {
       kind: 'number',
       name: 'wait_s',
-      meaning:
-        'Seconds that a job waits for an agent that stores its input. With 0, the job accepts any offer.',
+      meaning: 'Seconds that a job waits for an agent that stores its input. With 0, the job accepts any offer.',
       default: 5,
       min: 0,
       max: 600,
@@ -106,8 +105,7 @@ export const delayScheduling: Experiment = {
     const tasks = workload(values)
     const scenario = clusterScenario(clusterOf(values), tasks, numberOf(values, 'seed'))
     const ran = new Map<string, Attempt>()
-    for (const attempt of await attemptsOf(scenario, tasks.length, rests(control)))
-      ran.set(attempt.task, attempt)
+    for (const attempt of await attemptsOf(scenario, tasks.length, rests(control))) ran.set(attempt.task, attempt)
     const runOf = ({ task }: (typeof tasks)[number]) => ran.get(task.name) as Attempt
     const jobs_s = [...group(tasks, ({ task }) => task.job).values()].map(
       (all) => Math.max(...all.map((one) => runOf(one).ended_s)) - (all[0]?.at_ms ?? 0) / 1000,
@@ -125,8 +123,7 @@ export const delayScheduling: Experiment = {
   },
 }
 
-const namesOf = (values: Values) =>
-  Array.from({ length: numberOf(values, 'frameworks') }, (_, i) => `Hadoop ${i + 1}`)
+const namesOf = (values: Values) => Array.from({ length: numberOf(values, 'frameworks') }, (_, i) => `Hadoop ${i + 1}`)
 
 function clusterOf(values: Values) {
   const wait_s = numberOf(values, 'wait_s')

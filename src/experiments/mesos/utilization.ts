@@ -86,8 +86,6 @@ function busyOver({ tasks, machines }: Outcome): Series['points'] {
       busy += by
       const at_s = at_us / 1e6
       // Upright steps: it changes at once.
-      return by === 0
-        ? [[at_s, before] as const]
-        : [[at_s, before] as const, [at_s, busy / machines.length] as const]
+      return by === 0 ? [[at_s, before] as const] : [[at_s, before] as const, [at_s, busy / machines.length] as const]
     })
 }

@@ -28,11 +28,7 @@ interface Load {
   readonly bursts: readonly Burst[]
 }
 
-const burst = (
-  at_s: number,
-  tasks: readonly [number, number],
-  least_s: readonly [number, number],
-): Burst => ({
+const burst = (at_s: number, tasks: readonly [number, number], least_s: readonly [number, number]): Burst => ({
   at_s,
   tasks: { Hadoop: tasks[0], MPI: tasks[1] },
   least_s: { Hadoop: least_s[0], MPI: least_s[1] },
@@ -62,10 +58,7 @@ const inTasks = (tasks: number): Load => ({
   batch: 'Hadoop',
   varies_s: 1,
   thinks_s: { Hadoop: 0, MPI: 0 },
-  bursts: [
-    burst(0, [tasks, 0], [1000 / tasks, 0]),
-    ...[45, 75, 105].map((at_s) => burst(at_s, [0, 2], [0, 10])),
-  ],
+  bursts: [burst(0, [tasks, 0], [1000 / tasks, 0]), ...[45, 75, 105].map((at_s) => burst(at_s, [0, 2], [0, 10]))],
 })
 export const GRAINS = { coarse: inTasks(10), fine: inTasks(100) }
 export type Grain = keyof typeof GRAINS

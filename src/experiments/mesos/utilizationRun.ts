@@ -78,8 +78,7 @@ export function outcomeOf(scheduler: SchedulerName, workload: Workload): Outcome
       for (const { agent } of answer?.conflicts ?? [])
         conflicts.push({ machine: agent, framework: what.framework, at_us: span.to_us })
       if (scheduler === 'mesos' && span.to_us > span.from_us)
-        for (const machine of Object.keys(what.resources))
-          locked.push({ machine, framework: what.framework, ...span })
+        for (const machine of Object.keys(what.resources)) locked.push({ machine, framework: what.framework, ...span })
     }
   }
   const jobs = new Set(tasks.map(({ framework, came_us }) => `${framework} ${came_us}`)).size

@@ -98,11 +98,7 @@ function ringOf({ nodes: count, placement, bits, successors, seed }: Workload): 
 
 function overlayOf(name: OverlayName, workload: Workload): Contender<Peer> {
   const { nodes: count, placement, seed, successors: _successors, ...settings } = workload
-  const scenario = scenarioOf(
-    'overlays',
-    { ...settings, overlay: name, nodes: { count, placement }, keys: {} },
-    seed,
-  )
+  const scenario = scenarioOf('overlays', { ...settings, overlay: name, nodes: { count, placement }, keys: {} }, seed)
   const rules = rulesOf(scenario)
   const overlay = OVERLAYS[name]
   return {

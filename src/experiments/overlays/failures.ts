@@ -90,10 +90,10 @@ export const failures: Experiment = {
       const { right, hops, timeouts, messages, rightPaths } = await survey(testbed, lookups, rest)
       return {
         figures: { Right: right, Hops: hops, Timeouts: timeouts, Messages: messages },
-        points: Array.from(
-          { length: 1 + rightPaths.reduce((a, b) => Math.max(a, b), SHOWN_HOPS) },
-          (_, most) => [most, rightPaths.filter((one) => one <= most).length / lookups.length],
-        ),
+        points: Array.from({ length: 1 + rightPaths.reduce((a, b) => Math.max(a, b), SHOWN_HOPS) }, (_, most) => [
+          most,
+          rightPaths.filter((one) => one <= most).length / lookups.length,
+        ]),
       }
     })
     return { name: failures.name, ...measured }

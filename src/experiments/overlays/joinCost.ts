@@ -36,8 +36,7 @@ export const joinCost: Experiment = {
       'Mean number of messages per join. These messages travel to the new node’s ID, copy the tables along the path and announce the new node.',
     tapestryMessages:
       'Mean number of messages per join. These messages travel to the new node’s ID, announce the new node and fill its table. Tapestry’s search for physically close nodes is not simulated.',
-    kademliaMessages:
-      'Mean number of messages per join. The new node looks up its own ID and then fills its buckets.',
+    kademliaMessages: 'Mean number of messages per join. The new node looks up its own ID and then fills its buckets.',
   },
   parameters: parametersWith([
     count(
@@ -48,11 +47,7 @@ export const joinCost: Experiment = {
     ),
   ]),
   charts: [
-    chartOfFive(
-      'Messages per join',
-      { label: 'Messages', scale: 'log2' },
-      'Fraction of joins with at most x messages',
-    ),
+    chartOfFive('Messages per join', { label: 'Messages', scale: 'log2' }, 'Fraction of joins with at most x messages'),
   ],
   sweeps: [
     sweepOfFive(

@@ -56,16 +56,9 @@ export const pathLength: Experiment = {
     kademliaHops: 'Mean number of hops to the closest node. In Kademlia, one hop is a query and its reply.',
   },
   parameters: parametersWith([
-    count(
-      'lookups',
-      'Number of lookups. Each one starts at a random node and looks for a random key.',
-      1000,
-      100_000,
-    ),
+    count('lookups', 'Number of lookups. Each one starts at a random node and looks for a random key.', 1000, 100_000),
   ]),
-  charts: [
-    chartOfFive('Hops per lookup', { label: 'Hops', scale: 'linear', from: 0 }, 'Fraction of lookups'),
-  ],
+  charts: [chartOfFive('Hops per lookup', { label: 'Hops', scale: 'linear', from: 0 }, 'Fraction of lookups')],
   sweeps: [
     sweepOfFive(
       'Mean path length vs. number of nodes',
@@ -94,7 +87,6 @@ export const pathLength: Experiment = {
 function hopsOf(testbed: Testbed, lookup: Lookup): number {
   const { router, name } = testbed.contender
   const hops = (router ? walk(testbed.tables, lookup.from, lookup.key, router) : testbed.lookup(lookup))?.hops
-  if (typeof hops !== 'number')
-    throw new Error(`${name} found no route from node ${lookup.from} to key ${lookup.key}`)
+  if (typeof hops !== 'number') throw new Error(`${name} found no route from node ${lookup.from} to key ${lookup.key}`)
   return hops
 }

@@ -14,8 +14,7 @@ const FORMULAS: readonly Formula[] = [
   {
     name: 'CAN: 2d',
     overlays: ['can'],
-    source:
-      'Ratnasamy et al. 2001, section 2.1: with equal zones in d dimensions, a node has 2d neighbors. Here d = 2',
+    source: 'Ratnasamy et al. 2001, section 2.1: with equal zones in d dimensions, a node has 2d neighbors. Here d = 2',
     at: () => 4,
   },
   {

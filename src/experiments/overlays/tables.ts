@@ -8,10 +8,7 @@ import type { Workload } from './workload.ts'
 /** The state of every node. */
 export type Tables = ReadonlyMap<Id, object>
 
-export function kernelWith(
-  { behaviour, scenario }: Contender,
-  tables: Iterable<readonly [Id, object]>,
-): AnyKernel {
+export function kernelWith({ behaviour, scenario }: Contender, tables: Iterable<readonly [Id, object]>): AnyKernel {
   const kernel: AnyKernel = new Kernel(behaviour, scenario.network, scenario.seed)
   for (const [id, state] of tables) kernel.addNode(id, state)
   return kernel
@@ -32,8 +29,7 @@ export async function tablesOf(
   rest: Rest,
 ): Promise<Tables> {
   const tables = new Map<Id, object>()
-  const members =
-    workload.tables === 'joined' ? joined(contender, ids, workload.seed) : contender.computed(ids)
+  const members = workload.tables === 'joined' ? joined(contender, ids, workload.seed) : contender.computed(ids)
   for (const [id, state] of members) {
     tables.set(id, state)
     await rest(tables.size / ids.length)

@@ -95,8 +95,7 @@ export class Testbed {
       },
     })
     carryOut(this.#kernel, orders)
-    for (const [state, old] of before)
-      for (const field in state) Reflect.set(state, field, Reflect.get(old, field))
+    for (const [state, old] of before) for (const field in state) Reflect.set(state, field, Reflect.get(old, field))
     return sent
   }
 }

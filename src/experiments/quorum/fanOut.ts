@@ -28,8 +28,7 @@ export const fanOut: Experiment = {
     {
       kind: 'number',
       name: 'rate',
-      meaning:
-        'Speed of one shard: 1 divided by its mean latency in ms. Used only with the exponential distribution.',
+      meaning: 'Speed of one shard: 1 divided by its mean latency in ms. Used only with the exponential distribution.',
       only: { parameter: 'fit', value: 'exponential' },
       default: 0.1,
       min: 0.001,
@@ -76,12 +75,7 @@ export const fanOut: Experiment = {
       number,
     ]
     const model = { shards, service: values.fit as Service, rate, hedge }
-    const samples = await fanOutTrials(
-      model,
-      numberOf(values, 'trials'),
-      numberOf(values, 'seed'),
-      rests(control),
-    )
+    const samples = await fanOutTrials(model, numberOf(values, 'trials'), numberOf(values, 'seed'), rests(control))
     const xs = inProportion(samples.shard_ms.percentile(0.01), samples.plain_ms.percentile(0.9995))
     const exponential = values.fit === 'exponential'
     return {

@@ -33,8 +33,7 @@ export const FAN_OUT_SWEEPS: readonly Sweep[] = [
     reference: [
       {
         name: 'H(k) / rate',
-        source:
-          'the expected wait for the slowest of k replies with exponential delays; H(k) = 1 + 1/2 + … + 1/k',
+        source: 'the expected wait for the slowest of k replies with exponential delays; H(k) = 1 + 1/2 + … + 1/k',
         points: SHARDS.map((k) => [k, 10 * harmonic(k)]),
       },
     ],

@@ -30,8 +30,7 @@ export const orderStatistics: Experiment = {
   ],
   figures: {
     mean: 'Mean time until the k-th reply, calculated exactly. The unit is the mean one-way message delay.',
-    simulated:
-      'Mean time until the k-th reply in the simulation. The unit is the mean one-way message delay.',
+    simulated: 'Mean time until the k-th reply in the simulation. The unit is the mean one-way message delay.',
   },
   charts: [
     {

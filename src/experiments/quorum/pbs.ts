@@ -76,9 +76,7 @@ export const pbs: Experiment = {
     const model = { ...sizes, ...delaysOf(values.fit as Fit, ratesOf(values)) }
     const samples = await wars(model, numberOf(values, 'trials'), seed, (share) => rest(0.9 * share))
     const dice = new RandomStream(seed, 'choices')
-    const versions = await simulateVersions(sizes, MOST_VERSIONS, GETS, dice, (share) =>
-      rest(0.9 + 0.1 * share),
-    )
+    const versions = await simulateVersions(sizes, MOST_VERSIONS, GETS, dice, (share) => rest(0.9 + 0.1 * share))
     const exact = values.fit === 'exponential' ? exactWars(sizes, ratesOf(values)) : undefined
     const grids = gridsOf(samples)
     return {

@@ -14,13 +14,7 @@ export type Cluster = Kernel<RaftState, RaftMessage, RaftTimer, RaftCommand>
 export const FITTED = { delay_ms: 2.25, jitter_ms: 0.5, disk_ms: 10 } as const
 
 export const timing = (spread_ms: number): readonly Parameter[] => [
-  amount(
-    'timeout_ms',
-    'Minimum election timeout. The heartbeat interval is half of this time.',
-    150,
-    1000,
-    5,
-  ),
+  amount('timeout_ms', 'Minimum election timeout. The heartbeat interval is half of this time.', 150, 1000, 5),
   amount('spread_ms', 'Maximum random time that is added to each election timeout.', spread_ms, 1000),
   amount('delay_ms', 'Minimum one-way message delay.', FITTED.delay_ms, 100, 0.01),
   amount('jitter_ms', 'Maximum random time that is added to each message delay.', FITTED.jitter_ms, 100),

@@ -125,9 +125,7 @@ export const election: Experiment = {
         terms: mean(trials.map(({ terms }) => terms)),
         broadcast_ms: 2 * of('delay_ms') + of('jitter_ms') + of('disk_ms'),
       },
-      series: [
-        { name: 'elected', points: doneWithin(times.slice(0, elected), trials.length, percentile(times, 1)) },
-      ],
+      series: [{ name: 'elected', points: doneWithin(times.slice(0, elected), trials.length, percentile(times, 1)) }],
       reference: [],
       ...(unelected > 0 && {
         note: `${unelected} of ${trials.length} trials still had no leader after ${LONGEST_ms / 1000} s. They are counted as ${LONGEST_ms / 1000} s, so the true times are longer.`,

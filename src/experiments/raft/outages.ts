@@ -52,9 +52,7 @@ function withOutages(
   const isUp = (node: string) => cluster.status(node) === 'up'
   const nextTurn = (node: string) => {
     const mean_s = isUp(node) ? (repair_s * (1 - down)) / down : repair_s
-    return down === 0
-      ? Number.POSITIVE_INFINITY
-      : cluster.now_us + fromSeconds(-mean_s * Math.log(1 - random.float()))
+    return down === 0 ? Number.POSITIVE_INFINITY : cluster.now_us + fromSeconds(-mean_s * Math.log(1 - random.float()))
   }
   const turns = serverNames(values).map((node) => {
     if (random.float() < down) cluster.execute({ do: 'crash', node })

@@ -25,8 +25,7 @@ function scenarioOf({ program: both, threads, rounds }: Values): ParseResult {
 export const orders: Experiment = {
   name: 'threads/orders',
   title: 'All interleavings of a program',
-  summary:
-    'Counts the interleavings of a multithreaded program, and how many of them end in an error or a deadlock.',
+  summary: 'Counts the interleavings of a multithreaded program, and how many of them end in an error or a deadlock.',
   parameters: [
     {
       kind: 'choice',
@@ -66,13 +65,7 @@ export const orders: Experiment = {
     if (scenarioOf(values).ok) return []
     // The other parameters are valid by their own bounds.
     const [program] = String(values.program).split('-')
-    return [
-      unmetRequirement(
-        'threads',
-        formatThreadRange(PROGRAMS[program as ProgramName].threads),
-        values.threads,
-      ),
-    ]
+    return [unmetRequirement('threads', formatThreadRange(PROGRAMS[program as ProgramName].threads), values.threads)]
   },
   async run(values, control) {
     const read = scenarioOf(values)

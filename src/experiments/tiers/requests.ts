@@ -18,20 +18,9 @@ export const requests: Experiment = {
     'Measures the latency of requests that wait for k shards, the cache hit rate, and how evenly the load is spread over the shards.',
   parameters: [
     count('k', 'Fan-out: the number of shards that each request reads.', 100, MOST.shards),
-    count(
-      'shards',
-      'The total number of shards. If k is larger than this number, k shards are used.',
-      8,
-      MOST.shards,
-    ),
+    count('shards', 'The total number of shards. If k is larger than this number, k shards are used.', 8, MOST.shards),
     count('replicas', 'The number of replicas of each shard.', 2, MOST.replicas),
-    count(
-      'cache',
-      'The number of keys that each replica can cache. There are 100 keys in total.',
-      100,
-      100,
-      0,
-    ),
+    count('cache', 'The number of keys that each replica can cache. There are 100 keys in total.', 100, 100, 0),
     amount(
       'skew',
       'How strongly requests favor popular keys. Key i is requested with a probability proportional to 1 / i^skew, so 0 makes all keys equally popular.',
@@ -45,18 +34,12 @@ export const requests: Experiment = {
       0,
       100,
     ),
-    count(
-      'requests',
-      'The total number of requests. They are sent at a rate of 50 per second.',
-      5000,
-      200_000,
-    ),
+    count('requests', 'The total number of requests. They are sent at a rate of 50 per second.', 5000, 200_000),
     SEED,
   ],
   figures: {
     slowShare: `The fraction of requests that take ${SLOW_ms} ms or more.`,
-    formula:
-      'The predicted fraction of slow requests, 1 − (1 − slow)^k. The formula ignores cache misses and hedging.',
+    formula: 'The predicted fraction of slow requests, 1 − (1 − slow)^k. The formula ignores cache misses and hedging.',
     p50_ms: 'The median request latency.',
     p99_ms: 'The 99th percentile of the request latency.',
     hitRate: 'The fraction of cache lookups that are hits.',

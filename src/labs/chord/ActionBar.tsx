@@ -63,10 +63,7 @@ export function ActionBar({
             usual: config.routing,
           }}
         >
-          <Button
-            title="Run one round of stabilization and other maintenance on every live node"
-            onClick={maintainAll}
-          >
+          <Button title="Run one round of stabilization and other maintenance on every live node" onClick={maintainAll}>
             Stabilize all nodes
           </Button>
         </DhtForms>

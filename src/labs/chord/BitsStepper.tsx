@@ -5,13 +5,7 @@ import { Stepper } from '../../ui/Stepper.tsx'
 import { MAX_BITS, minRingBits, resizeRing } from './ownRing.ts'
 
 /** Sets m, the number of bits in an identifier. */
-export function BitsStepper({
-  scenario,
-  onChanged,
-}: {
-  scenario: Scenario
-  onChanged?: (bits: number) => void
-}) {
+export function BitsStepper({ scenario, onChanged }: { scenario: Scenario; onChanged?: (bits: number) => void }) {
   return (
     <Stepper
       label="m"

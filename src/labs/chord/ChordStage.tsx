@@ -76,8 +76,7 @@ function Stage({ opened }: { opened: Opened }) {
   const isSearching = candidate?.table.search !== undefined
   const fingersMatter = config.routing === 'finger' ? layers.fingers : isSearching
   // Compared lookups share the panel with the table, and give way when a node is clicked or searches its fingers.
-  const hasTable =
-    fingersMatter && !layers.table && (comparison === undefined || isSearching || clicked !== undefined)
+  const hasTable = fingersMatter && !layers.table && (comparison === undefined || isSearching || clicked !== undefined)
   const fingers = hasTable ? candidate : undefined
   const hasSidePanel = fingers !== undefined || (comparison !== undefined && !layers.table)
   const plan = useStagePlan(size, config, hasSidePanel, frame.addresses.length)
@@ -203,19 +202,12 @@ function Stage({ opened }: { opened: Opened }) {
               hasInnerDial={hasOuterIntervals}
               beneath={
                 // A painted ring has too many machines to tell apart.
-                marks.scene.painted || (
-                  <MachineArcs world={world} marks={marks} ids={ids} scenario={opened.scenario} />
-                )
+                marks.scene.painted || <MachineArcs world={world} marks={marks} ids={ids} scenario={opened.scenario} />
               }
               above={
                 <>
                   {fingers && side && (
-                    <FingerIntervals
-                      view={fingers}
-                      marks={marks}
-                      bounds={side.bounds}
-                      isOutside={hasOuterIntervals}
-                    />
+                    <FingerIntervals view={fingers} marks={marks} bounds={side.bounds} isOutside={hasOuterIntervals} />
                   )}
                   <RingOverlay
                     frame={frame}
@@ -242,10 +234,7 @@ function Stage({ opened }: { opened: Opened }) {
         <p className={styles.scale}>Identifiers 0 to {(identifiers - 1).toLocaleString('en')}, clockwise</p>
       )}
       {layout && ids.length === 0 && (
-        <p
-          className={styles.empty}
-          style={{ left: layout.centre.x, top: layout.centre.y, width: 1.5 * layout.radius }}
-        >
+        <p className={styles.empty} style={{ left: layout.centre.x, top: layout.centre.y, width: 1.5 * layout.radius }}>
           The ring is empty. Add a node, or type a list of nodes in the Nodes field.
         </p>
       )}
@@ -278,11 +267,7 @@ function Stage({ opened }: { opened: Opened }) {
           )}
         </div>
       ) : (
-        <div
-          className={`${styles.cards} ${scene?.box ? styles.onRing : ''}`}
-          data-columns={columns}
-          data-cards
-        >
+        <div className={`${styles.cards} ${scene?.box ? styles.onRing : ''}`} data-columns={columns} data-cards>
           {lookups ?? (
             <StageCards
               frame={frame}

@@ -77,17 +77,7 @@ function captionOf(shown: number, all: number): string {
 }
 
 /** The finger table of a node, finger 0 first. */
-function Fingers({
-  id,
-  world,
-  focus,
-  bits,
-}: {
-  id: Id
-  world: World<ChordState>
-  focus: Focus
-  bits: number
-}) {
+function Fingers({ id, world, focus, bits }: { id: Id; world: World<ChordState>; focus: Focus; bits: number }) {
   const state = world.state(id)
   if (state === undefined) return null
   return (

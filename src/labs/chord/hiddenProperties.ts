@@ -6,8 +6,5 @@ const OF_CORRECTED: readonly string[] = ['OneLiveSuccessor', 'SufficientPrincipa
 /** The names of the properties that do not apply to a configuration. */
 export function hiddenProperties(config: unknown): readonly string[] {
   const { variant, routing } = (config ?? {}) as Partial<ChordConfig>
-  return [
-    ...(variant === 'corrected' ? [] : OF_CORRECTED),
-    ...(routing === 'finger' ? [] : ['FingersCorrect']),
-  ]
+  return [...(variant === 'corrected' ? [] : OF_CORRECTED), ...(routing === 'finger' ? [] : ['FingersCorrect'])]
 }

@@ -32,11 +32,7 @@ export const chordLessons: Lessons = {
       suggestion: {
         question: 'Which of the two keys moves if node 63 joins?',
         label: 'Add node 63',
-        run: play(
-          { do: 'join', node: 63, via: 58 },
-          { do: 'stabilize', node: 63 },
-          { do: 'stabilize', node: 58 },
-        ),
+        run: play({ do: 'join', node: 63, via: 58 }, { do: 'stabilize', node: 63 }, { do: 'stabilize', node: 58 }),
       },
       next: scenario('Lookups', 'lookup-37'),
     },
@@ -55,8 +51,7 @@ export const chordLessons: Lessons = {
     'chord-join-50': {
       subject: 'Joining the ring',
       source: 'slides 15 to 28',
-      summary:
-        'A new node only has to find its successor. Periodic stabilization then corrects the other pointers.',
+      summary: 'A new node only has to find its successor. Periodic stabilization then corrects the other pointers.',
       suggestion: {
         question: 'If notify(50) is lost, does node 58 ever learn about node 50?',
         label: 'Replay with a lost message',
@@ -67,8 +62,7 @@ export const chordLessons: Lessons = {
     'chord-lost-notify': {
       subject: 'Stabilization',
       source: 'slide 14',
-      summary:
-        'Every node repeats stabilization periodically. A lost notify message therefore only delays the join.',
+      summary: 'Every node repeats stabilization periodically. A lost notify message therefore only delays the join.',
       suggestion: {
         question: 'Can you drop messages so that node 58 does not learn about node 50?',
         label: 'Start the challenge',
@@ -166,8 +160,7 @@ export const chordLessons: Lessons = {
       summary:
         'Each machine runs several virtual nodes, so it owns several small key ranges. More virtual nodes spread the keys more evenly.',
       suggestion: {
-        question:
-          'Machine A has 72 of the 200 keys. How many does it have with 16 virtual nodes per machine?',
+        question: 'Machine A has 72 of the 200 keys. How many does it have with 16 virtual nodes per machine?',
         label: 'Use 16 virtual nodes',
         // At the end of the run, the summary would push the keys per machine out of the sidebar.
         run: () =>

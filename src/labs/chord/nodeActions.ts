@@ -71,9 +71,7 @@ export function nodeButtons(node: Id, world: World<ChordState>): MenuItem[] {
   return [
     {
       label: 'Stabilize',
-      hint: alone
-        ? 'This node has no successor yet'
-        : 'Check for a closer successor, then notify the successor',
+      hint: alone ? 'This node has no successor yet' : 'Check for a closer successor, then notify the successor',
       disabled: alone,
       run: () => perform({ do: 'stabilize', node }),
     },

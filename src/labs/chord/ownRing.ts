@@ -10,18 +10,14 @@ export const MAX_BITS = 32
 const MAX_TITLE_LIST = 30
 
 /** Reads identifiers that are separated by commas, semicolons or spaces. The nodes are returned in ascending order. */
-export function parseNodeList(
-  text: string,
-  bits: number,
-): { readonly nodes: Id[] } | { readonly error: string } {
+export function parseNodeList(text: string, bits: number): { readonly nodes: Id[] } | { readonly error: string } {
   const words = text.split(/[\s,;]+/).filter(Boolean)
   if (words.length === 0) return { error: 'Enter at least one node, for example 1, 4, 7.' }
   const range = `With m = ${bits}, identifiers range from 0 to ${2 ** bits - 1}.`
   const nodes = new Set<Id>()
   for (const word of words) {
     const quoted = word.length > 20 ? `${word.slice(0, 20)}…` : word
-    if (!/^\d+$/.test(word) && !isPrefixedNumber(word))
-      return { error: `“${quoted}” is not an identifier. ${range}` }
+    if (!/^\d+$/.test(word) && !isPrefixedNumber(word)) return { error: `“${quoted}” is not an identifier. ${range}` }
     const id = Number(word)
     if (id >= 2 ** bits) {
       const advice = id < 2 ** MAX_BITS ? ` Increase m to ${id.toString(2).length}.` : ''

@@ -10,8 +10,7 @@ const MAY_CHANGE = /^(?:join|stabilize|notify|rectify)\./
 
 const askPointer: Asker = (step, trace) => {
   if (step.kind !== 'message' || !step.notes.some(({ line = '' }) => MAY_CHANGE.test(line))) return undefined
-  const stateOf = (id: number, cursor: number) =>
-    trace.recording.stateAt(id, cursor) as ChordState | undefined
+  const stateOf = (id: number, cursor: number) => trace.recording.stateAt(id, cursor) as ChordState | undefined
   const own = step.before as ChordState | undefined
   const ids = [...new Set([step.node, step.from, own?.predecessor])].filter((id) => typeof id === 'number')
   const pointers = ids
@@ -36,10 +35,7 @@ const askPointer: Asker = (step, trace) => {
   return {
     kind: 'pointer',
     asks: say`${occasionOf(step, trace)} Which pointer changes?`,
-    choices: [
-      ...pointers,
-      { label: 'No pointer changes', isRight: !pointers.some(({ isRight }) => isRight) },
-    ],
+    choices: [...pointers, { label: 'No pointer changes', isRight: !pointers.some(({ isRight }) => isRight) }],
   }
 }
 
@@ -49,12 +45,9 @@ const askHop: Asker = (step, trace) => {
   if (step.kind !== 'message' || own === undefined) return undefined
   if ((trace.config as ChordConfig).routing === 'successor') return undefined
   const fingers = [...new Set(own.fingers)].filter((id) => id !== null)
-  if (fingers.length < 2 || !step.notes.some(({ line }) => /^(?:find|lookup)\./.test(line ?? '')))
-    return undefined
+  if (fingers.length < 2 || !step.notes.some(({ line }) => /^(?:find|lookup)\./.test(line ?? ''))) return undefined
   const draft = askReceiver(step, trace)
-  return (
-    draft && { ...draft, given: `The fingers of node ${step.node} point to nodes ${fingers.join(', ')}.` }
-  )
+  return draft && { ...draft, given: `The fingers of node ${step.node} point to nodes ${fingers.join(', ')}.` }
 }
 
 export const askers: readonly Asker[] = [askPointer, askHop]

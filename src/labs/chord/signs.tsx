@@ -21,13 +21,7 @@ export const chordSigns: readonly Sign[] = [
   {
     drawing: (
       <>
-        <path
-          d="M4 26Q30 6 56 14"
-          fill="none"
-          stroke="var(--ink-2)"
-          strokeWidth="1.75"
-          markerEnd="url(#head-finger)"
-        />
+        <path d="M4 26Q30 6 56 14" fill="none" stroke="var(--ink-2)" strokeWidth="1.75" markerEnd="url(#head-finger)" />
         <text x="28" y="10" fontSize="12" textAnchor="middle" fill="var(--ink-2)">
           i = 5
         </text>

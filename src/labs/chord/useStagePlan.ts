@@ -31,8 +31,7 @@ export function useStagePlan(
   const presenting = useView((view) => view.presenting)
   const pageZoom = useFigureZoom()
   // A dense ring needs the width for its zoom buttons.
-  const hasSummary =
-    !isDense(nodeCount) && use(OnSide) === undefined && use(InLayer) === undefined && !presenting
+  const hasSummary = !isDense(nodeCount) && use(OnSide) === undefined && use(InLayer) === undefined && !presenting
   return useMemo(() => {
     if (size === undefined) return undefined
     const zoom = size.width < MEDIUM ? Math.min(PHONE_ZOOM, pageZoom) : pageZoom

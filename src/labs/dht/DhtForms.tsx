@@ -86,9 +86,7 @@ export function DhtForms({
           },
           { name: 'via', label: 'Join through node', ...ask, initial: String(first) },
         ]}
-        onSubmit={({ node, via }) =>
-          performNamed({ do: 'join', node: typed(node), via: typed(via) }, bits, node)
-        }
+        onSubmit={({ node, via }) => performNamed({ do: 'join', node: typed(node), via: typed(via) }, bits, node)}
       />
       <MoreActions>
         <ActionForm
@@ -146,8 +144,7 @@ function freeIdentifier(world: World<unknown>, live: readonly Id[], last: number
     const next = live[(i + 1) % live.length] as Id
     const gap = (next - id + size) % size || size
     const middle = (id + Math.floor(gap / 2)) % size
-    if (gap > best.gap && inHalfOpen(middle, id, next) && world.status(middle) === undefined)
-      best = { gap, id: middle }
+    if (gap > best.gap && inHalfOpen(middle, id, next) && world.status(middle) === undefined) best = { gap, id: middle }
   })
   return best.id
 }

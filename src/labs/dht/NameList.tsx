@@ -24,11 +24,7 @@ export function NameList() {
             <bdi>{name}</bdi>
             <span aria-hidden="true"> → </span>
             <span className="visually-hidden"> hashes to {kind} </span>
-            {kind === 'node' ? (
-              <NodeId address={identifier} />
-            ) : (
-              <span className={pane.key}>{identifier}</span>
-            )}
+            {kind === 'node' ? <NodeId address={identifier} /> : <span className={pane.key}>{identifier}</span>}
           </li>
         ))}
         {names.length > MOST && <li>and {names.length - MOST} more</li>}

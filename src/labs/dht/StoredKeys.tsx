@@ -25,9 +25,7 @@ export function StoredKeys<K extends object>({
   const all = [...new Set([...Object.keys(before), ...Object.keys(after)])]
   if (all.length === 0) return <span className={pane.none}>none</span>
   const shown =
-    all.length <= FEW
-      ? all
-      : all.slice(0, Math.floor(KEY_DIGITS / Math.max(2, ...all.map((key) => key.length))))
+    all.length <= FEW ? all : all.slice(0, Math.floor(KEY_DIGITS / Math.max(2, ...all.map((key) => key.length))))
   return (
     <span className={pane.keys} title={inWords(after)}>
       {shown.map((key) => {

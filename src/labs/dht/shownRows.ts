@@ -10,11 +10,7 @@ const MOST_ROWS = 200
  *
  * @param ids every node, in ascending order.
  */
-export function shownRows(
-  ids: readonly Id[],
-  inFocus: readonly Id[],
-  selected: Id | undefined,
-): readonly Id[] {
+export function shownRows(ids: readonly Id[], inFocus: readonly Id[], selected: Id | undefined): readonly Id[] {
   if (ids.length <= MOST_ROWS) return ids
   const { length } = ids
   const places = (selected === undefined ? inFocus : [...inFocus, selected]).flatMap((id) => {

@@ -169,9 +169,7 @@ function Field({
         </>
       )}
       <p id={`${id}-help`} className={fault === undefined ? styles.help : styles.fault} data-aside>
-        {fault === undefined
-          ? [parameter.meaning, boundsText(parameter)].filter(Boolean).join(' ')
-          : faultText(fault)}
+        {fault === undefined ? [parameter.meaning, boundsText(parameter)].filter(Boolean).join(' ') : faultText(fault)}
       </p>
     </div>
   )

@@ -27,12 +27,7 @@ export function RunList({
           const isCompared = compared.includes(entry)
           return (
             <li key={keyOf(entry)}>
-              <button
-                type="button"
-                className={styles.entry}
-                aria-pressed={isShown}
-                onClick={() => show(entry)}
-              >
+              <button type="button" className={styles.entry} aria-pressed={isShown} onClick={() => show(entry)}>
                 <b>{titleOf(entry)}</b> {sweepTitle(experiment, entry)}
                 {entryWords(experiment, entry, entries)}
               </button>
@@ -40,11 +35,7 @@ export function RunList({
                 <input
                   type="checkbox"
                   checked={isCompared}
-                  disabled={
-                    isShown ||
-                    entry.sweep !== shown.sweep ||
-                    (!isCompared && compared.length >= MOST_COMPARED)
-                  }
+                  disabled={isShown || entry.sweep !== shown.sweep || (!isCompared && compared.length >= MOST_COMPARED)}
                   aria-label={`Compare with ${titleOf(entry)}`}
                   onChange={(event) => compare(entry, event.target.checked)}
                 />

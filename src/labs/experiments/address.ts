@@ -32,8 +32,7 @@ export function askedBy(rest: string, experiments: readonly Experiment[]): Asked
   const experiment = found ?? (experiments[0] as Experiment)
   if (found === undefined) {
     const lines = [`The available experiments are ${experiments.map(slugOf).join(', ')}.`]
-    const wrong =
-      slug === '' ? undefined : { title: `There is no experiment named ${slug.slice(0, 60)}`, lines }
+    const wrong = slug === '' ? undefined : { title: `There is no experiment named ${slug.slice(0, 60)}`, lines }
     return { experiment, values: defaultsOf(experiment), wrong }
   }
   const given: Record<string, Value> = Object.fromEntries(new URLSearchParams(query))

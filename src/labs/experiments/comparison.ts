@@ -29,8 +29,7 @@ export function publishedFor(experiment: Experiment, values: Values, figure: str
         return point === undefined ? [] : [{ value: point[1], name: labelOf(reference), source, differs }]
       })
   })
-  const isGiven = (one: Published) =>
-    given.some(({ value, source }) => value === one.value && source === one.source)
+  const isGiven = (one: Published) => given.some(({ value, source }) => value === one.value && source === one.source)
   return [...given, ...swept.filter((one) => !isGiven(one))]
 }
 

@@ -14,11 +14,7 @@ import type { Entry } from './runs.ts'
 export const MOST_COMPARED = 4
 
 /** The charts of an entry, with others of its kind behind it. */
-export function picturesOf(
-  experiment: Experiment,
-  shown: Entry,
-  compared: readonly Entry[],
-): readonly Picture[] {
+export function picturesOf(experiment: Experiment, shown: Entry, compared: readonly Entry[]): readonly Picture[] {
   if (shown.sweep !== undefined) {
     const sweep = experiment.sweeps?.[shown.sweep]
     return sweep === undefined ? [] : [pictureOfSweep(sweep, shown, compared)]
@@ -27,8 +23,7 @@ export function picturesOf(
 }
 
 function pictureOfRun(chart: Chart, shown: Entry, compared: readonly Entry[]): Picture {
-  const of = <S extends Series>(all: readonly S[] = []) =>
-    all.filter(({ name }) => chart.shows.includes(name))
+  const of = <S extends Series>(all: readonly S[] = []) => all.filter(({ name }) => chart.shows.includes(name))
   const series = of(shown.results[0]?.series)
   const references = of(shown.results[0]?.reference)
   const earlier = compared.map((entry) => ({ entry, series: of(entry.results[0]?.series) }))
@@ -46,13 +41,7 @@ function pictureOfSweep(sweep: Sweep, shown: Entry, compared: readonly Entry[]):
       points: curve.points.filter(([, y]) => !(sweep.cutOff && y >= sweep.cutOff.at)),
     }))
   const earlier = compared.map((entry) => ({ entry, series: measured(entry) }))
-  return assemble(
-    { ...sweep, x },
-    measured(shown),
-    [...sweep.reference, ...cutOffLine(sweep, shown)],
-    earlier,
-    'line',
-  )
+  return assemble({ ...sweep, x }, measured(shown), [...sweep.reference, ...cutOffLine(sweep, shown)], earlier, 'line')
 }
 
 /** The level at which measuring stopped, where a figure got there; its caption says which. */

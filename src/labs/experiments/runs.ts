@@ -170,10 +170,7 @@ export const useRuns = create<Runs>()((set, get) => {
 })
 
 /** The entry on screen of an experiment: the one that was chosen, else the last one. */
-export function shownEntry(
-  { entries, shown }: Pick<Runs, 'entries' | 'shown'>,
-  experiment: string,
-): Entry | undefined {
+export function shownEntry({ entries, shown }: Pick<Runs, 'entries' | 'shown'>, experiment: string): Entry | undefined {
   const own = entries.filter((one) => one.experiment === experiment)
   return own.find(({ number }) => number === shown[experiment]) ?? own.at(-1)
 }

@@ -9,10 +9,7 @@ const GROUPED = new Intl.NumberFormat('en', { maximumSignificantDigits: 12 })
 export function parameterTitle(name: string): string {
   const [words = '', ...units] = name.split('_')
   const title = words
-    .replace(
-      /([a-z0-9])([A-Z])(?=[a-z])/g,
-      (_, before: string, letter: string) => `${before} ${letter.toLowerCase()}`,
-    )
+    .replace(/([a-z0-9])([A-Z])(?=[a-z])/g, (_, before: string, letter: string) => `${before} ${letter.toLowerCase()}`)
     .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
     .replace(/([a-z]{2})(\d)/g, '$1 $2')
   return units.length === 0 ? title : `${title}, ${units.join('/')}`

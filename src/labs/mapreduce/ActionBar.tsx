@@ -25,13 +25,7 @@ import { TextMenu } from './TextMenu.tsx'
 import { WordMenu } from './WordMenu.tsx'
 
 /** What a user can ask of the cluster at any step, and what changes the scenario. */
-export function ActionBar({
-  world,
-  selected,
-}: {
-  world: World<MapReduceState>
-  selected: Address | undefined
-}) {
+export function ActionBar({ world, selected }: { world: World<MapReduceState>; selected: Address | undefined }) {
   const live = workersIn(world).filter((name) => world.status(name) === 'up')
   const first = live.find((name) => name === selected) ?? live[0]
   const namenode = world.state(NAMENODE)

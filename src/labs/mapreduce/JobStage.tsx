@@ -53,10 +53,7 @@ export function JobStage() {
   const focus = useMemo(() => frame && focusOf(frame), [frame])
   const followed = useMemo(() => (frame ? partOf(frame) : 'map'), [frame])
   const part = chosen !== undefined && chosen.cursor === frame?.cursor ? chosen.part : followed
-  const shape = useMemo(
-    () => frame && config && shapeOf(frame as World<MapReduceState>, config),
-    [frame, config],
-  )
+  const shape = useMemo(() => frame && config && shapeOf(frame as World<MapReduceState>, config), [frame, config])
   const { maps = 0, reducers = 0 } = shape ?? {}
   const { recording, length = 0 } = opened ?? {}
   // Each reducer's box has its final height from the start, so that nothing moves during the run.
@@ -67,18 +64,12 @@ export function JobStage() {
   const content = config && contentOf(config)
   const hasBackups = config?.speculative
   const layout = useMemo(
-    () =>
-      size &&
-      layOut(size, zoom, { maps, reducers, keys, content, hasBackups }, part, { presenting, hasNodes }),
+    () => size && layOut(size, zoom, { maps, reducers, keys, content, hasBackups }, part, { presenting, hasNodes }),
     [size, zoom, maps, reducers, keys, content, hasBackups, part, presenting, hasNodes],
   )
   const picture = useMemo(
     () =>
-      frame &&
-      focus &&
-      config &&
-      layout &&
-      pictureOf(frame, focus, config, layout.scale !== 'tiles' || layout.inLines),
+      frame && focus && config && layout && pictureOf(frame, focus, config, layout.scale !== 'tiles' || layout.inLines),
     [frame, focus, config, layout],
   )
   const word = useFollowedWord()

@@ -26,9 +26,7 @@ export function JobTable({ picture }: { picture: JobPicture }) {
             <td>{splits[map.index] && formatHosts(splits[map.index] as SplitPicture)}</td>
             <td>{map.doing ?? map.standing}</td>
             <td>{workerOf(map)}</td>
-            <td>
-              {map.lineOf === undefined ? map.pairs : `0 (map task ${map.lineOf} reads this split’s text)`}
-            </td>
+            <td>{map.lineOf === undefined ? map.pairs : `0 (map task ${map.lineOf} reads this split’s text)`}</td>
             <td>{partitionsOf(map)}</td>
           </tr>
         ))}

@@ -64,12 +64,7 @@ export function TextMenu() {
     )
   }
   return (
-    <Popup
-      trigger={<Button>Edit the text</Button>}
-      open={open}
-      onOpenChange={setOpen}
-      aria-label="Input text"
-    >
+    <Popup trigger={<Button>Edit the text</Button>} open={open} onOpenChange={setOpen} aria-label="Input text">
       <form className={`${styles.form} ${styles.text}`} onSubmit={paste}>
         <label>
           <span>{hasOwnFunctions ? 'Input text for your functions' : 'Text to count'}</span>

@@ -141,11 +141,7 @@ export const lessons: Lessons = {
   },
   fallbackFor: hdfsFallback,
   fallback: {
-    suggestion: tryScenario(
-      'What happens when a worker crashes during a job?',
-      'See a worker crash',
-      'worker-crash',
-    ),
+    suggestion: tryScenario('What happens when a worker crashes during a job?', 'See a worker crash', 'worker-crash'),
     next: HDFS,
   },
 }

@@ -68,9 +68,7 @@ export function scenarioOfText(name: string, text: string, open: Scenario | unde
     lab: 'mapreduce',
     title: name,
     summary:
-      config.job === 'wordcount'
-        ? `Word count on “${name}”.`
-        : `Your map and reduce functions, run on “${name}”.`,
+      config.job === 'wordcount' ? `Word count on “${name}”.` : `Your map and reduce functions, run on “${name}”.`,
     seed: current?.seed ?? 1,
     network: current?.network ?? { latency_ms: 10, loss: 0, duplication: 0 },
     config,

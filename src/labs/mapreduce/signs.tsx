@@ -11,8 +11,7 @@ export const mapReduceSigns: readonly Sign[] = [
       </>
     ),
     name: 'Solid, stripes, dots',
-    means:
-      'Each reducer has its own pattern. The same pattern marks the map output that goes to this reducer',
+    means: 'Each reducer has its own pattern. The same pattern marks the map output that goes to this reducer',
   },
   {
     drawing: (

@@ -15,11 +15,7 @@ export function splitsOf(files: readonly Bytes[], splitBytes: number): number {
  * each file is cut into equal parts: then it is the next greater number, or the next smaller one; undefined where there
  * is none.
  */
-export function splitBytesFor(
-  files: readonly Bytes[],
-  maps: number,
-  otherwise: 'more' | 'fewer',
-): number | undefined {
+export function splitBytesFor(files: readonly Bytes[], maps: number, otherwise: 'more' | 'fewer'): number | undefined {
   const bytes = files.reduce((sum, { length }) => sum + length, 0)
   const lines = files.reduce((sum, data) => sum + splitLines(data).length, 0)
   const most = Math.min(LIMITS.splits, lines)

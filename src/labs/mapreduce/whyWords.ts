@@ -37,8 +37,7 @@ export const whyWords: NonNullable<Explaining['words']> = {
         (touch): Link => ({
           step: touch.step,
           of: trail.find(
-            ({ step, kind, map = touch.map }) =>
-              step >= touch.step && kind === NEXT[touch.kind] && map === touch.map,
+            ({ step, kind, map = touch.map }) => step >= touch.step && kind === NEXT[touch.kind] && map === touch.map,
           )?.step,
           kind: 'chain',
           how: touch.kind === 'combine' && !shape.combiner ? 'partition' : touch.kind,

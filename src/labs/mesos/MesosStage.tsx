@@ -107,16 +107,9 @@ function ClusterStage() {
           <g data-key-object="">
             <MesosFigure marks={marks} layout={layout} />
             {squares && (
-              <AgentCount
-                world={world}
-                squares={squares}
-                zoom={layout.zoom}
-                undrawn={marks.undrawnMessages}
-              />
+              <AgentCount world={world} squares={squares} zoom={layout.zoom} undrawn={marks.undrawnMessages} />
             )}
-            {squares && (
-              <AgentFrames world={world} squares={squares} active={focus.nodes} selected={chosen} />
-            )}
+            {squares && <AgentFrames world={world} squares={squares} active={focus.nodes} selected={chosen} />}
             <TicketLayer
               tickets={marks.tickets}
               zoom={layout.zoom}

@@ -30,9 +30,7 @@ export function MesosTable({ world }: { world: World<MesosState> }) {
               <td data-field="allocated">{words(entry?.allocated ?? NOTHING)}</td>
               <td data-field="offered">{words(entry?.offered ?? NOTHING)}</td>
               <td data-field="free">{words(entry?.free ?? NOTHING)}</td>
-              <td>
-                {entry?.tasks.map(({ framework, task }) => `${framework} ${task}`).join(', ') || 'none'}
-              </td>
+              <td>{entry?.tasks.map(({ framework, task }) => `${framework} ${task}`).join(', ') || 'none'}</td>
             </tr>
           )
         })}

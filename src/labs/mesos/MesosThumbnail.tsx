@@ -52,10 +52,7 @@ function MesosThumbnail({ frame, width, height }: { frame: Frame<unknown>; width
           <path className={styles.tail} d={`M${middle} ${master.y}V${ticket.y + ticket.height}`} />
           <path className={styles.ahead} d={`M${middle} ${ticket.y - 3}V3`} />
           <path className={styles.ticket} d={ticketOutline(ticket, fold, 6, 4)} />
-          <path
-            className={styles.fold}
-            d={`M${ticket.x + 9} ${ticket.y + fold}H${ticket.x + ticket.width - 9}`}
-          />
+          <path className={styles.fold} d={`M${ticket.x + 9} ${ticket.y + fold}H${ticket.x + ticket.width - 9}`} />
           {LINES.map((i) => (
             <rect
               key={i}

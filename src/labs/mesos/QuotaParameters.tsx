@@ -16,8 +16,7 @@ export function QuotaParameters() {
   const scenario = useSession((session) => session.opened?.scenario)
   const [chosen, choose] = useState<string>()
   const quotas = scenario === undefined ? [] : quotasOf(scenario)
-  const quota =
-    quotas.find(({ role }) => role === chosen) ?? quotas.find(({ kept }) => kept !== undefined) ?? quotas[0]
+  const quota = quotas.find(({ role }) => role === chosen) ?? quotas.find(({ kept }) => kept !== undefined) ?? quotas[0]
   if (scenario === undefined || quota === undefined) return null
   const total = sum(agentSpecs((scenario.config as MesosConfig).agents))
   const eighths = EIGHTHS.map((count) => partOf(total, count / 8))

@@ -2,10 +2,6 @@ import type { MesosConfig } from '../../protocols/mesos/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
 
 /** Changes the cluster's configuration and runs the scenario again. See `editScenario` for the parameters. */
-export function editConfig(
-  what: string,
-  change: (config: MesosConfig) => MesosConfig,
-  cursor?: number,
-): void {
+export function editConfig(what: string, change: (config: MesosConfig) => MesosConfig, cursor?: number): void {
   editScenario(what, (old) => ({ ...old, config: change(old.config as MesosConfig) }), cursor)
 }

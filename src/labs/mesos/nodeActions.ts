@@ -23,9 +23,7 @@ export function nodeButtons(node: string, world: World<MesosState>): MenuItem[] 
   const state = world.state(node)
   if (state === undefined || world.status(node) === 'stopped') return []
   if (world.status(node) !== 'up') {
-    return [
-      { label: 'Recover', hint: RECOVER_HINTS[state.role], run: () => perform({ do: 'recover', node }) },
-    ]
+    return [{ label: 'Recover', hint: RECOVER_HINTS[state.role], run: () => perform({ do: 'recover', node }) }]
   }
   const crash = { label: 'Crash', hint: crashHint(state), run: () => perform({ do: 'crash', node }) }
   switch (state.role) {
@@ -52,8 +50,7 @@ const RECOVER_HINTS: Readonly<Record<MesosState['role'], string>> = {
 }
 
 function crashHint({ role }: MesosState): string {
-  if (role === 'agent')
-    return 'The agent’s tasks are lost. The master notices the crash when the agent’s reports stop'
+  if (role === 'agent') return 'The agent’s tasks are lost. The master notices the crash when the agent’s reports stop'
   return role === 'framework'
     ? 'The framework’s tasks keep running. The master later withdraws its offers to this framework'
     : 'Tasks keep running, but no offers are made without a leading master'

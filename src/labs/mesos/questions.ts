@@ -35,8 +35,7 @@ const askAgent: Asker = (step, trace) => {
   if (launch === undefined || room === undefined) return undefined
   const framework = step.before as MesosState
   const prefers = (framework.role === 'framework' && framework.tasks[launch.task]?.prefers) || []
-  const wish =
-    prefers.length > 0 ? `The task prefers ${shortList(prefers)}` : 'The task has no preferred agent'
+  const wish = prefers.length > 0 ? `The task prefers ${shortList(prefers)}` : 'The task has no preferred agent'
   return {
     kind: 'agent',
     given: `${wish}. The framework picks the first agent with enough resources.`,

@@ -3,8 +3,7 @@ import { agentSpecs } from '../../protocols/mesos/specs.ts'
 
 /** A configuration with so many agents: the last ones go, or new ones like the last one come. */
 export function withAgents(config: MesosConfig, count: number): MesosConfig {
-  if (!Array.isArray(config.agents))
-    return { ...config, agents: { ...config.agents, count } as MesosConfig['agents'] }
+  if (!Array.isArray(config.agents)) return { ...config, agents: { ...config.agents, count } as MesosConfig['agents'] }
   const agents = config.agents as AgentConfig[]
   const last = agents.at(-1) ?? { name: '', cpus: 8, mem_gb: 8 }
   const kept = agents.slice(0, count)
@@ -23,10 +22,7 @@ export function withFrameworks(config: MesosConfig, count: number): MesosConfig 
 }
 
 /** Tasks cannot prefer machines that are not there. */
-function knowingOnly(
-  frameworks: readonly FrameworkConfig[],
-  agents: readonly AgentConfig[],
-): FrameworkConfig[] {
+function knowingOnly(frameworks: readonly FrameworkConfig[], agents: readonly AgentConfig[]): FrameworkConfig[] {
   const names = new Set(agents.map(({ name }) => name))
   return frameworks.map((framework) => ({
     ...framework,

@@ -26,15 +26,12 @@ export function frameworkWords(
     if (jobs !== undefined) return `${jobs}${rest}`
     return `${placed.length} tasks on ${shortList([...agents])}${rest}`
   }
-  if (placed.length > 0 && queue.length === 0)
-    return `${counted(placed.length, 'task')}: ${shortList(placed)}`
+  if (placed.length > 0 && queue.length === 0) return `${counted(placed.length, 'task')}: ${shortList(placed)}`
   if (placed.length > 0) return `${placed.length} launched, ${queue.length} waiting`
   if (next !== undefined) {
     // More than CPU and memory would not fit in the framework's box.
     if (kindsOf(next).length > 2) return `${counted(queue.length, 'task')} waiting`
-    return queue.length === 1
-      ? `${first} waiting: ${words(next)}`
-      : `${queue.length} waiting, next: ${words(next)}`
+    return queue.length === 1 ? `${first} waiting: ${words(next)}` : `${queue.length} waiting, next: ${words(next)}`
   }
   const done = Object.values(tasks).filter(({ state }) => state === 'finished').length
   return done === 0 ? 'no tasks' : `${counted(done, 'task')} finished`
@@ -149,9 +146,7 @@ export const PASSED = {
 /** Whom an offer went to, and how it stood beside the others: "to MPI (0%); Hadoop 20%". Who was passed over with the reason. */
 export function decisionWords({ picked, standings, passed }: Decision, allocator: AllocatorName): string {
   const module = allocators[allocator]
-  const own = standings
-    .filter(({ framework }) => framework === picked)
-    .map(({ figure }) => module.words(figure))
+  const own = standings.filter(({ framework }) => framework === picked).map(({ figure }) => module.words(figure))
   const others = standings
     .filter(({ framework }) => framework !== picked)
     .map((one) => {

@@ -15,13 +15,7 @@ export function OverlayActions({ picture: { frame, ids, rules, subject, quest } 
   return (
     <div className={styles.bar}>
       {live.length > 0 && (
-        <DhtForms
-          bits={rules.bits}
-          world={frame}
-          live={live}
-          selected={subject}
-          keys={{ sought: key, stored: key }}
-        >
+        <DhtForms bits={rules.bits} world={frame} live={live} selected={subject} keys={{ sought: key, stored: key }}>
           <Button title="Every live node runs repair() once" onClick={maintainAll}>
             Repair all nodes
           </Button>

@@ -38,8 +38,7 @@ const TITLES = Object.fromEntries(OVERLAY_NAMES.map((name) => [name, OVERLAYS[na
 >
 const COUNTS = [4, 8, 16, 32, 64, 256, 1024]
 
-const edit = (what: string, values: Partial<OverlayConfig>) =>
-  editScenario(what, (old) => withValues(old, values))
+const edit = (what: string, values: Partial<OverlayConfig>) => editScenario(what, (old) => withValues(old, values))
 
 /** The parameters of an overlay; each change runs the scenario again at once. */
 export function OverlayParameters() {

@@ -15,11 +15,7 @@ import { standingOf } from './picture/standing.ts'
 const MOST_LISTED = 16
 
 /** What the figure shows, for screen readers and for reading exactly. */
-export function OverlayTables({
-  picture: { frame, rules, ids, quest, subject, focus },
-}: {
-  picture: Picture
-}) {
+export function OverlayTables({ picture: { frame, rules, ids, quest, subject, focus } }: { picture: Picture }) {
   const shown = shownRows(ids, focus.nodes as Id[], subject)
   const own = frame.state(subject) as Peer
   const progress = quest && progressOf(quest, rules)

@@ -43,12 +43,7 @@ function bare(picture: Picture, room: Box): Composition {
     }
   }
   if (rules.overlay === 'kademlia') {
-    const plan = kademliaPlan(
-      picture,
-      room,
-      [room.x + 16, room.x + room.width * 0.55, room.x + room.width],
-      8,
-    )
+    const plan = kademliaPlan(picture, room, [room.x + 16, room.x + room.width * 0.55, room.x + room.width], 8)
     return {
       plan,
       ground: (

@@ -7,8 +7,7 @@ import { joinOrder } from '../../protocols/overlays/population.ts'
 
 export const hasDigits = (overlay: OverlayName): boolean => overlay === 'pastry' || overlay === 'tapestry'
 
-export const nodeCount = ({ nodes }: OverlayConfig): number =>
-  Array.isArray(nodes) ? nodes.length : nodes.count
+export const nodeCount = ({ nodes }: OverlayConfig): number => (Array.isArray(nodes) ? nodes.length : nodes.count)
 
 /** A scenario with other values. An identifier is a whole number of digits, so its bits go along where they can. */
 export function withValues(scenario: Scenario, values: Partial<OverlayConfig>): Scenario {
@@ -30,9 +29,7 @@ export function withNodes(scenario: Scenario, count: number): Scenario {
   const listed = { ...old, nodes: joinOrder(old, new RandomStream(scenario.seed, 'workload')) }
   const wide = widened({ ...scenario, config: listed }, bits)
   const { tables: _tables, nodes: first, ...config } = wide.config as typeof listed
-  const named = new Set(
-    wide.actions.flatMap(({ node, via, from, groups }) => [node, via, from, groups].flat(2)),
-  )
+  const named = new Set(wide.actions.flatMap(({ node, via, from, groups }) => [node, via, from, groups].flat(2)))
   const nodes = new Set(first)
   for (const id of first.toReversed()) if (nodes.size > count && !named.has(id)) nodes.delete(id)
   for (const [, id] of hashedIdentifiers(Math.min(2 ** bits, count + named.size), 1, bits))

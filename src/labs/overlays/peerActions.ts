@@ -20,9 +20,7 @@ export function peerActions(node: Id, world: World<Peer>): MenuItem[] {
   return [
     {
       label: 'Repair',
-      hint: isMember
-        ? 'Detect crashed nodes and repair this node’s routing tables'
-        : 'This node has not joined yet',
+      hint: isMember ? 'Detect crashed nodes and repair this node’s routing tables' : 'This node has not joined yet',
       disabled: !isMember,
       run: () => perform({ do: 'repair', node }),
     },

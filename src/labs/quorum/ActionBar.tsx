@@ -42,9 +42,7 @@ export function ActionBar() {
     useNotices.getState().show({ kind: 'error', ofStep: true, title, lines: faultSentences(faults) })
     return false
   }
-  const puts = frame.operations.filter(
-    ({ description }) => (description as { do: string }).do === 'put',
-  ).length
+  const puts = frame.operations.filter(({ description }) => (description as { do: string }).do === 'put').length
   if (use(InLayer)) return <LayerMenu layers={LAYERS} />
   return (
     <div className={styles.bar}>

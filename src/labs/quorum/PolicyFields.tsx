@@ -19,8 +19,7 @@ const QUORUMS = {
 const UNREACHABLE = { refuse: 'Fail (consistent)', answerLocal: 'Respond (available)' } as const
 const SCHEMES = { quorum: 'Quorum consensus', leader: 'Single leader', everyone: 'Unordered writes' } as const
 
-const edit = (what: string, change: Partial<QuorumConfig>) =>
-  editScenario(what, (old) => withConfig(old, change))
+const edit = (what: string, change: Partial<QuorumConfig>) => editScenario(what, (old) => withConfig(old, change))
 
 /** What only quorums know: the other schemes have nothing but this. */
 const PLAIN = {

@@ -71,8 +71,7 @@ export function QuorumStage() {
   const isEverWrong = useMemo(
     () =>
       recording !== undefined &&
-      violationsIn(recording, opened?.protocol.suite.properties ?? [], { first: 0, last: length }, config)
-        .length > 0,
+      violationsIn(recording, opened?.protocol.suite.properties ?? [], { first: 0, last: length }, config).length > 0,
     [recording, length, opened?.protocol, config],
   )
   // What was done by hand stands in the scenario of the branch on screen.
@@ -133,20 +132,16 @@ export function QuorumStage() {
     config,
     isEverCut,
   ])
-  if (opened === undefined || frame === undefined || shown === undefined || scenario === undefined)
-    return null
+  if (opened === undefined || frame === undefined || shown === undefined || scenario === undefined) return null
 
   const ids = frame.addresses
   const hasCorner =
     cast !== undefined && !cast.isCut && marks !== undefined && size !== undefined
       ? isCornerFree(marks.layout, size, shown.key)
       : false
-  const hasFreeCorners =
-    cast !== undefined && cast.top.length <= 1 && cast.sides.length === 0 && trees === undefined
+  const hasFreeCorners = cast !== undefined && cast.top.length <= 1 && cast.sides.length === 0 && trees === undefined
   const hasStrip = strip > 0 && trees === undefined
-  const hasReason = projection
-    ? !hasTrees
-    : (hasFreeCorners && !isLow && size && size.width >= ROOMY) || hasStrip
+  const hasReason = projection ? !hasTrees : (hasFreeCorners && !isLow && size && size.width >= ROOMY) || hasStrip
   const trouble = hasReason ? troubleAt(opened, shown) : undefined
   const placed = shown.key === undefined ? undefined : cast?.replicas
   const subject = shown.key !== undefined && (hasCorner || projection) && !layers.table && (
@@ -207,11 +202,7 @@ export function QuorumStage() {
         <div
           className={styles.notes}
           data-notes={projection.notes}
-          style={
-            projection.notes === 'beside'
-              ? { left: projection.figure.width }
-              : { top: projection.figure.height }
-          }
+          style={projection.notes === 'beside' ? { left: projection.figure.width } : { top: projection.figure.height }}
         >
           {subject}
           {hasTrees && comparison ? (

@@ -74,10 +74,7 @@ export function QuorumTable({
           )
         })}
       </TwinTable>
-      <TwinTable
-        caption={'Client operations'}
-        titles={['Client', 'Operation', 'Waits for', 'Received', 'Result']}
-      >
+      <TwinTable caption={'Client operations'} titles={['Client', 'Operation', 'Waits for', 'Received', 'Result']}>
         {put && (
           <tr>
             <th scope="row">{put.client}</th>

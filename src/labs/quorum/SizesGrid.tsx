@@ -38,8 +38,7 @@ export function SizesGrid({
   const columns = sizesAround(r, n, maxSize)
   const isDense = columns.length > MAX_WIDE_COLUMNS
   const move = (event: KeyboardEvent) => {
-    const to =
-      event.altKey || event.metaKey ? undefined : movedCell(event, { row: w - 1, column: r - 1 }, n, n)
+    const to = event.altKey || event.metaKey ? undefined : movedCell(event, { row: w - 1, column: r - 1 }, n, n)
     if (to === undefined) return
     event.preventDefault()
     event.stopPropagation()

@@ -18,12 +18,6 @@ export function StalenessGrid({
     return { text: sizes.n > MAX_WIDE_COLUMNS ? label.replace('%', '') : label, label, risk }
   }
   return (
-    <SizesGrid
-      name="Chance of a stale read"
-      sizes={sizes}
-      maxSize={MAX_SLIDER_N}
-      cellOf={cellOf}
-      onChoose={onChoose}
-    />
+    <SizesGrid name="Chance of a stale read" sizes={sizes} maxSize={MAX_SLIDER_N} cellOf={cellOf} onChoose={onChoose} />
   )
 }

@@ -164,8 +164,7 @@ export const lessons: Lessons = {
       suggestion: {
         question: 'Does the pen stay in the cart if bob’s clock is correct?',
         label: 'Correct the clock',
-        run: () =>
-          rerun((old) => ({ ...old, actions: old.actions.filter((one) => one.do !== 'clockSkew') }), 2),
+        run: () => rerun((old) => ({ ...old, actions: old.actions.filter((one) => one.do !== 'clockSkew') }), 2),
       },
       next: to('Vector clocks', 'siblings'),
     },
@@ -286,8 +285,7 @@ export const lessons: Lessons = {
       next: CHORD,
     },
   },
-  forEdited: (opened) =>
-    isSliderRun(opened) ? sliderLesson(opened.scenario.config as QuorumConfig) : undefined,
+  forEdited: (opened) => (isSliderRun(opened) ? sliderLesson(opened.scenario.config as QuorumConfig) : undefined),
   fallback: {
     suggestion: {
       question: 'For which values of N, W and R can a read be stale?',

@@ -78,16 +78,8 @@ function clientActions(node: Name, frame: Frame<unknown>): MenuItem[] {
     crash(node, 'Stop the client; its pending operations never complete'),
     ...(skew_us === 0
       ? [
-          clock(
-            `Set clock ${SKEW_ms} ms ahead`,
-            'The client’s writes will look newer than they are',
-            SKEW_ms,
-          ),
-          clock(
-            `Set clock ${SKEW_ms} ms behind`,
-            'The client’s writes will look older than they are',
-            -SKEW_ms,
-          ),
+          clock(`Set clock ${SKEW_ms} ms ahead`, 'The client’s writes will look newer than they are', SKEW_ms),
+          clock(`Set clock ${SKEW_ms} ms behind`, 'The client’s writes will look older than they are', -SKEW_ms),
         ]
       : [clock('Reset clock', 'The client’s writes will get correct timestamps again', 0)]),
   ]

@@ -51,13 +51,7 @@ function isMostOf(actions: readonly Action[], all: readonly Action[]): boolean {
 }
 
 /** What an action does, without its mark; of one by hand also without its place, which another run has moved. */
-function deedOf({
-  mark: _mark,
-  mark_id: _markId,
-  at_event: _event,
-  message_name: _name,
-  ...action
-}: Action): object {
+function deedOf({ mark: _mark, mark_id: _markId, at_event: _event, message_name: _name, ...action }: Action): object {
   if (action.at_step === undefined) return action
   const { at_step: _step, message: _message, ...deed } = action
   return deed

@@ -21,21 +21,10 @@ export const quorumSigns: readonly Sign[] = [
       </>
     ),
     name: 'Quorum outlines',
-    means:
-      'the solid outline is the write quorum, the dashed outline is the read quorum, and their overlap is shaded',
+    means: 'the solid outline is the write quorum, the dashed outline is the read quorum, and their overlap is shaded',
   },
   {
-    drawing: (
-      <circle
-        cx="32"
-        cy="16"
-        r="12"
-        fill="none"
-        stroke="var(--ink-3)"
-        strokeWidth="2"
-        strokeDasharray="2 3"
-      />
-    ),
+    drawing: <circle cx="32" cy="16" r="12" fill="none" stroke="var(--ink-3)" strokeWidth="2" strokeDasharray="2 3" />,
     name: 'Dotted circle',
     means: 'a replica that has no value for the key (NIL)',
   },
@@ -65,13 +54,7 @@ export const quorumSigns: readonly Sign[] = [
   },
   {
     drawing: (
-      <path
-        d="M30 1l4 5-4 5 4 5-4 5 4 5-4 5"
-        fill="none"
-        stroke="var(--fail)"
-        strokeWidth="2"
-        strokeLinejoin="round"
-      />
+      <path d="M30 1l4 5-4 5 4 5-4 5 4 5-4 5" fill="none" stroke="var(--fail)" strokeWidth="2" strokeLinejoin="round" />
     ),
     name: 'Zigzag line',
     means: 'a network partition, which no message can cross',
@@ -88,7 +71,6 @@ export const quorumSigns: readonly Sign[] = [
       </>
     ),
     name: 'Merkle tree',
-    means:
-      'a tree of hashes; ≠ marks different hashes, ✓ marks equal hashes, and pale nodes were not compared',
+    means: 'a tree of hashes; ≠ marks different hashes, ✓ marks equal hashes, and pale nodes were not compared',
   },
 ]

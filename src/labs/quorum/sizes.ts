@@ -55,9 +55,7 @@ function unmarked(marked: Action): Action {
  */
 export function withReplicas(scenario: Scenario, n: number): Scenario {
   const old = scenario.config as QuorumConfig
-  const clients = new Set(
-    scenario.actions.flatMap(({ client }) => (typeof client === 'string' ? [client] : [])),
-  )
+  const clients = new Set(scenario.actions.flatMap(({ client }) => (typeof client === 'string' ? [client] : [])))
   const nodes = withEnough(old.nodes, n, clients)
   const placement = Object.fromEntries(
     Object.entries(old.placement).map(([key, replicas]) => {

@@ -11,12 +11,13 @@ import { comeBack, nextValue, stop, timeActions } from './menus.ts'
 import styles from './panes/panes.module.css'
 import type { Picture, Seen } from './picture/picture.ts'
 
-const choice = (
-  name: string,
-  words: string,
-  options: readonly string[],
-  initial = options[0] ?? '',
-): ActionField => ({ name, label: words, kind: 'choice', options, initial })
+const choice = (name: string, words: string, options: readonly string[], initial = options[0] ?? ''): ActionField => ({
+  name,
+  label: words,
+  kind: 'choice',
+  options,
+  initial,
+})
 
 /** What a user can ask of the cluster, and do to it, at any step. A server's menu has more. */
 export function RaftActions({ picture }: { picture: Picture }) {
@@ -27,15 +28,7 @@ export function RaftActions({ picture }: { picture: Picture }) {
     fields: ActionField[],
     onSubmit: (values: Readonly<Record<string, string>>) => boolean,
     submitLabel?: (values: Readonly<Record<string, string>>) => string,
-  ) => (
-    <ActionForm
-      label={words}
-      fields={fields}
-      onSubmit={onSubmit}
-      submitLabel={submitLabel}
-      {...opening(words)}
-    />
-  )
+  ) => <ActionForm label={words} fields={fields} onSubmit={onSubmit} submitLabel={submitLabel} {...opening(words)} />
   const doing = (verb: string) => (values: object) => perform({ do: verb, ...values })
   const leader =
     servers.find(({ name }) => name === leaderOf(frame)?.[0]) ??
@@ -75,11 +68,7 @@ export function RaftActions({ picture }: { picture: Picture }) {
       )}
       <MoreActions>
         {form('Read a value', asking, doing('get'))}
-        {form(
-          'Start an election',
-          [choice('node', 'Server', config.servers, follower?.name)],
-          doing('timeout'),
-        )}
+        {form('Start an election', [choice('node', 'Server', config.servers, follower?.name)], doing('timeout'))}
         {form('Pause a server', [choice('node', 'Server', config.servers, leader.name)], ({ node = '' }) =>
           stop(node).run(),
         )}

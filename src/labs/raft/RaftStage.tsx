@@ -38,9 +38,7 @@ function useExtent(): Extent {
           ...recording.steps.slice(0, length).map(({ after }) => after),
         ]
       : []
-    const servers = (states as (RaftState | undefined)[]).filter(
-      (s) => s !== undefined && s.role !== 'client',
-    )
+    const servers = (states as (RaftState | undefined)[]).filter((s) => s !== undefined && s.role !== 'client')
     return {
       entries: servers.reduce((most, s) => Math.max(most, lastLogIndex(s)), 0),
       term: servers.reduce((most, s) => Math.max(most, s.currentTerm), 0),
@@ -53,9 +51,7 @@ function useExtent(): Extent {
 function roomOf({ width, height }: Size, presenting: boolean, pageZoom: number) {
   const zoom = Math.max(
     1,
-    presenting
-      ? Math.min(2.1, 1.45 * pageZoom, width / 400, height / 260)
-      : Math.min(1.4, width / 900, height / 500),
+    presenting ? Math.min(2.1, 1.45 * pageZoom, width / 400, height / 260) : Math.min(1.4, width / 900, height / 500),
   )
   const corner = { x: width < 560 ? 10 : width < 860 ? 20 : 32, y: 6 }
   // On a narrow stage the actions take two rows.

@@ -43,7 +43,5 @@ export function RaftTables({ picture: { servers, frame } }: { picture: Picture }
 function entryWords({ s, log }: Seen, i: number): string {
   const entry = log[i]
   if (i < s.snapshot.lastIncludedIndex) return 'in the snapshot'
-  return entry
-    ? `term ${entry.term}: ${formatCommand(entry.command)}${i < s.commitIndex ? ', committed' : ''}`
-    : '–'
+  return entry ? `term ${entry.term}: ${formatCommand(entry.command)}${i < s.commitIndex ? ', committed' : ''}` : '–'
 }

@@ -81,8 +81,7 @@ export const lessons: Lessons = {
         summary:
           'The leader finds the last entry on which a follower’s log agrees with its own. The follower replaces everything after that entry with the leader’s entries.',
         suggestion: {
-          question:
-            'Do the logs still match if followers accept entries without checking the previous entry?',
+          question: 'Do the logs still match if followers accept entries without checking the previous entry?',
           label: 'Disable the check',
           run: () => showOutcomeWithout('append.match'),
         },

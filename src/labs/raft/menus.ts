@@ -55,9 +55,7 @@ export function nodeActions(node: Address, picture: Picture): MenuItem[] {
   const leads = s.role === 'leader'
   const followers = leads && s.isHeld ? picture.config.servers.filter((name) => name !== node) : []
   return [
-    ...(leads
-      ? [put, crash]
-      : [item('Time out', 'Start an election now', { do: 'timeout', node }), crash, put]),
+    ...(leads ? [put, crash] : [item('Time out', 'Start an election now', { do: 'timeout', node }), crash, put]),
     get,
     ...followers.map((to) => item(`Replicate to ${to}`, '', { do: 'replicate', node, to })),
     stop(node),

@@ -28,8 +28,7 @@ export const raftSigns: readonly Sign[] = [
   {
     drawing: cell('open'),
     name: 'Log entry',
-    means:
-      'The number is the entry’s term. The border is dashed until the server knows that the entry is committed.',
+    means: 'The number is the entry’s term. The border is dashed until the server knows that the entry is committed.',
   },
   {
     drawing: (

@@ -10,10 +10,7 @@ export function usePicture(): Picture | undefined {
   const frame = useSession(({ opened }) => opened?.frame)
   const scenario = useSession(({ opened }) => opened?.scenario)
   return useMemo(
-    () =>
-      scenario?.lab === 'raft'
-        ? pictureOf(frame as Frame<RaftState>, scenario.config as RaftConfig)
-        : undefined,
+    () => (scenario?.lab === 'raft' ? pictureOf(frame as Frame<RaftState>, scenario.config as RaftConfig) : undefined),
     [frame, scenario],
   )
 }

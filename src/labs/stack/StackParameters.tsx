@@ -28,14 +28,7 @@ export function StackParameters() {
       count,
     ],
     ['N', 'Number of replicas that store each word count', 'quorum', 'n', quorum.n, Math.min(7, count)],
-    [
-      'W',
-      'Write quorum: the number of replicas that must acknowledge a write',
-      'quorum',
-      'w',
-      quorum.w,
-      quorum.n,
-    ],
+    ['W', 'Write quorum: the number of replicas that must acknowledge a write', 'quorum', 'w', quorum.w, quorum.n],
     ['R', 'Read quorum: the number of replicas that must reply to a read', 'quorum', 'r', quorum.r, quorum.n],
   ] as const
   const clocks = [

@@ -26,11 +26,7 @@ export function withMachines(scenario: Scenario, count: number): Scenario {
   return fitted(scenario, { machines: { ...machines, count }, parts })
 }
 
-export function withPart<P extends keyof Parts>(
-  scenario: Scenario,
-  part: P,
-  values: Partial<Parts[P]>,
-): Scenario {
+export function withPart<P extends keyof Parts>(scenario: Scenario, part: P, values: Partial<Parts[P]>): Scenario {
   const { machines, parts } = scenario.config as StackConfig
   return fitted(scenario, { machines, parts: { ...parts, [part]: { ...parts[part], ...values } } })
 }

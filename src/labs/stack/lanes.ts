@@ -14,9 +14,7 @@ export const layerLanes: LaneSource = {
   shared: {
     laneOf: (node, input) => LANES[layerOf(node, input)],
     stateAt: (recording, step, lane) =>
-      LAYERS.some(
-        (layer) => LANES[layer] === lane && outagesOf(recording).some((one) => isUnnoticed(one, layer, step)),
-      )
+      LAYERS.some((layer) => LANES[layer] === lane && outagesOf(recording).some((one) => isUnnoticed(one, layer, step)))
         ? 'down'
         : 'member',
   },

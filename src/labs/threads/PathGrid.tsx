@@ -31,9 +31,7 @@ export function PathGrid({
   const path = stops.map((step) => at(passed('A', step), passed('B', step)))
   const [read, write] = [ids.indexOf('add.read') + 0.5, ids.indexOf('add.write') + 0.5]
   const [from, to] = [at(read, write), at(write, read)]
-  const grid = [...ids.keys(), ids.length].map(
-    (i) => `M${pair(at(i, 0))}v${-HEIGHT}M${pair(at(0, i))}h${WIDTH}`,
-  )
+  const grid = [...ids.keys(), ids.length].map((i) => `M${pair(at(i, 0))}v${-HEIGHT}M${pair(at(0, i))}h${WIDTH}`)
   return (
     <figure>
       <figcaption>

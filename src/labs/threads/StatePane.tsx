@@ -7,8 +7,7 @@ import { standingWords } from './picture.ts'
 import styles from './StatePane.module.css'
 import { usePicture } from './usePicture.ts'
 
-const fitsGrid = ({ program, threads, rounds }: Setup) =>
-  program === 'counter' && threads === 2 && rounds === 1
+const fitsGrid = ({ program, threads, rounds }: Setup) => program === 'counter' && threads === 2 && rounds === 1
 
 export const hasPathGrid = (scenario: Scenario): boolean => fitsGrid(setupOf(scenario))
 

@@ -1,10 +1,5 @@
 import { Code, PROGRAMS, setupOf } from '../../protocols/threads/code.ts'
-import {
-  MOST_ROUNDS,
-  PROGRAM_NAMES,
-  type ProgramName,
-  type ThreadsConfig,
-} from '../../protocols/threads/config.ts'
+import { MOST_ROUNDS, PROGRAM_NAMES, type ProgramName, type ThreadsConfig } from '../../protocols/threads/config.ts'
 import { MEMORY, type Memory } from '../../protocols/threads/state.ts'
 import { editedRun, editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'

@@ -32,11 +32,7 @@ export function ThreadsStage() {
 function roomsOf({ width, height }: Size, pageZoom: number, presenting: boolean, hasSide: boolean) {
   const zoom = Math.max(
     1,
-    Math.min(
-      presenting ? pageZoom : 1.25,
-      height / (presenting ? 320 : 540),
-      width / (presenting ? 400 : 1000),
-    ),
+    Math.min(presenting ? pageZoom : 1.25, height / (presenting ? 320 : 540), width / (presenting ? 400 : 1000)),
   )
   const margin = width < 560 ? 8 : width < 860 ? 20 : 32
   const high = Math.max(160, height - (presenting ? 12 : width < 560 ? 58 : 70))

@@ -162,11 +162,7 @@ export const lessons: Lessons = {
         source: 'Lecture 2',
         summary:
           'Taking a job needs two steps: reading the queue and updating it. Without a lock, two workers can read the same job, and both do it.',
-        suggestion: tryVariant(
-          'Is each job done exactly once if a lock protects the queue?',
-          'Add a lock',
-          'lock',
-        ),
+        suggestion: tryVariant('Is each job done exactly once if a lock protects the queue?', 'Add a lock', 'lock'),
       },
     },
     CLOUD,

@@ -28,12 +28,7 @@ export function ThreadsChecks() {
     NoLostUpdate: 'An update is lost',
     NoRace: `Data race on ${survey.race?.on}`,
   }
-  return (
-    <Checks
-      hidden={foreignProperties(survey.memory.setup.program)}
-      violatedAs={(property) => named[property]}
-    />
-  )
+  return <Checks hidden={foreignProperties(survey.memory.setup.program)} violatedAs={(property) => named[property]} />
 }
 
 export function OrdersPane() {

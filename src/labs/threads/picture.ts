@@ -18,8 +18,7 @@ export interface Picture {
 export function pictureOf(frame: Frame<ThreadsState>): Picture {
   const survey = new Survey(frame)
   const { last } = frame
-  if (last?.before?.role !== 'thread' || isRoutine(last))
-    return { frame, survey, actor: undefined, used: undefined }
+  if (last?.before?.role !== 'thread' || isRoutine(last)) return { frame, survey, actor: undefined, used: undefined }
   const actor = last.node as string
   const answer = last.input as Answer | null
   const access = answer?.kind === 'answer' ? survey.code.accessOf(actor, last.before) : undefined

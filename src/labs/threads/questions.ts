@@ -9,8 +9,7 @@ const askResult: Asker = (step, trace) => {
   const draft = askValue(step, trace)
   const line = procedureOf(step, trace)?.lines.find(({ id }) => id === runningLine(step))
   return (
-    draft &&
-    line && { ...draft, asks: say`Thread ${node(step.node)} runs ${call(line.text)}. What is the result?` }
+    draft && line && { ...draft, asks: say`Thread ${node(step.node)} runs ${call(line.text)}. What is the result?` }
   )
 }
 

@@ -24,8 +24,7 @@ function betweenLines(action: Action): boolean {
     const now = useSession.getState().opened
     if (now?.recordingOn) return
     stop()
-    if (now !== undefined)
-      useSession.getState().goTo(endOfLine(now.recording, now.recording.stopAfter(at_step)))
+    if (now !== undefined) useSession.getState().goTo(endOfLine(now.recording, now.recording.stopAfter(at_step)))
   }
   const stop = useSession.subscribe(show)
   show()
@@ -40,11 +39,7 @@ export const leaveToChance = (): boolean => betweenLines({ do: 'chance' })
 export function takeOrder(order: readonly Address[]): void {
   // The list stays open in presenter mode too, although the run is no longer at its end.
   useView.getState().setLayer('orders', true)
-  editScenario(
-    'the interleaving',
-    (old) => ({ ...old, actions: order.map((node) => ({ do: 'run', node })) }),
-    0,
-  )
+  editScenario('the interleaving', (old) => ({ ...old, actions: order.map((node) => ({ do: 'run', node })) }), 0)
 }
 
 export function threadMenu({ threads }: Survey, name: string): MenuItem[] {

@@ -16,9 +16,7 @@ export function TiersParameters() {
           label="Initial caches"
           options={{ warm: 'Warm (filled)', cold: 'Cold (empty)' }}
           value={config.warm ? 'warm' : 'cold'}
-          onChange={(start) =>
-            editScenario('the initial caches', (old) => withValues(old, { warm: start === 'warm' }))
-          }
+          onChange={(start) => editScenario('the initial caches', (old) => withValues(old, { warm: start === 'warm' }))}
         />
         <Choice
           label="Updates"

@@ -56,9 +56,7 @@ function useSpan(): number {
   return useMemo(
     () =>
       120 *
-      Math.ceil(
-        Math.max(1, ...(recording?.frame(length).operations ?? []).map((one) => latencyOf(one) ?? 0)) / 120,
-      ),
+      Math.ceil(Math.max(1, ...(recording?.frame(length).operations ?? []).map((one) => latencyOf(one) ?? 0)) / 120),
     [recording, length],
   )
 }

@@ -36,10 +36,7 @@ export function TiersTables({ picture: { frame, config, waits, operation } }: { 
           const state = frame.state(name) as TiersState
           const fields = fieldsOf(state, config).map(({ label, value }) => `${label}: ${value}`)
           return (
-            <Row
-              key={name}
-              cells={[name, TITLES[state.role], frame.status(name) ?? '', fields.join('; ') || '–']}
-            />
+            <Row key={name} cells={[name, TITLES[state.role], frame.status(name) ?? '', fields.join('; ') || '–']} />
           )
         })}
       </TwinTable>

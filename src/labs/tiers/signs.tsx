@@ -14,8 +14,7 @@ export const tiersSigns: readonly Sign[] = [
   {
     drawing: [bar('unused', 4, 56), bar('again', 18, 30)],
     name: 'Hedged request or retry',
-    means:
-      'A green dashed bar is a second request for the same data. A dotted bar is a reply that was not used.',
+    means: 'A green dashed bar is a second request for the same data. A dotted bar is a reply that was not used.',
   },
   {
     drawing: [bar('room', 11, 56), bar('cached', 11, 36)],

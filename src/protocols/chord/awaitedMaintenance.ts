@@ -1,12 +1,6 @@
 import type { Role } from '../../engine/kernel/role.ts'
 import { forwardingContext } from '../dht/forwardingContext.ts'
-import {
-  type ChordCommand,
-  type ChordMessage,
-  type ChordState,
-  type ChordTimer,
-  MAINTENANCE,
-} from './messages.ts'
+import { type ChordCommand, type ChordMessage, type ChordState, type ChordTimer, MAINTENANCE } from './messages.ts'
 import type { ChordContext } from './requests.ts'
 
 type ChordRole = Role<ChordState, ChordMessage, ChordTimer, ChordCommand>

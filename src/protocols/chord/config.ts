@@ -64,14 +64,8 @@ const maintenance = choice(
 const routing = v.picklist(['successor', 'finger'])
 
 export const chordConfigSchema = fields({
-  bits: about(
-    'The number of bits in an identifier (m). Identifiers range from 0 to 2^m - 1.',
-    integer(3, 32),
-  ),
-  nodes: about(
-    'The nodes in the ring at the start. Their pointers are correct unless `state` overrides them.',
-    nodes,
-  ),
+  bits: about('The number of bits in an identifier (m). Identifiers range from 0 to 2^m - 1.', integer(3, 32)),
+  nodes: about('The nodes in the ring at the start. Their pointers are correct unless `state` overrides them.', nodes),
   keys: v.optional(about('The keys that the ring stores at the start.', keys), {}),
   names,
   state: v.optional(
@@ -80,10 +74,7 @@ export const chordConfigSchema = fields({
       v.record(keyText, nodeState),
     ),
   ),
-  successors: v.optional(
-    about('The length of each node’s successor list (r).', integer(1, MAX_SUCCESSORS)),
-    1,
-  ),
+  successors: v.optional(about('The length of each node’s successor list (r).', integer(1, MAX_SUCCESSORS)), 1),
   replicas: v.optional(
     about(
       'The number of replicas of each key. They are stored on the key’s owner and its successors.',
@@ -91,10 +82,7 @@ export const chordConfigSchema = fields({
     ),
     1,
   ),
-  virtualNodes: v.optional(
-    about('The number of virtual nodes (identifiers) per machine.', integer(1, 1000)),
-    1,
-  ),
+  virtualNodes: v.optional(about('The number of virtual nodes (identifiers) per machine.', integer(1, 1000)), 1),
   variant: v.optional(
     about(
       'The version of the protocol: the lecture slides, the paper (Stoica et al. 2003), or the corrected version (Zave 2017).',
@@ -102,10 +90,7 @@ export const chordConfigSchema = fields({
     ),
     'lecture',
   ),
-  routing: v.optional(
-    about('Whether lookups follow successor pointers or use finger tables.', routing),
-    'successor',
-  ),
+  routing: v.optional(about('Whether lookups follow successor pointers or use finger tables.', routing), 'successor'),
   mode: v.optional(
     about(
       'In a recursive lookup, each node forwards the request. In an iterative lookup, the starting node contacts each node on the path itself.',

@@ -48,8 +48,7 @@ export function correctedMaintenance(
   function stabilize(n: ChordState, ctx: ChordContext): void {
     if (isAwaitedContext(ctx)) cancelStabilize(n, ctx)
     if (n.successor === null || isBusy(n)) {
-      const why =
-        n.successor === null ? 'it has no successor' : 'it is still waiting for a reply to an earlier request'
+      const why = n.successor === null ? 'it has no successor' : 'it is still waiting for a reply to an earlier request'
       ctx.explain?.({
         line: 'sfs.query',
         says: say`Node ${node(ctx.self)} cannot run stabilize(), because ${why}`,

@@ -7,10 +7,7 @@ import { roundOf, settingsOf } from './settings.ts'
 import { successorsOf } from './state.ts'
 
 /** Chord as Zave 2012 explores it: every node may run its maintenance at any time, one operation after the other. */
-export function exploring(
-  scenario: Scenario,
-  property?: string,
-): Exploring<ChordState, ChordMessage, ChordTimer> {
+export function exploring(scenario: Scenario, property?: string): Exploring<ChordState, ChordMessage, ChordTimer> {
   // Fingers make lookups shorter; no other pointer depends on them.
   const verbs = new Set(roundOf(settingsOf(scenario)).flat())
   if (property !== 'FingersCorrect') verbs.delete('fixFingers')

@@ -45,11 +45,7 @@ export class FingerSweep {
 }
 
 /** The live nodes whose finger table is incomplete or has a stale entry. `live` is ascending. */
-export function nodesWithWrongFingers(
-  live: readonly Id[],
-  bits: number,
-  fingersOf: (id: Id) => readonly Id[],
-): Id[] {
+export function nodesWithWrongFingers(live: readonly Id[], bits: number, fingersOf: (id: Id) => readonly Id[]): Id[] {
   const sweep = new FingerSweep(live, bits)
   return live.filter((id) => !sweep.matches(id, fingersOf(id)))
 }

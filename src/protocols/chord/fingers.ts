@@ -74,8 +74,7 @@ export function fingerFixing(
     const old = [...new Set(n.fingers.slice(i, next))].filter((one) => one !== finger)
     n.fingers = Object.freeze(table)
     const which = next === i + 1 ? `finger ${i}` : `fingers ${i} to ${next - 1}`
-    const from =
-      old.length === 0 ? '' : ` instead of ${old.length === 1 ? 'node' : 'nodes'} ${old.join(' and ')}`
+    const from = old.length === 0 ? '' : ` instead of ${old.length === 1 ? 'node' : 'nodes'} ${old.join(' and ')}`
     ctx.announce?.({
       line: 'fix.set',
       value: `${finger}`,

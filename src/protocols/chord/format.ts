@@ -23,8 +23,7 @@ export const chordFormat: ScenarioFormat = {
     return Array.isArray(nodes) ? nodes.length : (nodes as { count: number }).count * virtualNodes
   },
   check(document, sound) {
-    if (!sound(['config', 'bits']) || typeof document.config !== 'object' || document.config === null)
-      return []
+    if (!sound(['config', 'bits']) || typeof document.config !== 'object' || document.config === null) return []
     const config = document.config as ChordConfig
     if (typeof config.bits !== 'number') return []
     return [...configFaults(config, sound), ...actionFaults(document, config, sound)]
@@ -45,13 +44,10 @@ function configFaults(config: ChordConfig, sound: Sound): Fault[] {
     faults.push(fault('config.nodes.count', `at most ${size} nodes (one per identifier)${words}`, machines))
   }
   if (machines !== undefined && machines * virtual > LIMITS.nodes) {
-    faults.push(
-      fault('config.virtualNodes', `at most ${LIMITS.nodes} virtual nodes in total`, machines * virtual),
-    )
+    faults.push(fault('config.virtualNodes', `at most ${LIMITS.nodes} virtual nodes in total`, machines * virtual))
   }
   faults.push(...tableFaults(config, (machines ?? 0) * virtual, sound))
-  if (sound(['config', 'state']) && config.state !== undefined)
-    faults.push(...stateFaults(config, sound, range))
+  if (sound(['config', 'state']) && config.state !== undefined) faults.push(...stateFaults(config, sound, range))
   if (sound(['config', 'keys'])) faults.push(...keyFaults(config.keys ?? {}, size, 'ring'))
   return faults
 }
@@ -78,11 +74,7 @@ function tableFaults(config: ChordConfig, count: number, sound: Sound): Fault[] 
   if (replicas > successors + 1) {
     const most = successors + 1
     faults.push(
-      fault(
-        'config.replicas',
-        `at most ${most} (the owner plus a successor list of length ${successors})`,
-        replicas,
-      ),
+      fault('config.replicas', `at most ${most} (the owner plus a successor list of length ${successors})`, replicas),
     )
   }
   if (sound(['config', 'virtualNodes']) && (config.virtualNodes ?? 1) > 1 && Array.isArray(config.nodes)) {
@@ -92,8 +84,7 @@ function tableFaults(config: ChordConfig, count: number, sound: Sound): Fault[] 
     faults.push(fault('config.successors', 'at least 2 when `variant` is "corrected"', successors))
   }
   const { maintenance } = config
-  if (!sound(['config', 'maintenance']) || typeof maintenance !== 'object' || maintenance === null)
-    return faults
+  if (!sound(['config', 'maintenance']) || typeof maintenance !== 'object' || maintenance === null) return faults
   for (const [field, interval] of Object.entries(maintenance)) {
     if (typeof interval === 'object' && interval.min > interval.max) {
       faults.push(fault(`config.maintenance.${field}`, 'min to be no greater than max', interval))
@@ -137,10 +128,7 @@ function actionFaults(document: Fields, config: ChordConfig, sound: Sound): Faul
     count * (config.virtualNodes ?? 1) <= Math.min(size, LIMITS.nodes)
   const seed = (document.seed as number | undefined) ?? 1
   const first = isClear ? identifiers(config, new RandomStream(seed, 'workload')) : undefined
-  return [
-    ...scriptFaults(actions, { size, first, whole: 'ring' }, sound),
-    ...roundFaults(actions, config, sound),
-  ]
+  return [...scriptFaults(actions, { size, first, whole: 'ring' }, sound), ...roundFaults(actions, config, sound)]
 }
 
 /** Rounds of maintenance times nodes: more would keep a page busy for hours. */

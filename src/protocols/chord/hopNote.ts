@@ -51,8 +51,7 @@ export function explainHop(
         ? say`It tries its next successor`
         : say`It tries the next closest preceding node`
     const subject = say`Node ${node(self)}`
-    if (owner)
-      return say`${subject} finds that ${sought} lies between itself and its successor, node ${node(next)}`
+    if (owner) return say`${subject} finds that ${sought} lies between itself and its successor, node ${node(next)}`
     if (routing === 'successor')
       return say`${subject} finds that ${sought} lies beyond its successor, node ${node(next)}`
     return say`${subject} finds that its closest preceding node for ${sought} is ${closestWords(n, next)}`

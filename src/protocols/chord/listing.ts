@@ -288,8 +288,7 @@ export function listing(settings: ChordSettings, { verbs, routings }: Uses = NOT
     shown.delete('notify')
     add(...CORRECTED)
   } else {
-    if (usesLists && variant === 'lecture')
-      add(withLine(shown.get('stabilize') as Procedure, LIST_OF_SUCCESSOR, 1))
+    if (usesLists && variant === 'lecture') add(withLine(shown.get('stabilize') as Procedure, LIST_OF_SUCCESSOR, 1))
     if (waits || verbs.has('checkPredecessor')) add(CHECK_PREDECESSOR)
     if (waits || verbs.has('update')) add(UPDATE)
     if (usesLists || verbs.has('reconcile')) add(...RECONCILE)

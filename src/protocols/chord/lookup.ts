@@ -62,12 +62,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     lookup(n, query, false, ctx)
   }
 
-  function arrives(
-    n: ChordState,
-    { query, owner, request }: Message<'query'>,
-    from: Id,
-    ctx: ChordContext,
-  ): void {
+  function arrives(n: ChordState, { query, owner, request }: Message<'query'>, from: Id, ctx: ChordContext): void {
     if (request !== undefined) ctx.send(from, { kind: 'ack', request })
     lookup(n, query, owner, ctx)
   }
@@ -116,27 +111,13 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     else send(n, query, hop, idOf(ctx), dead, ctx)
   }
 
-  function send(
-    n: ChordState,
-    query: Query,
-    hop: Hop,
-    via: Id,
-    dead: readonly Id[],
-    ctx: ChordContext,
-  ): void {
+  function send(n: ChordState, query: Query, hop: Hop, via: Id, dead: readonly Id[], ctx: ChordContext): void {
     const request = expectTaken(n, query, hop, via, dead, ctx)
     ctx.send(hop.next, { kind: 'query', query, owner: hop.owner, request })
   }
 
   /** Iterative: asks a node on the way which one comes next. */
-  function askNext(
-    n: ChordState,
-    query: Query,
-    hop: Hop,
-    via: Id,
-    dead: readonly Id[],
-    ctx: ChordContext,
-  ): void {
+  function askNext(n: ChordState, query: Query, hop: Hop, via: Id, dead: readonly Id[], ctx: ChordContext): void {
     const request = expectTaken(n, query, hop, via, dead, ctx)
     ctx.send(hop.next, { kind: 'ask', query, dead: [...dead], request })
   }
@@ -154,12 +135,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
   }
 
   /** Iterative: another node asks which node comes next for its query. */
-  function tellNext(
-    n: ChordState,
-    { query, dead, request }: Message<'ask'>,
-    from: Id,
-    ctx: ChordContext,
-  ): void {
+  function tellNext(n: ChordState, { query, dead, request }: Message<'ask'>, from: Id, ctx: ChordContext): void {
     const k = query.key
     const own = owns(n, k, ctx)
     const ways = waysOf(query)
@@ -172,8 +148,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
       return
     }
     ctx.send(from, { kind: 'next', query, next: hop.next, owner: hop.owner, request })
-    if (!own)
-      ctx.explain?.({ line: 'lookup.if', value: `${k} ∈ (${ctx.self}, ${n.successor}]`, outcome: hop.owner })
+    if (!own) ctx.explain?.({ line: 'lookup.if', value: `${k} ∈ (${ctx.self}, ${n.successor}]`, outcome: hop.owner })
     if (!hop.owner) explainClosest(n, query, hop.next, { dead, routing: ways.routing }, ctx)
     ctx.explain?.({
       line: 'lookup.forward',
@@ -216,12 +191,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
   }
 
   /** The node that a query was handed to has it. */
-  function accepted(
-    n: ChordState,
-    { request }: Message<'ack'>,
-    from: Id,
-    ctx: ChordContext,
-  ): Waiting | undefined {
+  function accepted(n: ChordState, { request }: Message<'ack'>, from: Id, ctx: ChordContext): Waiting | undefined {
     const waiting = endWait(n, request, ctx)
     if (waiting === undefined) late(from, ctx)
     else {
@@ -271,12 +241,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     const isLate = request !== undefined && endWait(n, request, ctx) === undefined
     if (isLate) return late(from, ctx)
     const k = query.do === 'join' ? `identifier ${query.key}` : key(query.key)
-    fail(
-      n,
-      query,
-      say`Node ${node(ctx.self)} learns that there is no route to ${k}, so its request fails`,
-      ctx,
-    )
+    fail(n, query, say`Node ${node(ctx.self)} learns that there is no route to ${k}, so its request fails`, ctx)
   }
 
   function fail(n: ChordState, query: Query, says: Sentence, ctx: ChordContext): void {

@@ -11,8 +11,7 @@ export function follows(finger: Id, { key: start }: Query): Sentence {
 
 /** What the answer to a user's query says. */
 export function learned(query: Query, owner: Id, value: string | null): Sentence {
-  if (query.do === 'put')
-    return say`receives confirmation that node ${node(owner)} has stored ${key(query.key)}`
+  if (query.do === 'put') return say`receives confirmation that node ${node(owner)} has stored ${key(query.key)}`
   if (query.do === 'get' && value === null)
     return say`receives the result of its read: ${change('NIL')}, because node ${node(owner)} has no value for ${key(query.key)}`
   if (query.do === 'get')
@@ -38,8 +37,7 @@ export function acknowledged(waiting: Waiting, from: Id, ctx: ChordContext): Sen
   if (waiting.for === 'handOver')
     return say`${subject} deletes ${formatKeys(waiting.keys)}, because node ${node(from)} has acknowledged the transfer`
   const pointer = waiting.for === 'update' ? 'successor' : 'predecessor'
-  if (from === ctx.self)
-    return say`${subject} receives the reply to its own ping, so it remains its own ${pointer}`
+  if (from === ctx.self) return say`${subject} receives the reply to its own ping, so it remains its own ${pointer}`
   return say`${subject} keeps node ${node(from)} as its ${pointer}, because that node replied to the ping`
 }
 

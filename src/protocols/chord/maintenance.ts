@@ -123,8 +123,7 @@ export function maintenance(settings: ChordSettings) {
     const closer = old === null || (!onlyWhereNil && inOpen(candidate, old, idOf(ctx)))
     ctx.explain?.({
       line: 'notify.if',
-      value:
-        old === null ? 'pred = nil' : onlyWhereNil ? `pred = ${old}` : `${candidate} ∈ (${old}, ${ctx.self})`,
+      value: old === null ? 'pred = nil' : onlyWhereNil ? `pred = ${old}` : `${candidate} ∈ (${old}, ${ctx.self})`,
       outcome: closer,
     })
     if (closer) adoptPredecessor(n, candidate, ctx)

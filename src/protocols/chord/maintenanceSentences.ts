@@ -11,9 +11,7 @@ export function becauseBetween(id: Id, from: Id, to: Id): string {
 export function whySuccessorStays(x: Id | null, self: Id, isBetween: boolean): string {
   if (x === null) return ', because that node has no predecessor'
   if (x === self) return `, because that node’s predecessor is already node ${self}`
-  return isBetween
-    ? `, although node ${x} lies between them`
-    : `, because node ${x} does not lie between them`
+  return isBetween ? `, although node ${x} lies between them` : `, because node ${x} does not lie between them`
 }
 
 /** The `sends` clause of a reply to stabilize(). */

@@ -33,8 +33,7 @@ export function* populationInSlices(
     const state = emptyState()
     const given = config.state?.[id]
     setSuccessors(state, given?.successors ?? following(ids, i, config.successors), config.successors)
-    state.predecessor =
-      given === undefined ? (ids[(i - 1 + ids.length) % ids.length] as Id) : given.predecessor
+    state.predecessor = given === undefined ? (ids[(i - 1 + ids.length) % ids.length] as Id) : given.predecessor
     state.fingers = Object.freeze(fingers.next(id))
     const keys = stores.get(id)
     if (keys !== undefined) storeKeys(state, keys)

@@ -128,9 +128,7 @@ const NO_LIVE_NODE = vacuous('no live nodes')
 function keysFound(view: Survey): Verdict {
   const { live, states, moving, leftBehind } = view
   const hasKeys =
-    moving.length > 0 ||
-    leftBehind.size > 0 ||
-    live.some((id) => !isEmpty((states.get(id) as ChordState).keys))
+    moving.length > 0 || leftBehind.size > 0 || live.some((id) => !isEmpty((states.get(id) as ChordState).keys))
   return hasKeys ? holdsUnless(misplacedKeys(view)) : NO_KEYS
 }
 

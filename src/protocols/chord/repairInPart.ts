@@ -49,9 +49,7 @@ export function repairInPart(
 function withNeighbours(nodes: readonly Id[], { live }: Survey): Id[] {
   const [chosen, count] = [new Set(nodes), live.length]
   return live
-    .filter((id, i) =>
-      [live[(i + count - 1) % count], id, live[(i + 1) % count]].some((one) => chosen.has(one as Id)),
-    )
+    .filter((id, i) => [live[(i + count - 1) % count], id, live[(i + 1) % count]].some((one) => chosen.has(one as Id)))
     .reverse()
 }
 
@@ -67,9 +65,7 @@ function maintenance(
   settings: Pick<ChordSettings, 'variant' | 'successors'>,
 ): Action[] {
   const round = roundOf(settings as ChordSettings).flatMap((part) =>
-    nodes.flatMap((node) =>
-      part.filter((verb) => verb !== 'fixFingers').map((verb): Action => ({ do: verb, node })),
-    ),
+    nodes.flatMap((node) => part.filter((verb) => verb !== 'fixFingers').map((verb): Action => ({ do: verb, node }))),
   )
   return Array.from({ length: rounds }, () => round).flat()
 }

@@ -20,9 +20,7 @@ export function expectAnswer(
 /** Whether the run waits for the answer, too: not for that of maintenance that goes on by timers. */
 export function kindOfWait(request: Request, { periods }: ChordSettings): 'foreground' | 'background' {
   const isMaintenance =
-    request.for === 'hop'
-      ? request.query.do === 'finger'
-      : !['join', 'takeOver', 'leave'].includes(request.for)
+    request.for === 'hop' ? request.query.do === 'finger' : !['join', 'takeOver', 'leave'].includes(request.for)
   return periods !== undefined && isMaintenance ? 'background' : 'foreground'
 }
 
@@ -46,14 +44,7 @@ export function isPeriodicMaintenance(message: ChordMessage): boolean {
   }
 }
 
-const RELAYED_KINDS: ReadonlySet<ChordMessage['kind']> = new Set([
-  'join',
-  'query',
-  'ask',
-  'next',
-  'answer',
-  'transfer',
-])
+const RELAYED_KINDS: ReadonlySet<ChordMessage['kind']> = new Set(['join', 'query', 'ask', 'next', 'answer', 'transfer'])
 
 /** Whether a message can be one link of a long chain: a lookup, a join, a pass over the fingers or a key transfer. */
 export function isRelayed(message: ChordMessage): boolean {
@@ -62,9 +53,7 @@ export function isRelayed(message: ChordMessage): boolean {
 
 /** Waits for the answer to a request with another timer. */
 export function waitLonger(n: ChordState, waiting: Waiting, timer: TimerId): void {
-  n.waiting = Object.freeze(
-    (n.waiting ?? []).map((one) => (one === waiting ? Object.freeze({ ...one, timer }) : one)),
-  )
+  n.waiting = Object.freeze((n.waiting ?? []).map((one) => (one === waiting ? Object.freeze({ ...one, timer }) : one)))
 }
 
 /** A node that crashed has lost its timers: it waits for nothing when it is back. */

@@ -209,9 +209,7 @@ export class RingInMotion {
     const found = principals({ members: members.ids, states: pointers })
     if (found.length < wanted) return new IdCircle()
     // Far from one another, so that what happens in one place harms few of them.
-    return new IdCircle(
-      Array.from({ length: wanted }, (_, i) => found[Math.floor((i * found.length) / wanted)] as Id),
-    )
+    return new IdCircle(Array.from({ length: wanted }, (_, i) => found[Math.floor((i * found.length) / wanted)] as Id))
   }
 }
 

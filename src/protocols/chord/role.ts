@@ -31,8 +31,7 @@ const PATIENCE = 10
  */
 export function chordNode(settings: ChordSettings): ChordRole {
   const plain = maintenance(settings)
-  const corrected =
-    settings.variant === 'corrected' ? correctedMaintenance(plain, settings, resumeJoin) : undefined
+  const corrected = settings.variant === 'corrected' ? correctedMaintenance(plain, settings, resumeJoin) : undefined
   const rules = corrected ?? plain
   const members = membership(settings, corrected)
   const lookup = lookups(settings, {
@@ -50,12 +49,7 @@ export function chordNode(settings: ChordSettings): ChordRole {
   const isOutside = (n: ChordState) => settings.waits && n.successor === null
 
   /** Says to a node that leaves that its keys are here; one that leaves itself keeps silent and takes none. */
-  function takes(
-    n: ChordState,
-    { request }: { readonly request?: number },
-    from: Id,
-    ctx: ChordContext,
-  ): boolean {
+  function takes(n: ChordState, { request }: { readonly request?: number }, from: Id, ctx: ChordContext): boolean {
     if (request === undefined) return true
     const leaves = isWaitingFor(n, ['leave'])
     if (leaves)
@@ -116,11 +110,7 @@ export function chordNode(settings: ChordSettings): ChordRole {
     if (waiting !== undefined) corrected?.abandon(n, waiting, ctx)
   }
 
-  function run(
-    n: ChordState,
-    what: 'stabilize' | 'fixFingers' | 'checkPredecessor',
-    ctx: ChordContext,
-  ): void {
+  function run(n: ChordState, what: 'stabilize' | 'fixFingers' | 'checkPredecessor', ctx: ChordContext): void {
     if (what === 'fixFingers') return fingers.fixNext(n, ctx)
     rules[what](n, ctx)
     // The paper's stabilize copies no list: what Zave calls reconcile comes with it.

@@ -34,9 +34,7 @@ export interface ChordSettings {
   readonly code: Code
 }
 
-export function settingsOf(
-  scenario: Pick<Scenario, 'config' | 'network' | 'without' | 'instead'>,
-): ChordSettings {
+export function settingsOf(scenario: Pick<Scenario, 'config' | 'network' | 'without' | 'instead'>): ChordSettings {
   const config = scenario.config as ChordConfig
   const { bits, successors, replicas, variant, routing, mode, maintenance } = config
   return {
@@ -72,9 +70,7 @@ export function settingsOf(
 export function roundOf({ variant, successors }: ChordSettings): readonly (readonly Maintenance[])[] {
   switch (variant) {
     case 'lecture':
-      return [
-        successors === 1 ? ['stabilize', 'fixFingers'] : ['checkPredecessor', 'stabilize', 'fixFingers'],
-      ]
+      return [successors === 1 ? ['stabilize', 'fixFingers'] : ['checkPredecessor', 'stabilize', 'fixFingers']]
     case 'paper':
       // Its stabilize adopts what it is told: dead predecessors must be forgotten everywhere before it runs, and a list
       // that update has shortened must be filled before its head may be replaced.

@@ -30,9 +30,7 @@ export function handOver(n: ChordState, predecessor: Id, settings: ChordSettings
 function hand(n: ChordState, owner: Id, keys: Store, settings: ChordSettings, ctx: ChordContext): void {
   const moves = settings.replicas === 1
   const waits = moves && settings.waits
-  const request = waits
-    ? expectAnswer(n, owner, { for: 'handOver', keys: { ...keys } }, settings, ctx)
-    : undefined
+  const request = waits ? expectAnswer(n, owner, { for: 'handOver', keys: { ...keys } }, settings, ctx) : undefined
   if (moves && !waits) dropHanded(n, keys)
   ctx.send(owner, { kind: 'transfer', keys, request })
 }
@@ -58,13 +56,7 @@ export function passOn(n: ChordState, k: Id, settings: ChordSettings, ctx: Chord
   })
 }
 
-export function receiveKeys(
-  n: ChordState,
-  keys: Store,
-  from: Id,
-  settings: ChordSettings,
-  ctx: ChordContext,
-): void {
+export function receiveKeys(n: ChordState, keys: Store, from: Id, settings: ChordSettings, ctx: ChordContext): void {
   storeKeys(n, keys)
   ctx.explain?.({
     line: 'take.store',
@@ -127,8 +119,7 @@ export function keepCopies(n: ChordState, keys: Store, from: Id, ctx: ChordConte
 /** The keys' owner says that enough nodes before this one keep copies. */
 export function releaseCopies(n: ChordState, keys: readonly Id[], from: Id, ctx: ChordContext): void {
   const dropped = keys.filter(
-    (key) =>
-      n.keys[key] !== undefined && !(n.predecessor !== null && inHalfOpen(key, n.predecessor, idOf(ctx))),
+    (key) => n.keys[key] !== undefined && !(n.predecessor !== null && inHalfOpen(key, n.predecessor, idOf(ctx))),
   )
   for (const key of dropped) delete n.keys[key]
   const words = `${dropped.length === 1 ? 'key' : 'keys'} ${dropped.slice(0, 3).join(', ')}`

@@ -78,9 +78,7 @@ function unanswered({ operations }: World<ChordState>): Operation[] {
     const owner = (operation.result as Answer | undefined)?.owner ?? null
     if (owner !== null) answered.set(nameOf(operation), operation.id)
   }
-  return operations.filter(
-    (one) => one.returned_us === undefined && (answered.get(nameOf(one)) ?? -1) < one.id,
-  )
+  return operations.filter((one) => one.returned_us === undefined && (answered.get(nameOf(one)) ?? -1) < one.id)
 }
 
 const nameOf = ({ description }: Operation) => {
@@ -162,8 +160,8 @@ function repairBy(world: World<ChordState>, config: ChordConfig, trial: Trial): 
   }
   if (isLarge(world)) return (label, actions) => repairInPart(label, actions, config, after)
   return (label, actions) =>
-    ROUNDS.map((rounds): Remedy => ({ label, actions: [...actions, { do: 'maintain', rounds }] })).find(
-      (remedy) => isIdeal(after(remedy.actions)),
+    ROUNDS.map((rounds): Remedy => ({ label, actions: [...actions, { do: 'maintain', rounds }] })).find((remedy) =>
+      isIdeal(after(remedy.actions)),
     )
 }
 
@@ -187,9 +185,7 @@ function repairOf(
   const [first] = outside
   if (first !== undefined) {
     const [via = first] = members
-    const joins = outside.map(
-      (id): Action => (id === via ? { do: 'create', node: id } : { do: 'join', node: id, via }),
-    )
+    const joins = outside.map((id): Action => (id === via ? { do: 'create', node: id } : { do: 'join', node: id, via }))
     const joiners = outside.length === 1 ? `node ${first}` : `${outside.length} nodes`
     const found =
       repaired(`Rejoin ${joiners}`, joins) ??
@@ -222,11 +218,7 @@ function repairOf(
 }
 
 /** Crashed nodes come back, others join, and the ring is repaired. */
-function recovery(
-  world: World<ChordState>,
-  repaired: Repair,
-  joins: readonly Action[] = [],
-): Remedy | undefined {
+function recovery(world: World<ChordState>, repaired: Repair, joins: readonly Action[] = []): Remedy | undefined {
   const crashed = (world.addresses as readonly Id[]).filter((id) => world.status(id) === 'crashed')
   if (crashed.length === 0) return undefined
   const label = crashed.length === 1 ? `Recover node ${crashed[0]}` : `Recover ${crashed.length} nodes`

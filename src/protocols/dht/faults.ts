@@ -20,8 +20,7 @@ export function nodeFaults(nodes: readonly Id[], size: number): Fault[] {
   return nodes.flatMap((node, i) => {
     const path = ['config', 'nodes', i]
     const faults = beyond(size, path, node)
-    if (seen.has(node))
-      faults.push(fault(pathText(path), 'an identifier that is not already in the list', node))
+    if (seen.has(node)) faults.push(fault(pathText(path), 'an identifier that is not already in the list', node))
     seen.add(node)
     return faults
   })
@@ -46,11 +45,7 @@ interface Start {
 }
 
 /** Follows who is a member from action to action: a node must be there to be asked, and away to join. */
-export function scriptFaults(
-  actions: readonly Fields[],
-  { size, first, whole }: Start,
-  sound: Sound,
-): Fault[] {
+export function scriptFaults(actions: readonly Fields[], { size, first, whole }: Start, sound: Sound): Fault[] {
   const inRange: boolean[] = []
   const faults = actions.flatMap((action, i) => {
     const found = sound(['actions', i]) ? rangeFaults(action, i, size) : undefined
@@ -65,8 +60,7 @@ export function scriptFaults(
     joined: new Set(),
   }
   actions.forEach((action, i) => {
-    if (inRange[i] && action.at_step === undefined)
-      faults.push(...membershipFaults(action, i, members, whole))
+    if (inRange[i] && action.at_step === undefined) faults.push(...membershipFaults(action, i, members, whole))
   })
   return faults
 }
@@ -95,12 +89,7 @@ interface Members {
 const ARRIVALS: readonly unknown[] = ['join', 'create', 'recover']
 const DEPARTURES: readonly unknown[] = ['fail', 'crash', 'leave']
 
-function membershipFaults(
-  action: Fields,
-  index: number,
-  { present, down, joined }: Members,
-  whole: string,
-): Fault[] {
+function membershipFaults(action: Fields, index: number, { present, down, joined }: Members, whole: string): Fault[] {
   const faults: Fault[] = []
   const expected = (field: string, found: Id): string | undefined => {
     if (down.isUncertain(found)) return undefined

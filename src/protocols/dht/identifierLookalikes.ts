@@ -28,8 +28,7 @@ export function identifierLookalike(name: string, notation: IdentifierNotation):
     return id < 2 ** notation.bits ? { isList: false, intended: { id, text: written } } : { isList: false }
   }
   // With this placement the machines really are named "node 0", "node 1", and so on.
-  if (isObject(notation.nodes) && notation.nodes.placement === 'hash' && /^node \d+$/.test(name))
-    return undefined
+  if (isObject(notation.nodes) && notation.nodes.placement === 'hash' && /^node \d+$/.test(name)) return undefined
   const decimal = LABELED.exec(text)?.[1]
   if (decimal !== undefined) return single(String(Number(decimal)))
   if (/^0b[01]+$/.test(text)) return single(text)
@@ -39,7 +38,5 @@ export function identifierLookalike(name: string, notation: IdentifierNotation):
   if (digits !== undefined && (/\d/.test(text) || isAsDisplayed)) return single(`0x${digits}`)
   if (/^[-+]?0[xb]/i.test(text)) return { isList: false }
   const items = text.split(/[\s,;()[\]{}]+/).filter((item) => item !== '')
-  return items.length > 0 && items.every((item) => LIST_ITEM.test(item))
-    ? { isList: items.length > 1 }
-    : undefined
+  return items.length > 0 && items.every((item) => LIST_ITEM.test(item)) ? { isList: items.length > 1 } : undefined
 }

@@ -46,8 +46,5 @@ export function toMany(
   world: World<unknown>,
 ): Iterable<Instruction<never>> {
   if (action.do === 'recover') return world.addresses.map((node) => ({ do: 'recover', node }))
-  return failures(
-    action.do === 'failPart' ? drawnToFail(world, action.percent, action.seed) : liveNodes(world),
-    world,
-  )
+  return failures(action.do === 'failPart' ? drawnToFail(world, action.percent, action.seed) : liveNodes(world), world)
 }

@@ -18,9 +18,7 @@ export interface NamedPart {
 export function nameFaults(parts: readonly NamedPart[], config: Fields, bits: number): Fault[] {
   const tooMany = parts.flatMap((one) =>
     (['nodes', 'keys'] as const).flatMap((kind) =>
-      one[kind].length > MOST_NAMES
-        ? { path: one.path, text: `at most ${MOST_NAMES} ${kind} can have names` }
-        : [],
+      one[kind].length > MOST_NAMES ? { path: one.path, text: `at most ${MOST_NAMES} ${kind} can have names` } : [],
     ),
   )
   return tooMany.length > 0

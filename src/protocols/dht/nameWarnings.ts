@@ -32,15 +32,12 @@ export function nameWarnings(scenario: Scenario): ScenarioWarning[] {
 }
 
 function fieldWith(action: Record<string, unknown>, kind: keyof Names, id: Id): string | undefined {
-  return Object.keys(action).find(
-    (field) => NAMED_FIELDS[field] === kind && [action[field]].flat(2).includes(id),
-  )
+  return Object.keys(action).find((field) => NAMED_FIELDS[field] === kind && [action[field]].flat(2).includes(id))
 }
 
 function formatWarning(name: string, hash: Id, { isList, intended }: Lookalike, bits: number): string {
   const hashing = `and is hashed to identifier ${hash}.`
-  if (isList)
-    return `${shown(name)} is one name, not a list, ${hashing} Write each identifier as a separate number.`
+  if (isList) return `${shown(name)} is one name, not a list, ${hashing} Write each identifier as a separate number.`
   if (intended === undefined)
     return `${shown(name)} is a name, not a number, ${hashing} Identifiers are the numbers 0 to ${2 ** bits - 1}.`
   const json = intended.text === String(intended.id) ? intended.text : shown(intended.text)

@@ -35,9 +35,7 @@ export function replaced(part: Fields, replace: Replace): Fields {
     if (field === 'nodes' || field === 'groups' ? Array.isArray(part[field]) : field in part)
       result[field] = each(part[field], kind)
   if (isObject(part.keys)) {
-    result.keys = Object.fromEntries(
-      Object.entries(part.keys).map(([one, value]) => [replace(one, 'keys'), value]),
-    )
+    result.keys = Object.fromEntries(Object.entries(part.keys).map(([one, value]) => [replace(one, 'keys'), value]))
   }
   return result
 }
@@ -48,9 +46,7 @@ export function withParts(document: Fields, changed: (part: Fields, path: string
   for (const script of SCRIPTS) {
     const actions: unknown = document[script]
     if (Array.isArray(actions))
-      result[script] = actions.map((one: unknown, i) =>
-        isObject(one) ? changed(one, `${script}[${i}]`) : one,
-      )
+      result[script] = actions.map((one: unknown, i) => (isObject(one) ? changed(one, `${script}[${i}]`) : one))
   }
   return result
 }
@@ -84,15 +80,13 @@ export function resolveNames(document: Fields): Resolved {
   const named: NamedPart[] = []
   const resolved = withParts(document, (written, path) => {
     const part = hashed(written, bits)
-    if (part.names !== undefined)
-      named.push({ path, part, nodes: kept(part, 'nodes'), keys: kept(part, 'keys') })
+    if (part.names !== undefined) named.push({ path, part, nodes: kept(part, 'nodes'), keys: kept(part, 'keys') })
     return part
   })
   return { document: resolved, faults: named.length === 0 ? [] : nameFaults(named, config, bits) }
 }
 
-const isBits = (bits: unknown): bits is number =>
-  Number.isInteger(bits) && Number(bits) >= 3 && Number(bits) <= 32
+const isBits = (bits: unknown): bits is number => Number.isInteger(bits) && Number(bits) >= 3 && Number(bits) <= 32
 
 /** A node or a key that has a name. */
 export interface Named {

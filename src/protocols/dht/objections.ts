@@ -19,10 +19,8 @@ export function objections<S>(
     // A join that was lost can be tried again: the node is there, but knows nobody.
     if (isNew && live && !isMember(world.state(found) as S)) return []
     const name = (action.names as Names | undefined)?.nodes?.[0]
-    const called =
-      name === undefined ? `Node ${found}` : `“${name}” hashes to identifier ${found}. Node ${found}`
-    if (isNew && live)
-      return [{ path: '', text: `${called} is already in the ${whole}. Choose another identifier.` }]
+    const called = name === undefined ? `Node ${found}` : `“${name}” hashes to identifier ${found}. Node ${found}`
+    if (isNew && live) return [{ path: '', text: `${called} is already in the ${whole}. Choose another identifier.` }]
     if (action.do === 'recover' && live)
       return [{ path: '', text: `Node ${found} cannot recover, because it has not crashed.` }]
     if (!isNew && action.do !== 'recover' && !live)

@@ -47,19 +47,12 @@ export function beginWait<R extends object>(
 }
 
 /** What the node waits for by the number of its request; undefined when it does not wait any more. */
-export function waitingFor<W extends Wait>(
-  n: Readonly<Requester<W>>,
-  number: number | undefined,
-): W | undefined {
+export function waitingFor<W extends Wait>(n: Readonly<Requester<W>>, number: number | undefined): W | undefined {
   return number === undefined ? undefined : n.waiting?.find(({ request }) => request === number)
 }
 
 /** Ends the wait of a request; undefined when nobody waits for it any more. */
-export function endWait<W extends Wait>(
-  n: Requester<W>,
-  number: number | undefined,
-  ctx: Timers,
-): W | undefined {
+export function endWait<W extends Wait>(n: Requester<W>, number: number | undefined, ctx: Timers): W | undefined {
   const found = waitingFor(n, number)
   if (found === undefined) return undefined
   ctx.cancelTimer(found.timer)

@@ -34,9 +34,7 @@ function toNumber(value: unknown): unknown {
 function withNumbersIn(object: unknown, fields: readonly string[]): unknown {
   if (!isObject(object)) return object
   const entries = Object.entries(object)
-  return Object.fromEntries(
-    entries.map(([name, value]) => [name, fields.includes(name) ? toNumber(value) : value]),
-  )
+  return Object.fromEntries(entries.map(([name, value]) => [name, fields.includes(name) ? toNumber(value) : value]))
 }
 
 /** In an object indexed by identifier, the value of "0x10" would silently replace the value of "16". */

@@ -10,10 +10,7 @@ const idNumber = integer(0, MAX_ID, 'an identifier')
 export const numericId = choice(
   [
     idNumber,
-    about(
-      'A hexadecimal or binary number, such as "0x2c" or "0b101".',
-      v.pipe(v.string(), v.regex(PREFIXED_NUMBER)),
-    ),
+    about('A hexadecimal or binary number, such as "0x2c" or "0b101".', v.pipe(v.string(), v.regex(PREFIXED_NUMBER))),
   ],
   `an identifier from 0 to ${MAX_ID}`,
   () => 0,
@@ -44,9 +41,9 @@ export const names = v.optional(
 )
 
 /** Actions that keep the names of their nodes and keys. */
-export function withNames<
-  const Actions extends readonly (v.GenericSchema & { readonly entries: v.ObjectEntries })[],
->(actions: Actions): Actions {
+export function withNames<const Actions extends readonly (v.GenericSchema & { readonly entries: v.ObjectEntries })[]>(
+  actions: Actions,
+): Actions {
   return actions.map((one) =>
     Object.keys(one.entries).some((field) => field in NAMED_FIELDS)
       ? about(v.getDescription(one) ?? '', fields({ ...one.entries, names }))

@@ -49,8 +49,7 @@ export function assignMap(m: MasterState, job: Job, plan: Plan, ctx: MapReduceCo
   const attempt = begin(found, 'map', plan, job, ctx)
   m.workers[worker]?.maps.push(attemptId('map', task, attempt))
   ctx.send(worker, { kind: 'assignMap', task, attempt, split: copyOf(found.split) })
-  if (locality !== null)
-    ctx.explain?.({ line: 'schedule.near', value: `${found.id}: ${worker}, ${WHERE[locality]}` })
+  if (locality !== null) ctx.explain?.({ line: 'schedule.near', value: `${found.id}: ${worker}, ${WHERE[locality]}` })
   explainAssigned(found.id, attempt, plan, 'schedule.map', ctx)
   return { task: found.id, worker }
 }
@@ -74,11 +73,7 @@ function explainAssigned(
   line: string,
   ctx: MapReduceContext,
 ): void {
-  const milestone = backup
-    ? milestones.backupTask(task)
-    : attempt > 0
-      ? milestones.rerunTask(task)
-      : undefined
+  const milestone = backup ? milestones.backupTask(task) : attempt > 0 ? milestones.rerunTask(task) : undefined
   ctx.announce?.({ line: backup ? 'tick.backup' : line, value: `${task} on ${worker}`, milestone })
 }
 
@@ -101,9 +96,7 @@ export function assignAgain(job: Job, id: AttemptId, worker: string, ctx: MapRed
 /** Where each map's output for a reduce is, by index of the map; null where there is none. */
 export function sourcesOf(job: Job, reduce: number): (Source | null)[] {
   return job.maps.map(({ output, report }, map) =>
-    output === null || report === null
-      ? null
-      : { map, ...output, bytes: report.partitions[reduce]?.bytes ?? 0 },
+    output === null || report === null ? null : { map, ...output, bytes: report.partitions[reduce]?.bytes ?? 0 },
   )
 }
 

@@ -30,23 +30,12 @@ export function workerForMap(
 }
 
 /** Of the free workers the least loaded for a reduce, whose input comes from everywhere. */
-export function workerForReduce(
-  m: MasterState,
-  job: Job,
-  task: number,
-  free: ReadonlySet<string>,
-): string | undefined {
+export function workerForReduce(m: MasterState, job: Job, task: number, free: ReadonlySet<string>): string | undefined {
   return leastLoaded(m, suited(m, job, 'reduce', task, [...free]))
 }
 
 /** Those of the free workers on which no attempt at this task runs or has failed. */
-function suited(
-  m: MasterState,
-  job: Job,
-  kind: TaskKind,
-  task: number,
-  free: readonly string[],
-): readonly string[] {
+function suited(m: MasterState, job: Job, kind: TaskKind, task: number, free: readonly string[]): readonly string[] {
   if (free.length === 0) return free
   const attempts = attemptsAt(job, kind, task)
   if (attempts.length === 0) return free

@@ -11,9 +11,7 @@ import { CLIENT, type ClientState, type InputFile, MASTER } from './state.ts'
 import { counted } from './words.ts'
 
 /** The user program: writes the input to HDFS, submits the job, and waits. Users read files through it, too. */
-export function client(
-  settings: Settings,
-): Role<ClientState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
+export function client(settings: Settings): Role<ClientState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
   const writing = (c: ClientState, ctx: MapReduceContext, hear: (write: FileWrite) => void) => {
     if (c.write === null) return
     hear(c.write)

@@ -45,10 +45,7 @@ const fileName = v.pipe(
     'a name that does not start with part-r-, which is reserved for output files',
   ),
 )
-const text = v.pipe(
-  v.string('text'),
-  v.maxLength(LIMITS.bytes, `at most ${LIMITS.bytes / 1e6} million characters`),
-)
+const text = v.pipe(v.string('text'), v.maxLength(LIMITS.bytes, `at most ${LIMITS.bytes / 1e6} million characters`))
 const publicFile = v.pipe(
   v.string('a path'),
   v.regex(/^texts\/[a-z0-9-]{1,60}\.txt$/, 'the path of a built-in text, in the form texts/NAME.txt'),
@@ -153,10 +150,7 @@ const worker = fields({
     ),
     2,
   ),
-  speed: v.optional(
-    about('The relative speed of the worker: 2 is twice as fast as normal.', atLeast(0.01, 100)),
-    1,
-  ),
+  speed: v.optional(about('The relative speed of the worker: 2 is twice as fast as normal.', atLeast(0.01, 100)), 1),
   disk_mb: v.optional(about('The disk capacity in MB. Unlimited by default.', atLeast(0.000_001, 1e6))),
 })
 
@@ -182,10 +176,7 @@ const rate = atLeast(0.000_001, 1e6)
 const costs = fields({
   read_mb_s: v.optional(about('The disk read rate, in MB/s.', rate), 100),
   map_mb_s: v.optional(about('The rate at which a map task processes its input, in MB/s.', rate), 50),
-  reduce_mb_s: v.optional(
-    about('The rate at which a reducer sorts and reduces its input, in MB/s.', rate),
-    50,
-  ),
+  reduce_mb_s: v.optional(about('The rate at which a reducer sorts and reduces its input, in MB/s.', rate), 50),
   net_mb_s: v.optional(about('The network transfer rate, in MB/s.', rate), 100),
   task_start_s: v.optional(about('The time to start a task, in seconds.', atLeast(0, 1000)), 1),
 })
@@ -201,10 +192,7 @@ export const mapReduceConfigSchema = fields({
       v.picklist(['asTheyStand', 'plain']),
     ),
   ),
-  reducers: v.optional(
-    about('The number of reducers. Each writes one output file.', integer(1, LIMITS.reducers)),
-    1,
-  ),
+  reducers: v.optional(about('The number of reducers. Each writes one output file.', integer(1, LIMITS.reducers)), 1),
   combiner: v.optional(
     about('Whether each map task runs a combiner on its output before the shuffle.', v.boolean()),
     false,
@@ -245,21 +233,12 @@ export const mapReduceConfigSchema = fields({
     ),
     10,
   ),
-  costs: v.optional(
-    about('The processing and transfer rates that determine how long tasks take.', costs),
-    {},
-  ),
+  costs: v.optional(about('The processing and transfer rates that determine how long tasks take.', costs), {}),
 })
 
 const node = about('The name of the worker.', name)
-const user = v.optional(
-  about('The node that makes the request: the client or a running worker.', name),
-  CLIENT,
-)
-const anyFile = about(
-  'The name of the file.',
-  v.pipe(v.string('a name'), v.maxLength(60, 'at most 60 characters')),
-)
+const user = v.optional(about('The node that makes the request: the client or a running worker.', name), CLIENT)
+const anyFile = about('The name of the file.', v.pipe(v.string('a name'), v.maxLength(60, 'at most 60 characters')))
 
 const ownActions = [
   action('submit', 'The client writes the input to HDFS and submits the job.', {}),
@@ -301,14 +280,10 @@ const ownActions = [
     'Runs the balancer, which moves blocks until all disks are about equally full. This action works only in scenarios without a job.',
     {},
   ),
-  action(
-    'delete',
-    'Deletes a file. The name is removed immediately, and the blocks are garbage-collected later.',
-    {
-      client: user,
-      file: anyFile,
-    },
-  ),
+  action('delete', 'Deletes a file. The name is removed immediately, and the blocks are garbage-collected later.', {
+    client: user,
+    file: anyFile,
+  }),
 ] as const
 
 export const mapReduceActionSchema = v.variant('do', [...ownActions, ...commonActions(name)])

@@ -1,19 +1,6 @@
 import type { MapReduceConfig } from './config.ts'
-import {
-  CARRIAGE_RETURN,
-  findLastLineEnding,
-  findLineEnding,
-  LINE_FEED,
-  skipLineEnding,
-} from './lineEndings.ts'
-import {
-  isBetweenWords,
-  type Piece,
-  type Splits,
-  splitOfLine,
-  type TableData,
-  WordTable,
-} from './wordTable.ts'
+import { CARRIAGE_RETURN, findLastLineEnding, findLineEnding, LINE_FEED, skipLineEnding } from './lineEndings.ts'
+import { isBetweenWords, type Piece, type Splits, splitOfLine, type TableData, WordTable } from './wordTable.ts'
 
 /** A text in UTF-8 that is read piece by piece. */
 export interface Source {

@@ -41,9 +41,7 @@ export function exploring({ config }: Scenario): Exploring<MapReduceState, MapRe
       'The model checker crashes only workers. It does not limit the number of heartbeats.',
       ...(settings.hdfsAlone
         ? []
-        : [
-            'The model checker does not run re-replication, so it does not check that lost replicas are replaced.',
-          ]),
+        : ['The model checker does not run re-replication, so it does not check that lost replicas are replaced.']),
     ],
   }
 }

@@ -48,8 +48,7 @@ export function encodeFailure(failure: Failure): FailureCode {
   if (failure.kind === 'functionThrew' || failure.kind === 'functionStopped') {
     const { name, line } = failure
     const reason = failure.kind === 'functionThrew' ? failure.message : LIMIT_CODES[failure.limit]
-    const location =
-      line === null ? '' : reason === LIMIT_CODES.steps ? `, from line ${line} on` : `, line ${line}`
+    const location = line === null ? '' : reason === LIMIT_CODES.steps ? `, from line ${line} on` : `, line ${line}`
     return `${name}${location}: ${reason}` as FailureCode
   }
   const fields: Readonly<Record<string, unknown>> =
@@ -62,9 +61,7 @@ export function decodeFailure(code: FailureCode): Failure {
   if (name !== undefined) {
     const location = { name: name as FunctionName, line: line === undefined ? null : Number(line) }
     const limit = (Object.keys(LIMIT_CODES) as SandboxLimit[]).find((one) => LIMIT_CODES[one] === message)
-    return limit
-      ? { kind: 'functionStopped', ...location, limit }
-      : { kind: 'functionThrew', ...location, message }
+    return limit ? { kind: 'functionStopped', ...location, limit } : { kind: 'functionThrew', ...location, message }
   }
   for (const { kind, pattern } of PATTERNS) {
     const match = pattern.exec(code)

@@ -58,5 +58,4 @@ function formatLocation(failure: FunctionFailure): string {
 }
 
 /** For a job that gave up on a task, the failure of the task's last attempt. */
-export const rootCause = (failure: Failure): Failure =>
-  failure.kind === 'taskFailed' ? failure.cause : failure
+export const rootCause = (failure: Failure): Failure => (failure.kind === 'taskFailed' ? failure.cause : failure)

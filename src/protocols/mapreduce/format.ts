@@ -7,13 +7,7 @@ import { latencySchema, scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
 import { groupFaults } from '../groupFaults.ts'
 import { bends } from './bends.ts'
-import {
-  LIMITS,
-  type MapReduceConfig,
-  mapReduceActionSchema,
-  mapReduceConfigSchema,
-  workersOf,
-} from './config.ts'
+import { LIMITS, type MapReduceConfig, mapReduceActionSchema, mapReduceConfigSchema, workersOf } from './config.ts'
 import { jobFunctions } from './functions/precompute.ts'
 import { loadSandbox } from './functions/sandbox.ts'
 import { inputFiles } from './input.ts'
@@ -67,8 +61,7 @@ function nameFaults({ workers, input }: MapReduceConfig): Fault[] {
   const once = (names: readonly string[], path: readonly (string | number)[]) => {
     const seen = new Set<string>()
     names.forEach((name, i) => {
-      if (seen.has(name))
-        faults.push(fault(pathText([...path, i, 'name']), 'a name that is not already used', name))
+      if (seen.has(name)) faults.push(fault(pathText([...path, i, 'name']), 'a name that is not already used', name))
       seen.add(name)
     })
   }
@@ -105,11 +98,7 @@ function sizeFaults(config: MapReduceConfig, document: Fields): Fault[] {
   }
   if (maps * reducers > LIMITS.fetches) {
     faults.push(
-      fault(
-        'config.reducers',
-        most(LIMITS.fetches, 'shuffle fetches (map tasks × reducers)'),
-        maps * reducers,
-      ),
+      fault('config.reducers', most(LIMITS.fetches, 'shuffle fetches (map tasks × reducers)'), maps * reducers),
     )
   }
   // The output of a reduce is written in blocks, too: a word takes up to its bytes, and a count.
@@ -202,9 +191,7 @@ function actionFaults(document: Fields, config: Sizes, sound: Sound): Fault[] {
     const { block_bytes } = config
     if (action.do === 'append' && block_bytes !== undefined && (action.bytes as number) > block_bytes / 4) {
       const most = Math.floor(block_bytes / 4)
-      faults.push(
-        fault(path('bytes'), `a record of at most ${most} bytes (a quarter of a block)`, action.bytes),
-      )
+      faults.push(fault(path('bytes'), `a record of at most ${most} bytes (a quarter of a block)`, action.bytes))
     }
     const client = action.client as string | undefined
     if (client !== undefined && client !== CLIENT && !workers.includes(client)) {
@@ -218,8 +205,7 @@ function actionFaults(document: Fields, config: Sizes, sound: Sound): Fault[] {
     }
     if (action.do === 'partition') {
       const groups = action.groups as readonly (readonly string[])[]
-      const expected = (name: string) =>
-        nodes.includes(name) ? undefined : 'the name of a node in the cluster'
+      const expected = (name: string) => (nodes.includes(name) ? undefined : 'the name of a node in the cluster')
       faults.push(...groupFaults(groups, ['actions', i, 'groups'], expected, nodes))
     }
     return faults

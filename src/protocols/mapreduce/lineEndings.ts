@@ -5,8 +5,7 @@ export const CARRIAGE_RETURN = 13
 
 const LINE_ENDING = /\r\n?|\n/
 
-export const isLineEnding = (byte: number | undefined): boolean =>
-  byte === LINE_FEED || byte === CARRIAGE_RETURN
+export const isLineEnding = (byte: number | undefined): boolean => byte === LINE_FEED || byte === CARRIAGE_RETURN
 
 /** The lines of a text. Like `String.split`, it returns an empty last line if the text ends with a line ending. */
 export const splitLines = (text: string): string[] => text.split(LINE_ENDING)

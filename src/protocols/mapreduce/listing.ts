@@ -1,11 +1,7 @@
 import type { ListingLine, Procedure } from '../../engine/run/protocol.ts'
 
 /** A procedure from its lines: two spaces before a line indent it by one. */
-function procedure(
-  name: string,
-  signature: string,
-  lines: readonly (readonly [string, string])[],
-): Procedure {
+function procedure(name: string, signature: string, lines: readonly (readonly [string, string])[]): Procedure {
   return {
     name,
     signature,

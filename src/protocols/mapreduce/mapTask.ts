@@ -92,9 +92,7 @@ export function emitPairs(a: MapAttempt, settings: Settings, ctx: MapReduceConte
 
 function emitted(a: MapAttempt, { shape }: Settings, ctx: MapReduceContext): Explanation {
   const records = recordsIn(a.split, a.read.data, shape.map)
-  const pairs = orFailure(() =>
-    emittedOf(records.slice(0, PREVIEW_LINES.counted), shape, a.split.file).flat(),
-  )
+  const pairs = orFailure(() => emittedOf(records.slice(0, PREVIEW_LINES.counted), shape, a.split.file).flat())
   if (pairs instanceof FunctionError) {
     return {
       line: 'map.map',
@@ -120,9 +118,7 @@ function emitted(a: MapAttempt, { shape }: Settings, ctx: MapReduceContext): Exp
 /** Combine, partition, sort, and step (4), the local write. */
 export function finishMap(a: MapAttempt, settings: Settings, ctx: MapReduceContext): void {
   const records = recordsIn(a.split, a.read.data, settings.shape.map)
-  const done = orFailure(() =>
-    checkMapOutput(runMap(records, settings.shape, a.split.file), a.split, settings),
-  )
+  const done = orFailure(() => checkMapOutput(runMap(records, settings.shape, a.split.file), a.split, settings))
   if (done instanceof FunctionError) return failMap(a, done.failure, ctx)
   const { output, report } = done
   a.phase = 'done'

@@ -6,24 +6,14 @@ import { milestones } from './milestones.ts'
 import { attemptFailed, fetchFailed, mapDone, mayForgetOutputs, reduceDone, workerLost } from './outcomes.ts'
 import { schedule, startBackups } from './schedule.ts'
 import { MAX_TRIES, type MapReduceContext, type Settings } from './settings.ts'
-import {
-  type AttemptId,
-  CLIENT,
-  type Job,
-  type MasterState,
-  NAMENODE,
-  type TrackedWorker,
-  taskOf,
-} from './state.ts'
+import { type AttemptId, CLIENT, type Job, type MasterState, NAMENODE, type TrackedWorker, taskOf } from './state.ts'
 import { counted, listed } from './words.ts'
 
 /**
  * The master (OSDI 2004, sections 3.1 to 3.3 and 3.6; Hadoop's jobtracker): makes tasks of a job, gives them to
  * workers near their data, notices workers that fail, and starts again what they had.
  */
-export function master(
-  settings: Settings,
-): Role<MasterState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
+export function master(settings: Settings): Role<MasterState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
   return {
     onMessage(m, message, from, ctx) {
       if (message.kind === 'submit') return startJob(m, message, settings, ctx)
@@ -151,13 +141,7 @@ function tellAgain(job: Job, attempt: AttemptId, worker: string, ctx: MapReduceC
 }
 
 /** A worker is back. What ran there before is gone. */
-function register(
-  m: MasterState,
-  from: string,
-  epoch: number,
-  settings: Settings,
-  ctx: MapReduceContext,
-): void {
+function register(m: MasterState, from: string, epoch: number, settings: Settings, ctx: MapReduceContext): void {
   const w = m.workers[from]
   if (w === undefined || epoch < w.epoch) return
   const { job } = m

@@ -16,14 +16,11 @@ export function monitors(world: World<MapReduceState>): InvariantMonitors {
     EachSplitCountedOnce: {
       afterStep(node) {
         const state = world.state(node)
-        return (
-          state?.role === 'worker' && Object.values(state.reduces).some((one) => copiedTwice(one).length > 0)
-        )
+        return state?.role === 'worker' && Object.values(state.reduces).some((one) => copiedTwice(one).length > 0)
       },
     },
     NoDataThroughNamenode: {
-      onSend: (message, from, to) =>
-        (from === NAMENODE || to === NAMENODE) && dataIn(message as MapReduceMessage) > 0,
+      onSend: (message, from, to) => (from === NAMENODE || to === NAMENODE) && dataIn(message as MapReduceMessage) > 0,
     },
     ReadsReturnWhatWasWritten: {
       afterReturn: ({ description }) =>

@@ -12,8 +12,7 @@ export function objections(action: Action, world: World<MapReduceState>): Fault[
     if (world.status(CLIENT) !== 'up') return because('The client is down.')
     const { client } = clusterOf(world)
     if (client.input.length === 0) return because('This scenario has no job, because it has no input.')
-    if (action.do === 'submit' && client.phase !== 'idle')
-      return because('The job has already been submitted.')
+    if (action.do === 'submit' && client.phase !== 'idle') return because('The job has already been submitted.')
     if (action.do === 'resubmit' && !['idle', 'failed', 'waiting'].includes(client.phase)) {
       return because('Only a failed job can be run again.')
     }

@@ -125,8 +125,7 @@ export function fetchFailed(
 ): void {
   const { map, attempt, gone } = message
   const found = job.maps[map]
-  if (found === undefined || found.output?.attempt !== attempt || job.phase !== 'running')
-    return notCounted(ctx)
+  if (found === undefined || found.output?.attempt !== attempt || job.phase !== 'running') return notCounted(ctx)
   found.fetchFailures++
   ctx.explain?.({
     says: say`The ${node(ctx.self)} learns that the output of map task ${map} cannot be fetched from worker ${node(found.output.worker)}`,
@@ -185,8 +184,7 @@ export function workerLost(
 /** Whether every reduce is done or has every piece: then no output of a map is needed any more. */
 export function mayForgetOutputs(job: Job): boolean {
   return job.reduces.every(
-    ({ state, attempts }) =>
-      state === 'done' || attempts.some((record) => record.state === 'running' && record.copied),
+    ({ state, attempts }) => state === 'done' || attempts.some((record) => record.state === 'running' && record.copied),
   )
 }
 

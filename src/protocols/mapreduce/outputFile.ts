@@ -5,17 +5,13 @@ import { STRING_MARK, withoutStringMark } from './text.ts'
 
 /** An output file as Hadoop writes it: plain text, in which the string "3" and the number 3 look the same. */
 export function formatOutputFile(pairs: readonly Pair[]): Bytes {
-  return writePairs(
-    pairs.map(([key, value]) => [key, typeof value === 'number' ? value : withoutStringMark(value)]),
-  )
+  return writePairs(pairs.map(([key, value]) => [key, typeof value === 'number' ? value : withoutStringMark(value)]))
 }
 
 /** The type information that an output file lacks. The reduce task reports it to the master. */
 export function stringLinesOf(pairs: readonly Pair[]): Pick<ReduceReport, 'stringLines'> {
   const lines = pairs.flatMap(([, value], line) =>
-    typeof value === 'string' && value.startsWith(STRING_MARK) && Number.isFinite(Number(value))
-      ? [line]
-      : [],
+    typeof value === 'string' && value.startsWith(STRING_MARK) && Number.isFinite(Number(value)) ? [line] : [],
   )
   return lines.length === 0 ? {} : { stringLines: lines.join(',') }
 }

@@ -30,10 +30,7 @@ export function population(
   ]
 }
 
-function clientState(
-  config: MapReduceConfig,
-  texts: Readonly<Record<string, string>> | undefined,
-): ClientState {
+function clientState(config: MapReduceConfig, texts: Readonly<Record<string, string>> | undefined): ClientState {
   return {
     role: 'client',
     input: inputFiles(config, texts),

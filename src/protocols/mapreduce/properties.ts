@@ -1,11 +1,4 @@
-import {
-  HOLDS,
-  holdsUnless,
-  propertySuite,
-  undecided,
-  type Verdict,
-  vacuous,
-} from '../../engine/explore/property.ts'
+import { HOLDS, holdsUnless, propertySuite, undecided, type Verdict, vacuous } from '../../engine/explore/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { checkMapOutput } from './functions/outputLimit.ts'
 import { FunctionError, orFailure } from './functions/sandbox.ts'
@@ -175,10 +168,7 @@ function survey(world: World<MapReduceState>): Survey {
   return { world, cluster, output: outputOf(cluster) }
 }
 
-const repeated = new WeakMap<
-  readonly number[],
-  { readonly length: number; readonly where: readonly string[] }
->()
+const repeated = new WeakMap<readonly number[], { readonly length: number; readonly where: readonly string[] }>()
 
 /** Maps whose output a reduce has more than once. The list only grows, so it is looked at when it has grown. */
 export function copiedTwice({ copied, id }: ReduceAttempt): readonly string[] {

@@ -31,12 +31,7 @@ import { ownFault, stuck } from './stuck.ts'
 import { worker } from './worker.ts'
 import { clusterOf, isRunning } from './world.ts'
 
-export type MapReduceProtocol = LabProtocol<
-  MapReduceState,
-  MapReduceMessage,
-  MapReduceTimer,
-  MapReduceCommand
->
+export type MapReduceProtocol = LabProtocol<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand>
 
 const asked = (user: string | undefined, command: UserCommand): Instruction<MapReduceCommand> => ({
   do: 'command',

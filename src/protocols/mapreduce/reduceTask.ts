@@ -176,12 +176,7 @@ function take(a: ReduceAttempt, map: number, attempt: number, worker: string, pi
 }
 
 /** Another worker asks for its partition of a map's output: step (5), the remote read. */
-export function serveFetch(
-  w: WorkerState,
-  message: Received<'fetch'>,
-  from: string,
-  ctx: MapReduceContext,
-): void {
+export function serveFetch(w: WorkerState, message: Received<'fetch'>, from: string, ctx: MapReduceContext): void {
   const { map, attempt, partition, reducer } = message
   const found = ownOutput(w, map, attempt)?.output[partition]
   const piece = found === undefined ? null : { ...found }
@@ -247,25 +242,14 @@ export function noPiece(w: WorkerState, a: ReduceAttempt, settings: Settings, ct
 }
 
 /** Tries again what did not come, when nothing else is left to fetch. */
-export function retryStalled(
-  w: WorkerState,
-  a: ReduceAttempt,
-  settings: Settings,
-  ctx: MapReduceContext,
-): void {
+export function retryStalled(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: MapReduceContext): void {
   if (a.phase !== 'copying' || a.fetching !== null || a.stalled.length === 0) return
   a.queue.push(...a.stalled)
   a.stalled = []
   copyNext(w, a, settings, ctx)
 }
 
-function reportLoss(
-  a: ReduceAttempt,
-  map: number,
-  attempt: number,
-  gone: boolean,
-  ctx: MapReduceContext,
-): void {
+function reportLoss(a: ReduceAttempt, map: number, attempt: number, gone: boolean, ctx: MapReduceContext): void {
   ctx.send(MASTER, { kind: 'fetchFailed', map, attempt, reducer: a.id, gone })
   ctx.explain?.({
     line: 'reduce.wait',

@@ -93,13 +93,7 @@ function laggingTasks(m: MasterState, job: Job, kind: TaskKind): number[] {
   })
 }
 
-function backUp(
-  m: MasterState,
-  job: Job,
-  kind: TaskKind,
-  task: number,
-  ctx: MapReduceContext,
-): Assigned | undefined {
+function backUp(m: MasterState, job: Job, kind: TaskKind, task: number, ctx: MapReduceContext): Assigned | undefined {
   const free = freeWorkers(m, kind)
   if (kind === 'reduce') {
     const worker = workerForReduce(m, job, task, free)

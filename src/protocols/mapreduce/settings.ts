@@ -72,8 +72,7 @@ export function settingsOf(config: MapReduceConfig, code = codeOf({})): Settings
   const racks = new Map<Address, string>(workersOf(config).map(({ name, rack }) => [name, rack]))
   const crossesRacks = (from: Address, to: Address) =>
     racks.has(from) && racks.has(to) && racks.get(from) !== racks.get(to)
-  const work_us = (bytes_us: number, speed: number) =>
-    Math.round((fromSeconds(task_start_s) + bytes_us) / speed)
+  const work_us = (bytes_us: number, speed: number) => Math.round((fromSeconds(task_start_s) + bytes_us) / speed)
   return {
     shape: {
       map: mapOf(config),

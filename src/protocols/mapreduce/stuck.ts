@@ -34,8 +34,7 @@ export function stuck(world: World<MapReduceState>, { actions, until_ms }: Scena
     return combined === undefined ? lostBlocks(cluster) : [{ says: say`${combined.change}` }]
   }
   if (isDown(CLIENT)) return [waitsForClient]
-  if (client.phase === 'failed')
-    return [failed(formatFailureCode(client.why ?? master.job?.why ?? null), world)]
+  if (client.phase === 'failed') return [failed(formatFailureCode(client.why ?? master.job?.why ?? null), world)]
   if (client.phase !== 'waiting') return []
   if (isDown(MASTER)) return [waitsForMaster]
   return [

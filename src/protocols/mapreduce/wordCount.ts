@@ -152,10 +152,7 @@ export function runReduce(
     inputRecords: pieces.reduce((sum, { records }) => sum + records, 0),
     outputRecords: output.length,
     // Hadoop fetches empty partitions, too.
-    shuffledBytes: pieces.reduce(
-      (sum, { fileBytes }) => sum + fileBytes,
-      (maps - pieces.length) * EMPTY_FILE_BYTES,
-    ),
+    shuffledBytes: pieces.reduce((sum, { fileBytes }) => sum + fileBytes, (maps - pieces.length) * EMPTY_FILE_BYTES),
     pairBytes: pieces.reduce((sum, { bytes }) => sum + bytes, 0),
   }
   return { groups, output, report }

@@ -37,9 +37,7 @@ const UTF8_MARK = [0xef, 0xbb, 0xbf] as const
 
 /** Whether a byte stands between words, as in `map`. */
 export function isBetweenWords(byte: number | undefined): boolean {
-  return (
-    byte === SPACE || byte === LINE_FEED || byte === CARRIAGE_RETURN || byte === TAB || byte === FORM_FEED
-  )
+  return byte === SPACE || byte === LINE_FEED || byte === CARRIAGE_RETURN || byte === TAB || byte === FORM_FEED
 }
 
 /** The split that reads the line that begins at `start`: one that begins at a border is read by the split before it. */
@@ -201,21 +199,13 @@ export class WordTable {
   }
 
   /** Where the record of a word begins, which is made where there is none. */
-  #placeOf(
-    bytes: Uint8Array,
-    start: number,
-    length: number,
-    hash: number,
-    low: number,
-    high: number,
-  ): number {
+  #placeOf(bytes: Uint8Array, start: number, length: number, hash: number, low: number, high: number): number {
     const records = this.#records
     let place = placeFor(hash, records)
     for (; records[place + LENGTH] !== 0; place = (place + FIELDS) & (records.length - 1)) {
       if (records[place + LOW] !== low || records[place + HIGH] !== high) continue
       if (records[place + LENGTH] !== length) continue
-      if (length <= ENDING || this.#hasLetters(records[place + START] as number, bytes, start, length))
-        return place
+      if (length <= ENDING || this.#hasLetters(records[place + START] as number, bytes, start, length)) return place
     }
     if (this.#words * 2 * FIELDS >= records.length) {
       this.#spread()

@@ -16,9 +16,7 @@ const MAX_BRIEF_LENGTH = 26
 export function pairsText({ data, records }: Pick<Partition, 'data' | 'records'>): string {
   if (records === 0) return 'no pairs'
   const lines = data.split('\n', SHOWN).filter((line) => line !== '')
-  const shown = pairsIn(`${lines.join('\n')}\n`).map(([key, value]) =>
-    formatPair(toText(key), shownValue(value)),
-  )
+  const shown = pairsIn(`${lines.join('\n')}\n`).map(([key, value]) => formatPair(toText(key), shownValue(value)))
   return records > SHOWN ? `${shown.join(', ')} and ${records - SHOWN} more` : shown.join(', ')
 }
 

@@ -33,23 +33,14 @@ import {
 } from './reduceTask.ts'
 import { reportFailure } from './reportFailure.ts'
 import type { MapReduceContext, Settings } from './settings.ts'
-import {
-  type AttemptId,
-  MASTER,
-  type MapAttempt,
-  NAMENODE,
-  type ReduceAttempt,
-  type WorkerState,
-} from './state.ts'
+import { type AttemptId, MASTER, type MapAttempt, NAMENODE, type ReduceAttempt, type WorkerState } from './state.ts'
 import { formatTask } from './taskNames.ts'
 
 /** So often a worker tries to make itself known to a master that does not answer. */
 const MAX_REGISTRATIONS = 10
 
 /** A slave of the cluster (H4): a tasktracker that runs tasks, and a datanode, on one node. */
-export function worker(
-  settings: Settings,
-): Role<WorkerState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
+export function worker(settings: Settings): Role<WorkerState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
   return {
     onMessage(w, message, from, ctx) {
       if (userHears(w, message, w.blocks, settings, ctx)) return
@@ -66,9 +57,7 @@ export function worker(
         case 'completed':
           return writing(w, message.writer, ctx, (write) => onCompleted(write, message, ctx))
         case 'located':
-          return reading(w, message.reader, settings, ctx, (read) =>
-            onLocated(read, message, w.blocks, settings, ctx),
-          )
+          return reading(w, message.reader, settings, ctx, (read) => onLocated(read, message, w.blocks, settings, ctx))
         case 'data':
           return reading(w, message.reader, settings, ctx, (read) => onData(read, message, settings, ctx))
         case 'copy':
@@ -152,8 +141,7 @@ export function worker(
           w.slow === 1
             ? say`Worker ${node(ctx.self)} ${change('runs at normal speed')} from now on`
             : say`Worker ${node(ctx.self)} changes speed: any work that it starts from now on ${change(`takes ${w.slow} times as long`)} as normal`,
-        milestone:
-          w.slow > before ? milestones.slowDown(String(ctx.self)) : milestones.speedUp(String(ctx.self)),
+        milestone: w.slow > before ? milestones.slowDown(String(ctx.self)) : milestones.speedUp(String(ctx.self)),
       })
     },
 
@@ -287,12 +275,7 @@ function reading(
 }
 
 /** Lets the writing of a reduce hear something, and the reduce go on from there. */
-function writing(
-  w: WorkerState,
-  writer: AttemptId,
-  ctx: MapReduceContext,
-  hear: (write: FileWrite) => void,
-): void {
+function writing(w: WorkerState, writer: AttemptId, ctx: MapReduceContext, hear: (write: FileWrite) => void): void {
   reducing(w, writer, (a) => {
     if (a.write === null) return
     hear(a.write)

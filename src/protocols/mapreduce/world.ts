@@ -45,9 +45,7 @@ export function isRunning({ master }: Pick<Cluster, 'master'>): boolean {
 /** The bytes of a file, from whichever disks have its blocks; undefined when a block is on none. */
 export function contentOf(blocks: readonly BlockInfo[], workers: Cluster['workers']): Bytes | undefined {
   const parts = blocks.map(({ id, replicas }) => {
-    const holder = workers.find(
-      ({ name, state }) => replicas.includes(name) && state.blocks[id] !== undefined,
-    )
+    const holder = workers.find(({ name, state }) => replicas.includes(name) && state.blocks[id] !== undefined)
     return holder?.state.blocks[id]?.data
   })
   return parts.includes(undefined) ? undefined : parts.join('')

@@ -12,9 +12,7 @@ export function actionFaults(document: Fields, cast: Cast, sound: Sound): Fault[
   const actions = document.actions as Fields[]
   const faults: Fault[] = []
   const down = new DownNodes(
-    actions
-      .filter((action, i) => sound(['actions', i]) && action.at_step !== undefined)
-      .map(({ node }) => node),
+    actions.filter((action, i) => sound(['actions', i]) && action.at_step !== undefined).map(({ node }) => node),
   )
   const later: [Fields, Path][] = []
   actions.forEach((action, i) => {
@@ -56,9 +54,7 @@ function entranceOf(action: Fields, path: Path, cast: Cast): Fault[] {
       ...cast.enterTasks(framework, [...path, 'framework']),
     ]
   }
-  return action.do === 'submit'
-    ? cast.enterTask(action.framework, action.task as Fields, [...path, 'task'])
-    : []
+  return action.do === 'submit' ? cast.enterTask(action.framework, action.task as Fields, [...path, 'task']) : []
 }
 
 type RoleOf = (name: unknown) => 'agent' | 'framework' | undefined

@@ -66,9 +66,7 @@ export class Cast {
 
   /** Adds the tasks of a framework; faults where a name comes twice. */
   enterTasks(framework: Fields, path: Path): Fault[] {
-    return listAt(framework, 'tasks').flatMap((task, i) =>
-      this.enterTask(framework.name, task, [...path, 'tasks', i]),
-    )
+    return listAt(framework, 'tasks').flatMap((task, i) => this.enterTask(framework.name, task, [...path, 'tasks', i]))
   }
 
   enterTask(framework: unknown, task: Fields, path: Path): Fault[] {

@@ -77,8 +77,7 @@ export class ClusterInMotion implements Standings {
     this.#book = now
     if (now.agents !== before.agents) {
       this.hasAgents = hasAny(now.agents)
-      for (const name of Object.keys(now.agents))
-        if (now.agents[name] !== before.agents[name]) agents.add(name)
+      for (const name of Object.keys(now.agents)) if (now.agents[name] !== before.agents[name]) agents.add(name)
       // Another master may not know them yet.
       if (now.epoch !== before.epoch) for (const name in before.agents) agents.add(name)
     }

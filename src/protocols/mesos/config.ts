@@ -118,10 +118,7 @@ const agents = choice(
   (value) => (Array.isArray(value) ? 0 : isObject(value) ? 1 : undefined),
 )
 
-const prefers = v.pipe(
-  v.array(nodeName),
-  v.maxLength(MESOS_LIMITS.prefers, `at most ${MESOS_LIMITS.prefers} agents`),
-)
+const prefers = v.pipe(v.array(nodeName), v.maxLength(MESOS_LIMITS.prefers, `at most ${MESOS_LIMITS.prefers} agents`))
 
 const task = fields({
   name: v.optional(
@@ -130,10 +127,7 @@ const task = fields({
   job: v.optional(about('The job that the task belongs to.', taskName)),
   ...resources,
   duration_s: v.optional(
-    about(
-      'Running time in seconds. If omitted, the task runs until a finish action ends it.',
-      seconds(0.001),
-    ),
+    about('Running time in seconds. If omitted, the task runs until a finish action ends it.', seconds(0.001)),
   ),
   prefers: v.optional(about('The agents that store the task’s input.', prefers), []),
   count: v.optional(
@@ -153,9 +147,7 @@ const refuse_s = about(
 
 /** A framework's own say more than those of the cluster. */
 const thinking = {
-  decision_s: v.optional(
-    about('Seconds that the scheduler needs per job to decide where the tasks run.', seconds(0)),
-  ),
+  decision_s: v.optional(about('Seconds that the scheduler needs per job to decide where the tasks run.', seconds(0))),
   per_task_s: v.optional(about('Additional decision time in seconds for each task of the job.', seconds(0))),
 }
 
@@ -202,10 +194,7 @@ export const mesosConfigSchema = fields({
   agents: about('The machines of the cluster.', agents),
   frameworks: about(
     'The frameworks that share the cluster.',
-    v.pipe(
-      v.array(framework),
-      v.maxLength(MESOS_LIMITS.frameworks, `at most ${MESOS_LIMITS.frameworks} frameworks`),
-    ),
+    v.pipe(v.array(framework), v.maxLength(MESOS_LIMITS.frameworks, `at most ${MESOS_LIMITS.frameworks} frameworks`)),
   ),
   allocator: v.optional(
     about(
@@ -222,10 +211,7 @@ export const mesosConfigSchema = fields({
     1,
   ),
   offer_timeout_s: v.optional(
-    about(
-      'Seconds after which the master withdraws an offer that the framework has not answered.',
-      seconds(0.001),
-    ),
+    about('Seconds after which the master withdraws an offer that the framework has not answered.', seconds(0.001)),
   ),
   report_interval_s: v.optional(
     about(
@@ -324,11 +310,9 @@ const ownActions = [
     'Makes the master send offers to a framework again, including resources that the framework declined earlier.',
     { framework: frameworkName },
   ),
-  action(
-    'suppress',
-    'Makes the master stop sending offers to a framework until the framework asks for them again.',
-    { framework: frameworkName },
-  ),
+  action('suppress', 'Makes the master stop sending offers to a framework until the framework asks for them again.', {
+    framework: frameworkName,
+  }),
   action('configure', 'Changes how a framework answers future offers.', {
     framework: frameworkName,
     refuse_s: refuse,

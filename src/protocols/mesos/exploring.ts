@@ -116,8 +116,6 @@ function ofFramework(f: FrameworkState, isReliable: boolean): FrameworkState {
     ...f,
     tries: 0,
     tasks: Object.fromEntries(tasks),
-    ...(isReliable && f.offers.length === 0
-      ? { seen: [], answers: [] }
-      : { seen: f.seen.toSorted((a, b) => a - b) }),
+    ...(isReliable && f.offers.length === 0 ? { seen: [], answers: [] } : { seen: f.seen.toSorted((a, b) => a - b) }),
   }
 }

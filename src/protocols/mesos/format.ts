@@ -53,10 +53,7 @@ function frameworkFaults(config: Fields, cast: Cast, sound: Sound): Fault[] {
   return listAt(config, 'frameworks').flatMap((framework, i) => {
     const path = ['config', 'frameworks', i]
     if (!sound(path)) return []
-    return [
-      ...cast.enter(framework.name, 'framework', [...path, 'name']),
-      ...cast.enterTasks(framework, path),
-    ]
+    return [...cast.enter(framework.name, 'framework', [...path, 'name']), ...cast.enterTasks(framework, path)]
   })
 }
 

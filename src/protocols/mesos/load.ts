@@ -24,11 +24,7 @@ export function reportFaults(document: Fields, sound: Sound): Fault[] {
   const interval_s = (config.report_interval_s as number | undefined) ?? REPORT_INTERVAL_s
   if (interval_s >= least_s) return []
   return [
-    fault(
-      'config.report_interval_s',
-      `at least ${least_s} for this number of agents and this run length`,
-      interval_s,
-    ),
+    fault('config.report_interval_s', `at least ${least_s} for this number of agents and this run length`, interval_s),
   ]
 }
 
@@ -62,7 +58,5 @@ function workSeconds(tasks: readonly TaskInFile[], total: Resources): number {
     })
     return (task.duration_s ?? 0) * (task.count ?? 1) * Math.max(...shares)
   })
-  return (
-    Math.max(0, ...tasks.map(({ duration_s }) => duration_s ?? 0)) + packed.reduce((all, one) => all + one, 0)
-  )
+  return Math.max(0, ...tasks.map(({ duration_s }) => duration_s ?? 0)) + packed.reduce((all, one) => all + one, 0)
 }

@@ -18,9 +18,7 @@ export function objections(action: Action, world: World<MesosState>): Fault[] {
       : because(`${action.node} cannot recover, because it has not crashed.`)
   }
   if (action.do === 'crash' || action.do === 'fail') {
-    return world.status(String(action.node)) === 'up'
-      ? []
-      : because(`${action.node} is not running at this step.`)
+    return world.status(String(action.node)) === 'up' ? [] : because(`${action.node} is not running at this step.`)
   }
   const own = spellOut(action)
   return own === undefined ? [] : ownObjections(own, world)
@@ -62,9 +60,7 @@ function ownObjections(action: MesosAction, world: World<MesosState>): Fault[] {
 }
 
 function taken(name: string, world: World<MesosState>): Fault[] {
-  return world.status(name) === undefined
-    ? []
-    : because(`The name ${name} is already in use. Choose another name.`)
+  return world.status(name) === undefined ? [] : because(`The name ${name} is already in use. Choose another name.`)
 }
 
 function needsMaster(world: World<MesosState>): Fault[] {
@@ -76,10 +72,7 @@ function needs(role: MesosState['role'], name: string, world: World<MesosState>)
   return isThere ? [] : because(`There is no ${role} named ${name} at this step.`)
 }
 
-type OfFramework = Extract<
-  MesosAction,
-  { do: 'submit' | 'accept' | 'decline' | 'revive' | 'suppress' | 'configure' }
->
+type OfFramework = Extract<MesosAction, { do: 'submit' | 'accept' | 'decline' | 'revive' | 'suppress' | 'configure' }>
 
 function frameworkObjections(action: OfFramework, world: World<MesosState>): Fault[] {
   const state = world.state(action.framework)

@@ -20,9 +20,7 @@ export function parameters({ config }: Scenario): Record<string, string> {
     frameworks: counted(frameworks.length, 'framework'),
     allocator: `allocation by ${allocators[allocator].title}`,
     interval: `offers every ${allocation_interval_s} s`,
-    ...Object.fromEntries(
-      frameworks.map(({ name, policy }) => [`framework ${name}`, `${name} ${POLICIES[policy]}`]),
-    ),
+    ...Object.fromEntries(frameworks.map(({ name, policy }) => [`framework ${name}`, `${name} ${POLICIES[policy]}`])),
     ...Object.fromEntries(
       quota.map(({ role, cpus = 0, mem_gb = 0 }) => [
         `quota ${role}`,

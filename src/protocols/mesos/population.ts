@@ -31,10 +31,7 @@ function newMaster(scenario: Scenario, masters: readonly string[], leading: bool
     calls: 0,
     missed: 0,
     registry: { agents: {}, frameworks: {}, weights: {}, quotas: Object.fromEntries(quotas) },
-    watchers: [
-      ...agentSpecs(config.agents).map(({ name }) => name),
-      ...config.frameworks.map(({ name }) => name),
-    ],
+    watchers: [...agentSpecs(config.agents).map(({ name }) => name), ...config.frameworks.map(({ name }) => name)],
     allocator: config.allocator,
     interval_us: fromSeconds(config.allocation_interval_s),
     offerTimeout_us: config.offer_timeout_s === undefined ? null : fromSeconds(config.offer_timeout_s),

@@ -68,8 +68,7 @@ function agentIsUnsettled(
   if (entry?.state === 'recovering' && hasUndoneTasks(world, name)) return true
   if (!isUp) return entry?.state === 'active'
   if (!state.registered) return state.tries < MAX_TRIES
-  if (state.updates.some(({ sent, framework }) => sent < MAX_TRIES && world.status(framework) === 'up'))
-    return true
+  if (state.updates.some(({ sent, framework }) => sent < MAX_TRIES && world.status(framework) === 'up')) return true
   if (entry === undefined) return false
   if (entry.state === 'recovering') return entry.silent < PATIENCE
   if (entry.state === 'lost') return isWaiting && entry.silent < PATIENCE

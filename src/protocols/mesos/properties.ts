@@ -1,10 +1,4 @@
-import {
-  holdsUnless,
-  type Property,
-  propertySuite,
-  type Verdict,
-  vacuous,
-} from '../../engine/explore/property.ts'
+import { holdsUnless, type Property, propertySuite, type Verdict, vacuous } from '../../engine/explore/property.ts'
 import { ClusterInMotion } from './clusterInMotion.ts'
 import { type Standings, survey } from './standings.ts'
 import type { MesosState } from './state.ts'

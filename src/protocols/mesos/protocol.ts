@@ -117,11 +117,7 @@ function instructions(action: MesosAction, world: World<MesosState>, config: Mes
       return added(name, { do: 'start', agent: agentSpec(action.agent), report_us }, world)
     }
     case 'addFramework':
-      return added(
-        action.framework.name,
-        { do: 'start', framework: frameworkSpec(action.framework, config) },
-        world,
-      )
+      return added(action.framework.name, { do: 'start', framework: frameworkSpec(action.framework, config) }, world)
     case 'removeAgent':
       return [command(leaderOf(world), { do: 'removeAgent', agent: action.agent })]
     case 'removeFramework':
@@ -158,16 +154,12 @@ function finish(framework: string, task: string, world: World<MesosState>): Do[]
   return last === undefined ? [] : [command(last.agent, { do: 'finish', framework, task })]
 }
 
-type ToFramework = Extract<
-  MesosAction,
-  { do: 'submit' | 'accept' | 'decline' | 'revive' | 'suppress' | 'configure' }
->
+type ToFramework = Extract<MesosAction, { do: 'submit' | 'accept' | 'decline' | 'revive' | 'suppress' | 'configure' }>
 
 function toFramework(action: ToFramework, world: World<MesosState>): Do[] {
   const state = world.state(action.framework)
   if (state?.role !== 'framework') return []
-  const refuse_us =
-    'refuse_s' in action && action.refuse_s !== undefined ? fromSeconds(action.refuse_s) : null
+  const refuse_us = 'refuse_s' in action && action.refuse_s !== undefined ? fromSeconds(action.refuse_s) : null
   switch (action.do) {
     case 'submit': {
       const tasks = taskSpecs([action.task], Object.keys(state.tasks).length)
@@ -181,9 +173,7 @@ function toFramework(action: ToFramework, world: World<MesosState>): Do[] {
       return [command(action.framework, { do: 'accept', launches, refuse_us })]
     }
     case 'configure':
-      return [
-        command(action.framework, { do: 'configure', refuse_us, suppresses: action.suppresses ?? null }),
-      ]
+      return [command(action.framework, { do: 'configure', refuse_us, suppresses: action.suppresses ?? null })]
     case 'decline':
       return [command(action.framework, { do: 'decline', agents: action.agents ?? null, refuse_us })]
     default:

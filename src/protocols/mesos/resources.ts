@@ -42,9 +42,7 @@ const hasRare = ({ gpus, net_mbps }: Resources) => gpus !== undefined || net_mbp
 /** The rare kinds that one of two has, put together. */
 function rare(a: Resources, b: Resources, together: (x: number, y: number) => number): Partial<Resources> {
   const kinds = RARE.filter((kind) => a[kind] !== undefined || b[kind] !== undefined)
-  return Object.fromEntries(
-    kinds.map((kind) => [kind, exact(together(amountOf(a, kind), amountOf(b, kind)))]),
-  )
+  return Object.fromEntries(kinds.map((kind) => [kind, exact(together(amountOf(a, kind), amountOf(b, kind)))]))
 }
 
 /** Just the amounts of something that has them, as a value of its own. */

@@ -26,9 +26,7 @@ function operationsOf<K extends Description['of']>(
   of: K,
 ): Described<Extract<Description, { of: K }>>[] {
   const all = world.operations as readonly Described<Description>[]
-  return all.filter((operation) => operation.description.of === of) as Described<
-    Extract<Description, { of: K }>
-  >[]
+  return all.filter((operation) => operation.description.of === of) as Described<Extract<Description, { of: K }>>[]
 }
 
 /** What the command line prints of the lab, with the field names in docs/mesos.md. */
@@ -113,10 +111,7 @@ export function sharesOf(master: MasterState): Record<string, { dominant: number
 function utilization(world: World<MesosState>): Partial<Record<Kind, number>> {
   const memberships = operationsOf(world, 'agent')
   const leftAt = new Map(
-    memberships.map(({ description: { agent, session }, returned_us }) => [
-      `${agent} ${session}`,
-      returned_us,
-    ]),
+    memberships.map(({ description: { agent, session }, returned_us }) => [`${agent} ${session}`, returned_us]),
   )
   const used = { cpus: 0, mem_gb: 0, gpus: 0, net_mbps: 0 }
   const had = { ...used }

@@ -30,7 +30,5 @@ function hasTarget(action: MesosAction, world: World<MesosState>): boolean {
 
 function offeredAgents(framework: string, world: World<MesosState>): string[] {
   const state = world.state(framework)
-  return state?.role === 'framework'
-    ? state.offers.flatMap(({ parts }) => parts.map(({ agent }) => agent))
-    : []
+  return state?.role === 'framework' ? state.offers.flatMap(({ parts }) => parts.map(({ agent }) => agent)) : []
 }

@@ -11,14 +11,7 @@ import { activeAgents } from './master/book.ts'
 import { shortList } from './messages.ts'
 import { undone, unfinished } from './progress.ts'
 import { amountOf, fits, KINDS, kindWords, minus, NOTHING, plus, sum } from './resources.ts'
-import {
-  type Attempt,
-  type FrameworkState,
-  MASTER,
-  type MesosState,
-  sameAttempt,
-  type Task,
-} from './state.ts'
+import { type Attempt, type FrameworkState, MASTER, type MesosState, sameAttempt, type Task } from './state.ts'
 
 type Cluster = World<MesosState>
 
@@ -62,9 +55,7 @@ function unheardEnd(framework: string, world: Cluster): string | undefined {
 
 function claimAbout(framework: string, world: Cluster): TaskClaim {
   const task = unheardEnd(framework, world)
-  return task === undefined
-    ? { kind: 'tasksWait', framework }
-    : { kind: 'finishedUnnoticed', framework, task }
+  return task === undefined ? { kind: 'tasksWait', framework } : { kind: 'finishedUnnoticed', framework, task }
 }
 
 function formatClaim(claim: TaskClaim): Sentence {
@@ -106,12 +97,7 @@ function whyWaits(name: string, world: Cluster): Diagnosis {
     if (host !== undefined) return help(say`${says}, which ${host.why}`, host.label, host.action)
     // Reports go on, and after some that are missing the agent is given up; then the master knows how it stands.
     const seconds = ((MISSING_REPORTS + 2) * master.report_us) / 1e6
-    return help(
-      says,
-      'Wait, then request offers',
-      { do: 'advance', seconds },
-      { do: 'revive', framework: name },
-    )
+    return help(says, 'Wait, then request offers', { do: 'advance', seconds }, { do: 'revive', framework: name })
   }
   if (!f.registered || f.suppressed || master.frameworks[name]?.suppressed !== false) return askAgain(name)
   const agents = activeAgents(master)

@@ -61,8 +61,7 @@ export class Census {
       return
     }
     if (this.#unjudged !== 'all') this.#unjudged.add(id)
-    if (before.keys !== now.keys || overlay.pointers?.(before) !== overlay.pointers?.(now))
-      this.#stored = undefined
+    if (before.keys !== now.keys || overlay.pointers?.(before) !== overlay.pointers?.(now)) this.#stored = undefined
   }
 
   get members(): ReadonlyMap<Id, Peer> {
@@ -92,13 +91,10 @@ export class Census {
   get stored(): Stored {
     if (this.#stored !== undefined) return this.#stored
     const holders = [...this.#members].filter(([, n]) => storedKeys(n).length > 0)
-    const strays = holders.flatMap(([id, n]) =>
-      storedKeys(n).every((key) => this.#isFound(key, n, id)) ? [] : [id],
-    )
+    const strays = holders.flatMap(([id, n]) => (storedKeys(n).every((key) => this.#isFound(key, n, id)) ? [] : [id]))
     const held = new Set(holders.flatMap(([, n]) => storedKeys(n)))
     const missed = (this.world.addresses as readonly Id[]).filter(
-      (id) =>
-        !this.#members.has(id) && storedKeys(this.world.state(id) as Peer).some((key) => !held.has(key)),
+      (id) => !this.#members.has(id) && storedKeys(this.world.state(id) as Peer).some((key) => !held.has(key)),
     )
     this.#stored = {
       hasKeys: holders.length > 0,

@@ -26,10 +26,7 @@ export const MOST_JOINED = 64
 export const overlayConfigSchema = fields({
   overlay: about('The DHT protocol that the nodes run.', v.picklist(OVERLAY_NAMES)),
   bits: about('The number of bits in an ID. IDs range from 0 to 2^bits - 1.', integer(3, 32)),
-  nodes: about(
-    'The initial nodes, in the order in which they joined. There can be at most 4,096 nodes.',
-    nodes,
-  ),
+  nodes: about('The initial nodes, in the order in which they joined. There can be at most 4,096 nodes.', nodes),
   keys: v.optional(
     about('The keys and values that are stored at the start. There can be at most 1,000 keys.', keys),
     {},
@@ -41,10 +38,7 @@ export const overlayConfigSchema = fields({
       v.picklist(['joined', 'computed']),
     ),
   ),
-  dimensions: v.optional(
-    about('CAN: d, the number of dimensions of the coordinate space.', integer(1, 4)),
-    2,
-  ),
+  dimensions: v.optional(about('CAN: d, the number of dimensions of the coordinate space.', integer(1, 4)), 2),
   digitBits: v.optional(
     about(
       'Pastry and Tapestry: b, the number of bits per digit. The field `bits` must be a multiple of this number.',
@@ -62,18 +56,12 @@ export const overlayConfigSchema = fields({
     ),
     8,
   ),
-  backups: v.optional(
-    about('Tapestry: the number of backup nodes in each routing table entry.', integer(0, 4)),
-    2,
-  ),
+  backups: v.optional(about('Tapestry: the number of backup nodes in each routing table entry.', integer(0, 4)), 2),
   k: v.optional(
     about('Kademlia: the size of a k-bucket, which is also the number of replicas of a key.', integer(2, 20)),
     20,
   ),
-  alpha: v.optional(
-    about('Kademlia: the number of nodes that a lookup queries in parallel.', integer(1, 8)),
-    3,
-  ),
+  alpha: v.optional(about('Kademlia: the number of nodes that a lookup queries in parallel.', integer(1, 8)), 3),
 })
 
 const ownActions = [
@@ -84,10 +72,7 @@ const ownActions = [
     {
       node: nodeOrAll,
       via: v.optional(
-        about(
-          'An extra node to contact. Use it to reconnect groups of nodes that no longer know each other.',
-          id,
-        ),
+        about('An extra node to contact. Use it to reconnect groups of nodes that no longer know each other.', id),
       ),
     },
   ),
@@ -100,10 +85,7 @@ const ownActions = [
   put,
 ] as const
 
-export const overlayActionSchema = v.variant(
-  'do',
-  withNames([...ownActions, ...commonActions(id, nodeOrAll)]),
-)
+export const overlayActionSchema = v.variant('do', withNames([...ownActions, ...commonActions(id, nodeOrAll)]))
 
 export type OverlayConfig = v.InferOutput<typeof overlayConfigSchema>
 export type OverlayAction = v.InferOutput<(typeof ownActions)[number]> | ToAll

@@ -29,9 +29,7 @@ export const overlayFormat: ScenarioFormat = {
     const ofNodes = hasNodes ? populationFaults(config) : []
     const actions = Array.isArray(document.actions) ? (document.actions as Record<string, unknown>[]) : []
     const isClear = hasNodes && ofNodes.length === 0 && sound(['seed'])
-    const first = isClear
-      ? joinOrder(config, new RandomStream(Number(document.seed ?? 1), 'workload'))
-      : undefined
+    const first = isClear ? joinOrder(config, new RandomStream(Number(document.seed ?? 1), 'workload')) : undefined
     return [
       ...ofNodes,
       ...(sound(['config', 'keys']) ? storeFaults(config) : []),
@@ -65,7 +63,5 @@ function storeFaults(config: OverlayConfig): Fault[] {
 
 function digitFaults({ overlay, bits, digitBits }: OverlayConfig): Fault[] {
   const hasDigits = overlay === 'pastry' || overlay === 'tapestry'
-  return hasDigits && bits % digitBits > 0
-    ? [fault('config.bits', `a multiple of digitBits (${digitBits})`, bits)]
-    : []
+  return hasDigits && bits % digitBits > 0 ? [fault('config.bits', `a multiple of digitBits (${digitBits})`, bits)] : []
 }

@@ -8,17 +8,7 @@ import { procedure } from '../listing.ts'
 import { answerMilestone } from './answerMilestone.ts'
 import { errandLabel, label, type Message, type OverlayMessage, type PeerContext } from './messages.ts'
 import { milestones } from './milestones.ts'
-import {
-  type Errand,
-  expect,
-  NONE,
-  type Peer,
-  type Query,
-  release,
-  store,
-  storedKeys,
-  type Waiting,
-} from './peer.ts'
+import { type Errand, expect, NONE, type Peer, type Query, release, store, storedKeys, type Waiting } from './peer.ts'
 import { runs } from './rules.ts'
 import { inSilence, keysInWords, me, tellLate } from './words.ts'
 
@@ -161,9 +151,7 @@ export function moveKeys<S extends Peer>(
   isForeign: (key: Id) => boolean,
   ctx: PeerContext,
 ): void {
-  const moving = new Set(
-    n.waiting?.map((one) => one.for === 'answer' && one.errand.do === 'move' && one.errand.key),
-  )
+  const moving = new Set(n.waiting?.map((one) => one.for === 'answer' && one.errand.do === 'move' && one.errand.key))
   const foreign = storedKeys(n).filter((one) => isForeign(one) && !moving.has(one))
   for (const one of foreign) setOut(by, n, { do: 'move', key: one, item: n.keys[one] }, inSilence(ctx))
   if (foreign.length > 0) ctx.explain?.({ sends: say`hands over ${keysInWords(foreign)}` })
@@ -194,12 +182,7 @@ export function forward<S extends Peer>(
 }
 
 /** The timeouts of queries. They leave tables as they are: only repair changes them. */
-export function queryTimedOut<S extends Peer>(
-  by: Forwarder<S>,
-  n: S,
-  waiting: Waiting,
-  ctx: PeerContext,
-): void {
+export function queryTimedOut<S extends Peer>(by: Forwarder<S>, n: S, waiting: Waiting, ctx: PeerContext): void {
   if (waiting.for === 'answer') {
     ctx.explain?.({ says: say`No reply arrives before the timeout` })
     finish(n, waiting.errand, NO_ANSWER, ctx)

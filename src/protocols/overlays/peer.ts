@@ -68,13 +68,7 @@ export const newPeer = (rules: Rules): Pick<Peer, 'rules' | 'isMember' | 'keys'>
 })
 
 /** Starts to wait for `to`, as long as so many `timeouts`; returns the number of the request. */
-export function expect(
-  n: Peer,
-  to: Id,
-  purpose: Purpose,
-  ctx: Context<never, Timeout>,
-  timeouts = 1,
-): number {
+export function expect(n: Peer, to: Id, purpose: Purpose, ctx: Context<never, Timeout>, timeouts = 1): number {
   return beginWait(n, to, purpose, timeouts * n.rules.timeout_us, 'foreground', ctx)
 }
 

@@ -54,8 +54,7 @@ let last: { readonly name: string; readonly kernel: OverlayKernel } | undefined
 /** The nodes at the start, with their keys. Joins before the run go by the whole listing. */
 export function* population(scenario: Scenario, workload: RandomStream): Generator<readonly [Id, Peer]> {
   const name = JSON.stringify([scenario.config, scenario.seed])
-  if (last?.name !== name)
-    last = { name, kernel: built(scenario.config as OverlayConfig, scenario.seed, workload) }
+  if (last?.name !== name) last = { name, kernel: built(scenario.config as OverlayConfig, scenario.seed, workload) }
   const { kernel } = last
   const rules = rulesOf(scenario)
   for (const id of ascending(kernel.addresses as Id[])) {

@@ -105,8 +105,7 @@ const PROPERTIES: readonly Judged[] = [
     name: 'KeysAtOwners',
     offenderNoun: 'key',
     label: 'Keys are on the responsible nodes',
-    meaning:
-      'If a key exists on any live node, the node responsible for that key has the key or a pointer to it.',
+    meaning: 'If a key exists on any live node, the node responsible for that key has the key or a pointer to it.',
     kind: 'eventually',
     against: (census) => (census.stored.hasKeys ? new Set(census.stored.strays) : vacuous('no keys')),
   },
@@ -129,8 +128,7 @@ const PROPERTIES: readonly Judged[] = [
     meaning:
       'Every stored key is still on at least one live node. If all nodes with a key crash, repair cannot restore it.',
     kind: 'eventually',
-    against: ({ stored: { hasKeys, missed } }) =>
-      hasKeys || missed.length > 0 ? new Set(missed) : vacuous('no keys'),
+    against: ({ stored: { hasKeys, missed } }) => (hasKeys || missed.length > 0 ? new Set(missed) : vacuous('no keys')),
   },
   {
     name: 'AnswersRight',
@@ -140,12 +138,8 @@ const PROPERTIES: readonly Judged[] = [
     kind: 'always',
     isViolationPermanent: true,
     against({ world: { operations } }) {
-      const hasAnswers = operations.some(
-        ({ result }) => result !== undefined && (result as Answer).owner !== null,
-      )
-      return hasAnswers
-        ? new Set(operations.filter(isWrong).map((one) => one.node as Id))
-        : vacuous('no lookups yet')
+      const hasAnswers = operations.some(({ result }) => result !== undefined && (result as Answer).owner !== null)
+      return hasAnswers ? new Set(operations.filter(isWrong).map((one) => one.node as Id)) : vacuous('no lookups yet')
     },
   },
 ]

@@ -34,16 +34,7 @@ export const overlays: OverlayProtocol = {
   suite: overlayProperties,
   monitors,
   fieldLabels: FIELD_LABELS,
-  bookkeeping: [
-    'rules',
-    'requests',
-    'waiting',
-    'upkeep',
-    'underWay',
-    'version',
-    'spares',
-    ...SEQUENCE_FIELDS,
-  ],
+  bookkeeping: ['rules', 'requests', 'waiting', 'upkeep', 'underWay', 'version', 'spares', ...SEQUENCE_FIELDS],
   listing(scenario) {
     const { listing } = OVERLAYS[rulesOf(scenario).overlay]
     return duplicatesMessages(scenario) ? [...listing, RECEIVE] : listing

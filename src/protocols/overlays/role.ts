@@ -54,8 +54,7 @@ function join(overlay: Overlay<Peer>, n: Peer, via: Id, ctx: PeerContext): void 
 
 function repair(overlay: Overlay<Peer>, n: Peer, via: Id | undefined, ctx: PeerContext): void {
   if (!n.isMember) tellOutside('repair', ctx)
-  else if (n.upkeep === undefined)
-    overlay.repair(n, via === undefined || via === ctx.self ? NONE : [via], ctx)
+  else if (n.upkeep === undefined) overlay.repair(n, via === undefined || via === ctx.self ? NONE : [via], ctx)
   else
     ctx.announce?.({
       line: 'repair.probe',
@@ -64,16 +63,10 @@ function repair(overlay: Overlay<Peer>, n: Peer, via: Id | undefined, ctx: PeerC
     })
 }
 
-function ask(
-  overlay: Overlay<Peer>,
-  n: Peer,
-  command: Extract<OverlayCommand, { key: Id }>,
-  ctx: PeerContext,
-): void {
+function ask(overlay: Overlay<Peer>, n: Peer, command: Extract<OverlayCommand, { key: Id }>, ctx: PeerContext): void {
   const question: Question = { do: command.do, key: command.key, from: idOf(ctx) }
   const operation = ctx.begin(question)
-  const item =
-    command.do === 'put' ? { value: command.value, version: command.version ?? operation } : undefined
+  const item = command.do === 'put' ? { value: command.value, version: command.version ?? operation } : undefined
   const errand: Errand = { do: command.do, key: command.key, item, operation }
   if (n.isMember) return overlay.ask(n, errand, ctx)
   ctx.reply(operation, NO_ANSWER)

@@ -5,20 +5,13 @@ import type { OverlayConfig } from './config.ts'
 
 /** What all nodes of an overlay agree on. */
 export interface Rules
-  extends Pick<
-    OverlayConfig,
-    'overlay' | 'bits' | 'dimensions' | 'digitBits' | 'leaves' | 'backups' | 'k' | 'alpha'
-  > {
+  extends Pick<OverlayConfig, 'overlay' | 'bits' | 'dimensions' | 'digitBits' | 'leaves' | 'backups' | 'k' | 'alpha'> {
   readonly timeout_us: Microseconds
   /** Lines of the listing that a user has crossed out. */
   readonly without: readonly string[]
 }
 
-export function rulesOf({
-  config,
-  network,
-  without = [],
-}: Pick<Scenario, 'config' | 'network' | 'without'>): Rules {
+export function rulesOf({ config, network, without = [] }: Pick<Scenario, 'config' | 'network' | 'without'>): Rules {
   const { overlay, bits, dimensions, digitBits, leaves, backups, k, alpha } = config as OverlayConfig
   const timeout_us = timeoutOf(network.latency_ms)
   return Object.freeze({
@@ -48,5 +41,4 @@ export const OPTIONAL_LINES = [
   'seen.relax',
 ] as const
 
-export const runs = ({ without }: Rules, line: (typeof OPTIONAL_LINES)[number]): boolean =>
-  !without.includes(line)
+export const runs = ({ without }: Rules, line: (typeof OPTIONAL_LINES)[number]): boolean => !without.includes(line)

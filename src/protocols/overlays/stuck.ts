@@ -66,8 +66,7 @@ function unrepaired(census: Census, behind: readonly Id[], via: Id, trial: Trial
   ] as const) {
     for (let actions: Action[] = [action]; actions.length <= MOST_ROUNDS; actions = [...actions, action]) {
       const after = trial(actions)
-      if (after !== undefined && outOfDate(new Census(after)).length === 0)
-        return { says, remedy: { label, actions } }
+      if (after !== undefined && outOfDate(new Census(after)).length === 0) return { says, remedy: { label, actions } }
     }
   }
   return { says }

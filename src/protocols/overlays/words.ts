@@ -10,9 +10,7 @@ export const me = (ctx: PeerContext): Sentence => say`Node ${node(ctx.self)}`
 export function nodesInWords(ids: readonly Id[]): Sentence {
   if (ids.length === 0) return ['no nodes']
   if (ids.length > 3) return [`${ids.length} nodes`]
-  const list = ids.flatMap((id, i) =>
-    i === 0 ? [node(id)] : [i + 1 < ids.length ? ', ' : ' and ', node(id)],
-  )
+  const list = ids.flatMap((id, i) => (i === 0 ? [node(id)] : [i + 1 < ids.length ? ', ' : ' and ', node(id)]))
   return [ids.length === 1 ? 'node ' : 'nodes ', ...list]
 }
 
@@ -24,8 +22,7 @@ export const nodesInShort = (ids: readonly Id[]): string =>
 export const sought = (errand: Errand): Segment =>
   errand.do === 'join' || errand.do === 'refresh' ? `ID ${errand.key}` : key(errand.key)
 
-export const silence = (of: Id, ctx: PeerContext): Sentence =>
-  say`${me(ctx)} gets no reply from node ${node(of)}`
+export const silence = (of: Id, ctx: PeerContext): Sentence => say`${me(ctx)} gets no reply from node ${node(of)}`
 
 export function tellLate(from: Id, line: string, ctx: PeerContext): void {
   ctx.announce?.({

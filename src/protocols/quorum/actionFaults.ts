@@ -56,9 +56,7 @@ function nameFaults(
     const field = action.do === 'clockSkew' ? 'node' : 'client'
     const { beside } = action
     return [
-      ...(replicas.has(client)
-        ? [fault(at(field), 'a client name that is not the name of a replica', client)]
-        : []),
+      ...(replicas.has(client) ? [fault(at(field), 'a client name that is not the name of a replica', client)] : []),
       ...(beside === undefined || replicas.has(beside)
         ? []
         : [fault(at('beside'), 'the name of a replica', beside, replicas)]),
@@ -76,8 +74,7 @@ function nameFaults(
     return groupFaults(
       action.groups as readonly (readonly Name[])[],
       ['actions', index, 'groups'],
-      (name) =>
-        isKnown(name) ? undefined : 'the name of a replica, or of a client that appears in another action',
+      (name) => (isKnown(name) ? undefined : 'the name of a replica, or of a client that appears in another action'),
       [...replicas, ...clients],
     )
   }
@@ -99,12 +96,7 @@ function fromFaults(action: Action, index: number, replicasOf: (key: string) => 
     const path = pathText(['actions', index, 'from', i])
     if (!replicas.includes(name))
       return [
-        fault(
-          path,
-          `a member of the replica set of ${action.key as string} (${replicas.join(', ')})`,
-          name,
-          replicas,
-        ),
+        fault(path, `a member of the replica set of ${action.key as string} (${replicas.join(', ')})`, name, replicas),
       ]
     return from.indexOf(name) < i ? [fault(path, 'a replica that is not already in the list', name)] : []
   })
@@ -132,8 +124,7 @@ function powerFaults(action: Action, index: number, down: DownNodes): Fault[] {
   if (name === undefined) return []
   const path = ['actions', index, field]
   if (action.do === 'recover') return down.recover(name, path)
-  if (down.isDown(name))
-    return [fault(pathText(path), 'a node that has not crashed before this action', name)]
+  if (down.isDown(name)) return [fault(pathText(path), 'a node that has not crashed before this action', name)]
   if (action.do === 'crash' || action.do === 'fail') down.crash(name)
   return []
 }

@@ -42,8 +42,7 @@ export function clientOf(quorum: Quorum): Role<ClientState, QuorumMessage, Quoru
           says: say`${theClient(ctx.self)} ignores the message ${call(label(message))} from ${node(from)}, because it no longer tracks that operation`,
         })
       } else if (op.do === 'put') {
-        if (message.kind === 'ack' && message.hintFor !== undefined)
-          hintKept(op, from as Name, message.hintFor, ctx)
+        if (message.kind === 'ack' && message.hintFor !== undefined) hintKept(op, from as Name, message.hintFor, ctx)
         else if (message.kind === 'ack') acked(client, op, from as Name, message.hasNewer === true, ctx)
         else if (message.kind === 'refused') refused(client, op, from as Name, quorum, ctx)
       } else if (message.kind === 'answer') answered(client, op, from as Name, message.copy, quorum, ctx)

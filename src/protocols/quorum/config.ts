@@ -39,11 +39,7 @@ const name = (what: string) =>
 const replica = name('a name')
 const address = name('a name')
 const key = name('a key')
-const value = v.pipe(
-  v.string(),
-  v.minLength(1, 'at least 1 character'),
-  v.maxLength(60, 'at most 60 characters'),
-)
+const value = v.pipe(v.string(), v.minLength(1, 'at least 1 character'), v.maxLength(60, 'at most 60 characters'))
 
 const count = integer(1, QUORUM_LIMITS.replicas)
 const leg = (meaning: string) => v.optional(about(meaning, latencySchema))
@@ -96,10 +92,7 @@ export const quorumConfigSchema = fields({
     'none',
   ),
   sloppy: v.optional(
-    about(
-      'Whether to use a sloppy quorum, in which fallback nodes replace replicas that do not respond.',
-      v.boolean(),
-    ),
+    about('Whether to use a sloppy quorum, in which fallback nodes replace replicas that do not respond.', v.boolean()),
     false,
   ),
   standIn_ms: v.optional(
@@ -143,10 +136,7 @@ export const quorumConfigSchema = fields({
       atLeast(0.01, 1e6),
     ),
   ),
-  merkleDepth: v.optional(
-    about('The number of levels below the root of each Merkle tree.', integer(1, 8)),
-    3,
-  ),
+  merkleDepth: v.optional(about('The number of levels below the root of each Merkle tree.', integer(1, 8)), 3),
   legs: v.optional(
     about(
       'The one-way delay of each kind of message, in milliseconds or as a distribution. The default is the latency of the network.',

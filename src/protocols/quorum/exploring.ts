@@ -17,10 +17,7 @@ import { includes } from './versions.ts'
 type QuorumExploring = Exploring<QuorumState, QuorumMessage, QuorumTimer>
 
 /** What makes no difference to anybody: operations that have returned, what is on its way to them, and who is who. */
-export function exploring(
-  { config, actions, instead }: Scenario,
-  property: string | undefined,
-): QuorumExploring {
+export function exploring({ config, actions, instead }: Scenario, property: string | undefined): QuorumExploring {
   const { nodes, n, read, scheme, placement } = config as QuorumConfig
   // A late answer may have to be repaired, a leader has its order, and who returns the first answer must know which it was.
   const ordersCount = read === 'asyncRepair' || scheme !== 'quorum' || instead?.['get.return'] !== undefined

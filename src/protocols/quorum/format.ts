@@ -34,11 +34,7 @@ export const quorumFormat: ScenarioFormat = {
     const actions = document.actions as readonly Action[]
     // Where keys are is known only when the whole configuration is right.
     const isConfigRight = faults.length === 0 && sound(['config'])
-    return [
-      ...faults,
-      ...tooMuchWork(actions, config, sound),
-      ...actionFaults(actions, config, isConfigRight, sound),
-    ]
+    return [...faults, ...tooMuchWork(actions, config, sound), ...actionFaults(actions, config, isConfigRight, sound)]
   },
 }
 
@@ -102,9 +98,7 @@ function placementFaults({ nodes, n, placement }: QuorumConfig, sound: Sound): F
 }
 
 function repeated(names: readonly string[], path: Path, expected: string): Fault[] {
-  return names.flatMap((name, i) =>
-    names.indexOf(name) < i ? [fault(pathText([...path, i]), expected, name)] : [],
-  )
+  return names.flatMap((name, i) => (names.indexOf(name) < i ? [fault(pathText([...path, i]), expected, name)] : []))
 }
 
 /** Each operation sends to N replicas, or to all nodes, so the number of steps grows with both. */
@@ -123,11 +117,7 @@ function tooMuchWork(actions: readonly Action[], config: QuorumConfig, sound: So
   const leaves = sound(['config', 'merkleDepth']) ? 2 ** config.merkleDepth : 0
   const hashed = leaves + keys
   const found = [
-    ...tooMany(
-      compared,
-      'for the product: antiEntropy actions × (Merkle tree leaves + keys)',
-      comparisons * hashed,
-    ),
+    ...tooMany(compared, 'for the product: antiEntropy actions × (Merkle tree leaves + keys)', comparisons * hashed),
     ...(config.antiEntropy_s === undefined
       ? []
       : tooMany(QUORUM_LIMITS.hashed, 'Merkle leaves and keys in total when antiEntropy_s is set', hashed)),
@@ -139,11 +129,7 @@ function tooMuchWork(actions: readonly Action[], config: QuorumConfig, sound: So
   if (tooLong.length > 0) return tooLong
   const tooConcurrent =
     config.versions === 'vectorClock'
-      ? tooMany(
-          concurrent,
-          'for the product: writes to one key × n (a limit for vector clocks)',
-          mostPuts(asking) * n,
-        )
+      ? tooMany(concurrent, 'for the product: writes to one key × n (a limit for vector clocks)', mostPuts(asking) * n)
       : []
   return [...tooConcurrent, ...tooMany(copies, 'for the product: number of keys × n', keys * n)]
 }
@@ -151,8 +137,7 @@ function tooMuchWork(actions: readonly Action[], config: QuorumConfig, sound: So
 /** How many puts the key has that has most of them. */
 function mostPuts(actions: readonly Action[]): number {
   const counts = new Map<unknown, number>()
-  for (const action of actions)
-    if (action.do === 'put') counts.set(action.key, (counts.get(action.key) ?? 0) + 1)
+  for (const action of actions) if (action.do === 'put') counts.set(action.key, (counts.get(action.key) ?? 0) + 1)
   return Math.max(0, ...counts.values())
 }
 

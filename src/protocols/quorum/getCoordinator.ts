@@ -14,25 +14,9 @@ import {
 import { milestones } from './milestones.ts'
 import { noteReturn } from './operations.ts'
 import type { Quorum } from './quorum.ts'
-import {
-  heldText,
-  type RepairOutcome,
-  repairAcked,
-  repairFirst,
-  repairRefused,
-  repairStale,
-} from './readRepair.ts'
+import { heldText, type RepairOutcome, repairAcked, repairFirst, repairRefused, repairStale } from './readRepair.ts'
 import { silenceText, silentHomes, standInsFor, waitForHomes } from './standIns.ts'
-import {
-  type Copy,
-  duplicate,
-  isNewer,
-  isSameCopy,
-  joined,
-  newest,
-  valuesIn,
-  versionsIn,
-} from './versions.ts'
+import { type Copy, duplicate, isNewer, isSameCopy, joined, newest, valuesIn, versionsIn } from './versions.ts'
 import { counted, progress, replicaNames, theClient } from './words.ts'
 
 type ClientContext = Context<QuorumMessage, QuorumTimer>
@@ -152,8 +136,7 @@ function lateResponseText(op: GetState, from: Name, copy: Copy | null, quorum: Q
 /** Whether the get has to write before it returns, and wait; then it has begun to. */
 function repairsFirst(op: GetState, best: Copy | null, quorum: Quorum, ctx: ClientContext): boolean {
   const { read, w, timeout_us, code } = quorum
-  if (best === null || !code.has('get.repair') || (read !== 'blockingRepair' && read !== 'writeBack'))
-    return false
+  if (best === null || !code.has('get.repair') || (read !== 'blockingRepair' && read !== 'writeBack')) return false
   const have = progress(op.answers.length, op.need, 'response')
   if (read === 'blockingRepair') {
     const differs = op.answers.some((reply) => !isSameCopy(reply.copy, best))
@@ -199,13 +182,7 @@ function returns(
 }
 
 /** A replica has stored what the get found, or has a newer version. With W of them the get returns. */
-export function getAcked(
-  client: ClientState,
-  op: GetState,
-  from: Name,
-  hasNewer: boolean,
-  ctx: ClientContext,
-): void {
+export function getAcked(client: ClientState, op: GetState, from: Name, hasNewer: boolean, ctx: ClientContext): void {
   afterRepair(client, op, repairAcked(op, from, hasNewer, ctx), ctx)
 }
 

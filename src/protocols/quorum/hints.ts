@@ -105,9 +105,7 @@ function newsOf(self: Name, first: Hint, ending: number) {
 
 /** A home has stored what was held for it: the hint has done its work. */
 export function dropHint(n: ReplicaState, home: Name, k: string, copy: Copy, ctx: ReplicaContext): void {
-  const place = n.hints.findIndex(
-    (hint) => hint.home === home && hint.key === k && isSameCopy(hint.copy, copy),
-  )
+  const place = n.hints.findIndex((hint) => hint.home === home && hint.key === k && isSameCopy(hint.copy, copy))
   if (place < 0) {
     ctx.explain?.({
       line: 'handoff.delete',
@@ -132,13 +130,10 @@ export function dropHint(n: ReplicaState, home: Name, k: string, copy: Copy, ctx
 export function hasHintToDeliver(world: World<QuorumState>): boolean {
   return world.addresses.some((address) => {
     const state = world.state(address)
-    if (state?.role !== 'replica' || state.handoffTimer === null || world.status(address) !== 'up')
-      return false
+    if (state?.role !== 'replica' || state.handoffTimer === null || world.status(address) !== 'up') return false
     return state.hints.some(
       (hint) =>
-        isOpen(hint) &&
-        world.status(hint.home) === 'up' &&
-        !separates(world.networkPartition, address, hint.home),
+        isOpen(hint) && world.status(hint.home) === 'up' && !separates(world.networkPartition, address, hint.home),
     )
   })
 }

@@ -1,14 +1,6 @@
 import type { Operation, World } from '../../engine/kernel/world.ts'
 import type { Asked, GetResult, PutResult } from './messages.ts'
-import {
-  type Copy,
-  compareVersions,
-  covers,
-  isSamePut,
-  supersedes,
-  type Version,
-  versionsIn,
-} from './versions.ts'
+import { type Copy, compareVersions, covers, isSamePut, supersedes, type Version, versionsIn } from './versions.ts'
 
 /** What is remembered of every operation that returns. */
 export interface Judgement {
@@ -86,8 +78,7 @@ export function registerValue(copy: Copy | null, operations: readonly Operation[
   if (versions.length <= 1) return copy?.value ?? null
   const last = operations.findLast(
     (one) =>
-      (one.description as Asked).do === 'put' &&
-      versions.some(({ version }) => isSamePut(version, versionOf(one))),
+      (one.description as Asked).do === 'put' && versions.some(({ version }) => isSamePut(version, versionOf(one))),
   )
   return (last?.description as Extract<Asked, { do: 'put' }> | undefined)?.value ?? null
 }
@@ -120,13 +111,9 @@ export const versionOf = (put: Operation): Version =>
   (put.result as PutResult | undefined)?.version ?? (put.description as Asked & { do: 'put' }).version
 
 /** What was asked with the put of a version. */
-export function putOf(
-  version: Version | null,
-  operations: readonly Operation[],
-): (Asked & { do: 'put' }) | undefined {
+export function putOf(version: Version | null, operations: readonly Operation[]): (Asked & { do: 'put' }) | undefined {
   const put = operations.find(
-    (one) =>
-      version !== null && (one.description as Asked).do === 'put' && isSamePut(versionOf(one), version),
+    (one) => version !== null && (one.description as Asked).do === 'put' && isSamePut(versionOf(one), version),
   )
   return put?.description as (Asked & { do: 'put' }) | undefined
 }

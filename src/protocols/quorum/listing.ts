@@ -86,9 +86,7 @@ function get({ read, versions, sloppy, unreachable }: Options): Procedure {
       ...(unreachable === 'answerLocal' ? [line('get.local', 'on last timeout: return newest so far')] : []),
       line(
         'get.unavailable',
-        unreachable === 'answerLocal'
-          ? 'with no response: return unavailable'
-          : 'on last timeout: return unavailable',
+        unreachable === 'answerLocal' ? 'with no response: return unavailable' : 'on last timeout: return unavailable',
       ),
     ],
   }

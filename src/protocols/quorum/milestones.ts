@@ -12,8 +12,7 @@ export const milestones = defineMilestones(
     putOk: (value: string, acks: number) => `put(${brief(value)}) ok, ${counted(acks, 'ack')}`,
     putOkBelowQuorum: (value: string, acks: number, needed: number) =>
       `put(${brief(value)}) ok, ${progress(acks, needed, 'ack')}`,
-    putOkViaLeader: (value: string, replicas: number) =>
-      `put(${brief(value)}) ok, ${counted(replicas, 'ack')}`,
+    putOkViaLeader: (value: string, replicas: number) => `put(${brief(value)}) ok, ${counted(replicas, 'ack')}`,
     putFailed: (value: string) => `put(${brief(value)}) fails`,
     putUnavailable: (value: string) => `put(${brief(value)}) unavailable`,
     putSloppy: () => 'Write uses a fallback node',

@@ -12,8 +12,7 @@ export function objections(action: Action, world: World<QuorumState>): Fault[] {
   const status = world.status(name)
   const because = (text: string): Fault[] => [{ path: '', text }]
   // A client of a new name comes into being when it is asked.
-  if (status === undefined)
-    return client === undefined ? because(`There is no node ${name} at this step.`) : []
+  if (status === undefined) return client === undefined ? because(`There is no node ${name} at this step.`) : []
   if (action.do === 'antiEntropy' && world.state(action.with as string)?.role !== 'replica')
     return because(`${action.with as string} is not a replica.`)
   if (action.do === 'recover')

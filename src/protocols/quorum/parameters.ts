@@ -20,8 +20,7 @@ const UNREACHABLE = {
 
 /** What a user can set of a quorum scenario, in words. Sizes that the scheme does not use are not said. */
 export function parameters({ config }: Scenario): Record<string, string> {
-  const { n, w, r, scheme, ackAfter, read, versions, sloppy, hintedHandoff, unreachable, legs } =
-    config as QuorumConfig
+  const { n, w, r, scheme, ackAfter, read, versions, sloppy, hintedHandoff, unreachable, legs } = config as QuorumConfig
   const W = legs.W
   return {
     scheme: SCHEMES[scheme],

@@ -22,9 +22,7 @@ export function placementOf({
  * The nodes that are no home of a key, in the order in which they stand in for one (Dynamo 2007, section 4.6): the
  * circle goes on; where the scenario names the homes, the nodes stand in as the scenario lists them.
  */
-export function standInsOf(
-  config: Pick<QuorumConfig, 'nodes' | 'n' | 'placement'>,
-): (key: string) => readonly Name[] {
+export function standInsOf(config: Pick<QuorumConfig, 'nodes' | 'n' | 'placement'>): (key: string) => readonly Name[] {
   const { nodes, placement } = config
   const homesOf = placementOf(config)
   const roundOf = placementOf({ nodes, n: nodes.length, placement: {} })

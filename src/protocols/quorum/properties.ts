@@ -137,9 +137,7 @@ function disagreeing({ copies }: KeyState): Name[] {
 /** What every get must be; of no gets nothing can be said. */
 function ofGets({ gets }: Survey, isRight: (judgement: GetJudgement) => boolean): Verdict {
   if (gets.length === 0) return vacuous('no reads yet')
-  return holdsUnless([
-    ...new Set(gets.filter(({ judgement }) => !isRight(judgement)).map(({ client }) => client)),
-  ])
+  return holdsUnless([...new Set(gets.filter(({ judgement }) => !isRight(judgement)).map(({ client }) => client))])
 }
 
 function putsAreStored({ keys }: Survey): Verdict {
@@ -160,8 +158,7 @@ const properties: readonly (Property & { readonly check: (survey: Survey) => Ver
   {
     name: 'EveryPutOnWReplicas',
     label: 'Writes are kept on W replicas',
-    meaning:
-      'The value of every successful write, or a newer value, is stored on at least W replicas (CS162 slide 3).',
+    meaning: 'The value of every successful write, or a newer value, is stored on at least W replicas (CS162 slide 3).',
     kind: 'always',
     check: putsAreStored,
   },

@@ -14,13 +14,7 @@ import { quorumFormat } from './format.ts'
 import { hasHintToDeliver } from './hints.ts'
 import { judge } from './judgement.ts'
 import { listing } from './listing.ts'
-import {
-  label,
-  type QuorumCommand,
-  type QuorumMessage,
-  type QuorumState,
-  type QuorumTimer,
-} from './messages.ts'
+import { label, type QuorumCommand, type QuorumMessage, type QuorumState, type QuorumTimer } from './messages.ts'
 import { monitors } from './monitors.ts'
 import { objections } from './objections.ts'
 import { parameters } from './parameters.ts'
@@ -68,8 +62,7 @@ function behaviour(scenario: Scenario): Code {
   const replica = quorum.scheme === 'leader' ? leaderReplicaOf(quorum) : replicaOf(quorum)
   return {
     role: (address) => (replicas.has(address) ? replica : client) as ReturnType<Code['role']>,
-    spawn: (_, { do: verb }) =>
-      verb === 'put' || verb === 'get' || verb === 'skew' ? newClient() : undefined,
+    spawn: (_, { do: verb }) => (verb === 'put' || verb === 'get' || verb === 'skew' ? newClient() : undefined),
     transit: transitOf(config),
     isBackground,
   }
@@ -78,9 +71,7 @@ function behaviour(scenario: Scenario): Code {
 /** Replicas that compare themselves by themselves begin at once. */
 function opening({ config }: Scenario): Instruction<QuorumCommand>[] {
   const { antiEntropy_s, nodes } = config as QuorumConfig
-  return antiEntropy_s === undefined
-    ? []
-    : nodes.map((node) => ({ do: 'command', node, command: { do: 'schedule' } }))
+  return antiEntropy_s === undefined ? [] : nodes.map((node) => ({ do: 'command', node, command: { do: 'schedule' } }))
 }
 
 /** What replicas send each other by themselves: nobody waits for it. */

@@ -89,13 +89,7 @@ function nextVersion(
 }
 
 /** A replica has stored the value, or has a newer one. The put returns with the W-th ack. */
-export function acked(
-  client: ClientState,
-  op: PutState,
-  from: Name,
-  hasNewer: boolean,
-  ctx: ClientContext,
-): void {
+export function acked(client: ClientState, op: PutState, from: Name, hasNewer: boolean, ctx: ClientContext): void {
   if (op.acks.includes(from)) {
     ctx.explain?.({
       line: 'put.wait',
@@ -130,13 +124,7 @@ export function acked(
  * A replica could not store the value. With more than N − W of these, W acks are out of reach; in a sloppy quorum another
  * node takes the write in its place, as long as there is one.
  */
-export function refused(
-  client: ClientState,
-  op: PutState,
-  from: Name,
-  quorum: Quorum,
-  ctx: ClientContext,
-): void {
+export function refused(client: ClientState, op: PutState, from: Name, quorum: Quorum, ctx: ClientContext): void {
   const heard = op.refused.includes(from) || op.acks.includes(from)
   if (!heard) op.refused.push(from)
   if (heard || op.status !== 'pending') {
@@ -207,12 +195,7 @@ function askStandIns(op: PutState, found: readonly StandIn[], quorum: Quorum, ct
 }
 
 /** The client has waited long enough: it does not know whether the value is stored. */
-export function putTimedOut(
-  client: ClientState,
-  op: PutState,
-  { unreachable }: Quorum,
-  ctx: ClientContext,
-): void {
+export function putTimedOut(client: ClientState, op: PutState, { unreachable }: Quorum, ctx: ClientContext): void {
   const have = progress(op.acks.length, op.need, 'ack')
   if (unreachable === 'answerLocal' && op.acks.length > 0) {
     finish(client, op, 'ok', ctx)

@@ -44,8 +44,7 @@ export interface Quorum {
 export function quorumOf(config: QuorumConfig, code: Code): Quorum {
   const { nodes, n, w, r, timeout_ms, read, versions, unreachable, sloppy, hintedHandoff } = config
   const { scheme, ackAfter, forward_ms, standIn_ms, handoff_ms, antiEntropy_s, merkleDepth } = config
-  const oneLess = (line: string, count: number) =>
-    code.formOf(line) === 'oneLess' ? Math.max(1, count - 1) : count
+  const oneLess = (line: string, count: number) => (code.formOf(line) === 'oneLess' ? Math.max(1, count - 1) : count)
   return {
     nodes,
     n,

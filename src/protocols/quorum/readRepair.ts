@@ -39,22 +39,14 @@ export function repairStale(op: GetState, ctx: ClientContext): void {
  * Before the return: writes the newest copy to W replicas. `everywhere` sends it to all N and counts acks alone
  * (write-back, Attiya, Bar-Noy and Dolev 1995); else those that answered it count, and get nothing.
  */
-export function repairFirst(
-  op: GetState,
-  copy: Copy,
-  need: number,
-  everywhere: boolean,
-  ctx: ClientContext,
-): Repair {
+export function repairFirst(op: GetState, copy: Copy, need: number, everywhere: boolean, ctx: ClientContext): Repair {
   const have = op.answers.filter((reply) => !isNewer(copy, reply.copy)).map(({ from }) => from)
   const to = everywhere ? [...op.replicas] : op.replicas.filter((name) => !have.includes(name))
   const acks = everywhere ? [] : have.slice()
   op.repair = { copy: duplicate(copy), to, acks, refused: [], need }
   sendRepair(op, copy, to, ctx)
   const waits =
-    acks.length < need
-      ? ` and waits until ${counted(need, 'replica')} ${need === 1 ? 'has' : 'have'} the value`
-      : ''
+    acks.length < need ? ` and waits until ${counted(need, 'replica')} ${need === 1 ? 'has' : 'have'} the value` : ''
   ctx.explain?.({
     line: 'get.repair',
     value: valueText(copy),
@@ -65,12 +57,7 @@ export function repairFirst(
   return op.repair
 }
 
-function sendRepair(
-  { id, key }: Pick<GetState, 'id' | 'key'>,
-  copy: Copy,
-  to: readonly Name[],
-  ctx: ClientContext,
-) {
+function sendRepair({ id, key }: Pick<GetState, 'id' | 'key'>, copy: Copy, to: readonly Name[], ctx: ClientContext) {
   for (const name of to) ctx.send(name, { kind: 'repair', operation: id, key, copy: duplicate(copy) })
 }
 

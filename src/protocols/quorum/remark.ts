@@ -14,7 +14,5 @@ export function remark(operation: Operation, world: World<unknown>): Sentence | 
     return say`: ${wrong('a stale read')}, because it misses the write of ${missed?.value ?? 'a newer value'}`
   }
   const { key } = description as Asked
-  return breaksOrder(world, key)
-    ? say`. This result makes the history ${wrong('not linearizable')}`
-    : undefined
+  return breaksOrder(world, key) ? say`. This result makes the history ${wrong('not linearizable')}` : undefined
 }

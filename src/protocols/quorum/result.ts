@@ -73,9 +73,7 @@ function siblingsOf(copy: Copy | null | undefined): { siblings?: string[] } {
  * What came of an operation, and whether its answer was right (CAP): `null` while the client waits. A put without enough
  * acks is `unknown`: the replicas that it reached keep its value, and a later get may return it.
  */
-export function outcomeOf(
-  operation: Operation,
-): 'fresh' | 'stale' | 'NIL' | 'stored' | 'refused' | 'unknown' | null {
+export function outcomeOf(operation: Operation): 'fresh' | 'stale' | 'NIL' | 'stored' | 'refused' | 'unknown' | null {
   const { description, result: found, returned_us, judgement } = operation
   if (returned_us === undefined) return null
   const isPut = (description as Asked).do === 'put'

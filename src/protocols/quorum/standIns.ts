@@ -9,11 +9,7 @@ type ClientContext = Context<QuorumMessage, QuorumTimer>
  * Finds a node for each of some homes: the next ones that are no home and were not asked yet (sloppy quorum, Dynamo 2007,
  * section 4.6). Empty when none are left.
  */
-export function standInsFor(
-  op: PutState | GetState,
-  homes: readonly Name[],
-  { standInsOf }: Quorum,
-): StandIn[] {
+export function standInsFor(op: PutState | GetState, homes: readonly Name[], { standInsOf }: Quorum): StandIn[] {
   const free = standInsOf(op.key).filter((name) => !op.standIns.some((one) => one.node === name))
   return homes.slice(0, free.length).map((home, i) => ({ home, node: free[i] as Name }))
 }
@@ -38,9 +34,7 @@ export function waitForHomes(
   ctx: ClientContext,
 ): void {
   const isLeft = sloppy && standIn_us !== undefined && op.standIns.length < standInsOf(op.key).length
-  op.standInTimer = isLeft
-    ? ctx.setTimer({ operation: op.id, do: 'standIn' }, standIn_us, 'foreground')
-    : null
+  op.standInTimer = isLeft ? ctx.setTimer({ operation: op.id, do: 'standIn' }, standIn_us, 'foreground') : null
 }
 
 /** "The writer gets no reply from a and b". */

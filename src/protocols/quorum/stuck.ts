@@ -109,9 +109,7 @@ function deliver({ holder, hint }: Kept, world: QuorumWorld, { hintedHandoff }: 
     ...(world.status(writer) === 'up' ? [] : [recovering(writer)]),
     ...obstaclesToWrites(writer, home, world),
   ])
-  const puts = lacking.map(
-    ({ value, version: { writer } }): Action => ({ do: 'put', client: writer, key, value }),
-  )
+  const puts = lacking.map(({ value, version: { writer } }): Action => ({ do: 'put', client: writer, key, value }))
   return { says, remedy: remedyOf([...obstacles, ...writers], 'repeat the write', puts) }
 }
 

@@ -70,16 +70,12 @@ export function valuesIn(copy: Maybe): string[] {
 
 /** Whether a copy holds a version, or one that takes its place. */
 export function covers(copy: Maybe, version: Version): boolean {
-  return versionsIn(copy).some(
-    (held) => isSamePut(held.version, version) || supersedes(held.version, version),
-  )
+  return versionsIn(copy).some((held) => isSamePut(held.version, version) || supersedes(held.version, version))
 }
 
 /** Whether a copy holds each version of another one itself, not only one that takes its place. */
 export function includes(copy: Maybe, other: Copy): boolean {
-  return versionsIn(other).every(({ version }) =>
-    versionsIn(copy).some((held) => isSamePut(held.version, version)),
-  )
+  return versionsIn(other).every(({ version }) => versionsIn(copy).some((held) => isSamePut(held.version, version)))
 }
 
 /** Whether `copy` holds something that `than` does not know; anything is newer than NIL. */
@@ -100,9 +96,7 @@ export function isSameCopy(a: Maybe, b: Maybe): boolean {
 export function newest(copies: readonly Maybe[]): Copy | null {
   const latest: Written[] = []
   for (const one of copies.flatMap(versionsIn)) {
-    const isOld = latest.some(
-      ({ version }) => isSamePut(version, one.version) || supersedes(version, one.version),
-    )
+    const isOld = latest.some(({ version }) => isSamePut(version, one.version) || supersedes(version, one.version))
     if (isOld) continue
     const left = latest.filter(({ version }) => !supersedes(one.version, version))
     latest.splice(0, latest.length, ...left, one)

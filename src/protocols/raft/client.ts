@@ -2,16 +2,7 @@ import type { Milestone } from '../../engine/kernel/milestone.ts'
 import { call, change, node, type Role, say, wrong } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import { milestones } from './milestones.ts'
-import type {
-  Asked,
-  Client,
-  Outcome,
-  RaftCommand,
-  RaftContext,
-  RaftMessage,
-  RaftTimer,
-  Settings,
-} from './state.ts'
+import type { Asked, Client, Outcome, RaftCommand, RaftContext, RaftMessage, RaftTimer, Settings } from './state.ts'
 import { requestWords } from './words.ts'
 
 /** Twice around the largest cluster. */
@@ -19,16 +10,11 @@ const MOST_TRIES = 18
 
 function replyMilestone(asked: Asked, value: string | null): Milestone {
   if (asked.do === 'get') return milestones.getOk(asked.key, value)
-  return asked.do === 'put'
-    ? milestones.putOk(asked.key, asked.value)
-    : milestones.changeOk(asked.members.length)
+  return asked.do === 'put' ? milestones.putOk(asked.key, asked.value) : milestones.changeOk(asked.members.length)
 }
 
 /** A client has one request under way, and sends it again with the same number until a leader answers (§8). */
-export function clientRole({
-  servers,
-  retry_ms,
-}: Settings): Role<Client, RaftMessage, RaftTimer, RaftCommand> {
+export function clientRole({ servers, retry_ms }: Settings): Role<Client, RaftMessage, RaftTimer, RaftCommand> {
   function resetTimer(c: Client, ctx: RaftContext): void {
     if (c.timer !== null) ctx.cancelTimer(c.timer)
     c.timer =

@@ -14,11 +14,7 @@ const names = (least: number, most: number) =>
     v.minLength(least, `at least ${least} name${least === 1 ? '' : 's'}`),
     v.maxLength(most, `at most ${most} names`),
   )
-const text = v.pipe(
-  v.string(),
-  v.minLength(1, 'at least one character'),
-  v.maxLength(100, 'at most 100 characters'),
-)
+const text = v.pipe(v.string(), v.minLength(1, 'at least one character'), v.maxLength(100, 'at most 100 characters'))
 const term = integer(1, 1000, 'a term number')
 
 export const raftConfigSchema = fields({
@@ -46,23 +42,14 @@ export const raftConfigSchema = fields({
     ),
     {},
   ),
-  committed: v.optional(
-    about('The number of initial log entries that are already committed.', integer(0, 100)),
-    0,
-  ),
+  committed: v.optional(about('The number of initial log entries that are already committed.', integer(0, 100)), 0),
   timeout_ms: v.optional(about('The minimum election timeout, in milliseconds.', atLeast(5, 10_000)), 150),
   spread_ms: v.optional(
-    about(
-      'Each election timeout is timeout_ms plus a random time of up to this many milliseconds.',
-      atLeast(0, 1000),
-    ),
+    about('Each election timeout is timeout_ms plus a random time of up to this many milliseconds.', atLeast(0, 1000)),
     150,
   ),
   heartbeat_ms: v.optional(
-    about(
-      'The time between two heartbeats, in milliseconds. Default: half of timeout_ms.',
-      atLeast(2, 10_000),
-    ),
+    about('The time between two heartbeats, in milliseconds. Default: half of timeout_ms.', atLeast(2, 10_000)),
   ),
   disk_ms: v.optional(
     about(
@@ -78,10 +65,7 @@ export const raftConfigSchema = fields({
     ),
     200,
   ),
-  batch: v.optional(
-    about('The maximum number of log entries in one AppendEntries message.', integer(1, 1000)),
-    16,
-  ),
+  batch: v.optional(about('The maximum number of log entries in one AppendEntries message.', integer(1, 1000)), 16),
   noop: v.optional(
     about(
       'Whether a new leader appends a no-op entry (an entry with no command). Committing this entry also commits the entries from earlier terms.',
@@ -115,10 +99,7 @@ export const raftConfigSchema = fields({
     'joint',
   ),
   held: v.optional(
-    about(
-      'Whether the run starts with all timers frozen. The "hold" action has the same effect.',
-      v.boolean(),
-    ),
+    about('Whether the run starts with all timers frozen. The "hold" action has the same effect.', v.boolean()),
     false,
   ),
 })
@@ -153,10 +134,7 @@ export const raftActionSchema = v.variant('do', [
       about('The servers that receive the candidate’s RequestVote messages.', names(0, MOST_SERVERS)),
     ),
     noop: v.optional(
-      about(
-        'If the server wins the election, it appends a no-op entry even if config.noop is false.',
-        v.literal(true),
-      ),
+      about('If the server wins the election, it appends a no-op entry even if config.noop is false.', v.literal(true)),
     ),
   }),
   action(

@@ -80,11 +80,7 @@ export function onRequestVote(turn: Turn, request: Candidacy, candidate: string)
   // §6: a removed server hears no heartbeats, and would depose one leader after the other. But one with a newer log
   // may have become a member by an entry that has not come here.
   const { its, own } = compareLogs(s, request)
-  if (
-    s.leaderId !== null &&
-    its <= own &&
-    !votersOf(configurationOf(s, settings.servers)).includes(candidate)
-  )
+  if (s.leaderId !== null && its <= own && !votersOf(configurationOf(s, settings.servers)).includes(candidate))
     return ctx.explain?.({
       says: say`Server ${node(self)} ignores the RequestVote from ${node(candidate)}: it already has a leader and does not know ${node(candidate)} as a cluster member`,
     })
@@ -123,8 +119,7 @@ function whyNot(turn: Turn, request: Candidacy, candidate: string): string | und
   if (code.has('vote.once')) {
     const isFree = s.votedFor === null || s.votedFor === candidate
     ctx.explain?.({ line: 'vote.once', value: String(s.votedFor), outcome: isFree })
-    if (!isFree)
-      return `it already voted for ${s.votedFor === self ? 'itself' : s.votedFor} in term ${s.currentTerm}`
+    if (!isFree) return `it already voted for ${s.votedFor === self ? 'itself' : s.votedFor} in term ${s.currentTerm}`
   }
   if (!code.has('vote.complete')) return undefined
   const { what, its, own } = compareLogs(s, request)
@@ -133,11 +128,7 @@ function whyNot(turn: Turn, request: Candidacy, candidate: string): string | und
 }
 
 /** Ongaro's dissertation, §9.6: the answer binds nobody and changes nothing. */
-export function onRequestPreVote(
-  { s, self, ctx, settings }: Turn,
-  request: Candidacy,
-  candidate: string,
-): void {
+export function onRequestPreVote({ s, self, ctx, settings }: Turn, request: Candidacy, candidate: string): void {
   const isLoyal = s.role === 'leader' || s.loyalty !== null
   const { its, own } = compareLogs(s, request)
   const isBehind = request.term <= s.currentTerm || (its < own && settings.code.has('vote.complete'))
@@ -159,11 +150,7 @@ export function onRequestPreVote(
   })
 }
 
-export function onVote(
-  turn: Turn,
-  { kind, term, voteGranted }: Message<'vote' | 'preVote'>,
-  voter: string,
-): void {
+export function onVote(turn: Turn, { kind, term, voteGranted }: Message<'vote' | 'preVote'>, voter: string): void {
   const { s, self, ctx, settings } = turn
   // A pre-vote that is granted names a term that nobody has begun.
   const isAhead = kind === 'preVote' && voteGranted

@@ -50,8 +50,7 @@ export function exploring(
       ]
     }),
     mayInWords: `a server starts an election and appends a no-op entry if it wins; a leader sends one entry to one follower${forgetsVotes ? '; a server crashes or recovers' : ''}`,
-    onlyOrders: (action) =>
-      !(action.do === 'change' || (isOfClients && (action.do === 'put' || action.do === 'get'))),
+    onlyOrders: (action) => !(action.do === 'change' || (isOfClients && (action.do === 'put' || action.do === 'get'))),
     allows({ do: verb, node }, world) {
       // It is first asked of the state in which the exploration begins.
       lastTerm ??= Math.max(...serversOf(world).map(([, s]) => s.currentTerm)) + terms

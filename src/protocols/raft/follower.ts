@@ -29,9 +29,7 @@ export function onLeaderMessage(
     ? {
         success: false,
         index: lastLogIndex(s),
-        deeds: [
-          say`rejects it, because the sender’s term ${message.term} is older than its own term ${s.currentTerm}`,
-        ],
+        deeds: [say`rejects it, because the sender’s term ${message.term} is older than its own term ${s.currentTerm}`],
       }
     : message.kind === 'appendEntries'
       ? appendEntries(turn, message)
@@ -70,8 +68,7 @@ function appendEntries(
   const { s, self, ctx, settings } = turn
   const last = lastLogIndex(s)
   // What a snapshot has replaced is committed, and so the same as the leader's.
-  const has = (index: number, term: number) =>
-    index <= s.snapshot.lastIncludedIndex || termAt(s, index) === term
+  const has = (index: number, term: number) => index <= s.snapshot.lastIncludedIndex || termAt(s, index) === term
   if (settings.code.has('append.match') || prevLogIndex > last) {
     const matches = has(prevLogIndex, prevLogTerm)
     const own = matches ? prevLogTerm : termAt(s, prevLogIndex)

@@ -93,9 +93,7 @@ function actionFaults(action: Action, list: string, i: number, { servers, client
     to: servers.filter((name) => name !== action.node),
   }
   return [
-    ...Object.entries(known).flatMap(([field, names]) =>
-      nameFaults(`${list}[${i}].${field}`, action[field], names),
-    ),
+    ...Object.entries(known).flatMap(([field, names]) => nameFaults(`${list}[${i}].${field}`, action[field], names)),
     ...groupFaults(
       (action.groups ?? []) as string[][],
       [list, i, 'groups'],

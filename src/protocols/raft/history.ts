@@ -1,8 +1,4 @@
-import {
-  type HistoryEntry,
-  type Linearizability,
-  linearizability,
-} from '../../engine/check/linearizability.ts'
+import { type HistoryEntry, type Linearizability, linearizability } from '../../engine/check/linearizability.ts'
 import type { Operation } from '../../engine/kernel/world.ts'
 import type { Asked, Outcome } from './state.ts'
 
@@ -22,9 +18,7 @@ export function historyOf(operations: readonly Operation[]): {
     const outcome = result as Outcome | undefined
     const end = outcome?.status === 'ok' ? (judgement as number) - 0.5 : null
     if (asked.do === 'put') return [{ ...asked, call, return: end }]
-    return asked.do === 'get' && end !== null
-      ? [{ ...asked, value: outcome?.value ?? null, call, return: end }]
-      : []
+    return asked.do === 'get' && end !== null ? [{ ...asked, value: outcome?.value ?? null, call, return: end }] : []
   })
   const text = JSON.stringify(entries)
   if (latest?.text !== text) latest = { text, found: linearizability(entries) }

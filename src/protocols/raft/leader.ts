@@ -22,8 +22,7 @@ export function onRequest(turn: Turn, { seq, asked }: Message<'request'>, client
     })
   }
   const isKnown = settings.code.has('serve.known') && isApplied(s.machine, serial)
-  if (settings.code.has('serve.known'))
-    ctx.explain?.({ line: 'serve.known', value: `seq ${seq}`, outcome: isKnown })
+  if (settings.code.has('serve.known')) ctx.explain?.({ line: 'serve.known', value: `seq ${seq}`, outcome: isKnown })
   if (isKnown) {
     ctx.explain?.({
       says: say`Leader ${node(self)} detects a duplicate: it has already applied request ${seq} of client ${node(client)}`,
@@ -56,11 +55,7 @@ export function onRequest(turn: Turn, { seq, asked }: Message<'request'>, client
   advance(turn)
 }
 
-export function onAppended(
-  turn: Turn,
-  { term, success, index, round }: Message<'appended'>,
-  follower: string,
-): void {
+export function onAppended(turn: Turn, { term, success, index, round }: Message<'appended'>, follower: string): void {
   const { s, self, ctx } = turn
   const heeded = heedTerm(turn, term, 'commit')
   if (heeded)

@@ -3,8 +3,7 @@ import type { Configuration, Entry, Server } from './state.ts'
 export const lastLogIndex = (s: Server): number => s.snapshot.lastIncludedIndex + s.log.length
 
 /** Undefined beyond the log, and within the snapshot. Indices begin at 1. */
-export const entryAt = (s: Server, index: number): Entry | undefined =>
-  s.log[index - s.snapshot.lastIncludedIndex - 1]
+export const entryAt = (s: Server, index: number): Entry | undefined => s.log[index - s.snapshot.lastIncludedIndex - 1]
 
 export const termAt = (s: Server, index: number): number | undefined =>
   index === s.snapshot.lastIncludedIndex ? s.snapshot.lastIncludedTerm : entryAt(s, index)?.term
@@ -16,8 +15,7 @@ export const entriesBetween = (
   { log, snapshot: { lastIncludedIndex } }: Server,
   after: number,
   upTo = Number.POSITIVE_INFINITY,
-): readonly Entry[] =>
-  Object.freeze(log.slice(Math.max(0, after - lastIncludedIndex), upTo - lastIncludedIndex))
+): readonly Entry[] => Object.freeze(log.slice(Math.max(0, after - lastIncludedIndex), upTo - lastIncludedIndex))
 
 /** A leader adds an entry of its term. */
 export function append(s: Server, entry: Omit<Entry, 'term'>): void {
@@ -25,10 +23,8 @@ export function append(s: Server, entry: Omit<Entry, 'term'>): void {
 }
 
 /** For onlookers: the log with what the snapshot has replaced. */
-export const wholeLog = ({
-  snapshot: { covers },
-  log,
-}: Pick<Server, 'snapshot' | 'log'>): readonly Entry[] => (covers.length === 0 ? log : [...covers, ...log])
+export const wholeLog = ({ snapshot: { covers }, log }: Pick<Server, 'snapshot' | 'log'>): readonly Entry[] =>
+  covers.length === 0 ? log : [...covers, ...log]
 
 /** The last configuration in a server's log counts, committed or not (§6). */
 export function configurationOf(
@@ -54,11 +50,7 @@ export const isMajority = (configuration: Configuration, counts: (name: string) 
   groupsOf(configuration).every((group) => 2 * group.filter(counts).length > group.length)
 
 /** "3 of 5"; of a joint configuration "1 of 3 and 3 of 5". */
-export const tally = (
-  configuration: Configuration,
-  counts: (name: string) => boolean,
-  separator = ' and ',
-): string =>
+export const tally = (configuration: Configuration, counts: (name: string) => boolean, separator = ' and '): string =>
   groupsOf(configuration)
     .map((group) => `${group.filter(counts).length} of ${group.length}`)
     .join(separator)

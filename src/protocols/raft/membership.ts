@@ -7,10 +7,8 @@ import type { Configuration, Turn } from './state.ts'
 import { becomeFollower } from './terms.ts'
 import { commandWords } from './words.ts'
 
-const without = (some: readonly string[], others: readonly string[]) =>
-  some.filter((name) => !others.includes(name))
-const isSame = (a: readonly string[], b: readonly string[]) =>
-  a.length === b.length && without(a, b).length === 0
+const without = (some: readonly string[], others: readonly string[]) => some.filter((name) => !others.includes(name))
+const isSame = (a: readonly string[], b: readonly string[]) => a.length === b.length && without(a, b).length === 0
 
 /**
  * The next step of a change of members, once the one before is committed: by joint consensus (§6), or one server at a
@@ -39,11 +37,7 @@ export function advanceMembership(turn: Turn): boolean {
   const joining = without(wanted, members)
   if (joining.some((name) => (s.matchIndex[name] ?? 0) < s.commitIndex)) return false
   if (settings.membership !== 'single')
-    return configure(
-      turn,
-      { members: wanted, ...(settings.membership === 'joint' && { old: members }) },
-      'change.next',
-    )
+    return configure(turn, { members: wanted, ...(settings.membership === 'joint' && { old: members }) }, 'change.next')
   // The leader goes last.
   const leaving = without(members, [...wanted, self])[0] ?? self
   return configure(

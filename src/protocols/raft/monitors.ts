@@ -23,12 +23,6 @@ export function monitors(world: World<RaftState>): InvariantMonitors {
   }
   return {
     LogMatching: checkOnChange('LogMatching', (s) => [s.log, s.snapshot]),
-    LeaderCompleteness: checkOnChange('LeaderCompleteness', (s) => [
-      s.log,
-      s.snapshot,
-      s.past,
-      s.role,
-      s.currentTerm,
-    ]),
+    LeaderCompleteness: checkOnChange('LeaderCompleteness', (s) => [s.log, s.snapshot, s.past, s.role, s.currentTerm]),
   }
 }

@@ -26,8 +26,6 @@ export function witnessing(s: Server, step: () => void): void {
     ],
     appliedOtherwise:
       appliedOtherwise ||
-      applied
-        .slice(commitIndex, s.commitIndex)
-        .some(({ entry }, i) => !isSameEntry(entry, now[commitIndex + i])),
+      applied.slice(commitIndex, s.commitIndex).some(({ entry }, i) => !isSameEntry(entry, now[commitIndex + i])),
   })
 }

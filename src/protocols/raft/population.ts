@@ -5,8 +5,7 @@ import { asFollower } from './terms.ts'
 
 const EMPTY: Machine = Object.freeze({ values: [], sessions: {} })
 
-export const lastTermIn = ({ logs }: Pick<RaftConfig, 'logs'>): number =>
-  Math.max(0, ...Object.values(logs).flat())
+export const lastTermIn = ({ logs }: Pick<RaftConfig, 'logs'>): number => Math.max(0, ...Object.values(logs).flat())
 
 export function* population(config: RaftConfig): Generator<[string, RaftState]> {
   const { servers, clients, leader, held } = config

@@ -37,8 +37,7 @@ export const raftProperties = propertySuite(
       label: 'Leader append-only',
       kind: 'always',
       isViolationPermanent: true,
-      meaning:
-        'A leader never overwrites or deletes entries in its log; it only appends new ones (Raft paper, §5.3).',
+      meaning: 'A leader never overwrites or deletes entries in its log; it only appends new ones (Raft paper, §5.3).',
       check: noServer((s) => s.past.rewroteAsLeader),
     },
     {
@@ -58,14 +57,11 @@ export const raftProperties = propertySuite(
       name: 'LeaderCompleteness',
       label: 'Leader completeness',
       kind: 'always',
-      meaning:
-        'A leader’s log contains every entry that was committed in an earlier term (Raft paper, §5.4).',
+      meaning: 'A leader’s log contains every entry that was committed in an earlier term (Raft paper, §5.4).',
       check: noServer((s, other) => {
         if (s.role !== 'leader') return false
         const log = wholeLog(s)
-        return other.past.applied.some(
-          ({ entry, inTerm }, i) => inTerm < s.currentTerm && !isSameEntry(entry, log[i]),
-        )
+        return other.past.applied.some(({ entry, inTerm }, i) => inTerm < s.currentTerm && !isSameEntry(entry, log[i]))
       }),
     },
     {

@@ -84,8 +84,7 @@ export function behaviour(
         RaftCommand
       >,
     spawn: () => undefined,
-    transit: (message, network) =>
-      network.delay() + (followsWrite(message) ? fromMilliseconds(settings.disk_ms) : 0),
+    transit: (message, network) => network.delay() + (followsWrite(message) ? fromMilliseconds(settings.disk_ms) : 0),
     isBackground: isBeat,
   }
 }
@@ -95,10 +94,9 @@ function instructions(
   world: World<RaftState>,
   { clients }: RaftConfig,
 ): Instruction<RaftCommand>[] {
-  const request = (
-    { client, via }: { client?: string | undefined; via?: string | undefined },
-    asked: Asked,
-  ) => [to(client ?? (clients[0] as string), { do: 'request', asked, via: via ?? null })]
+  const request = ({ client, via }: { client?: string | undefined; via?: string | undefined }, asked: Asked) => [
+    to(client ?? (clients[0] as string), { do: 'request', asked, via: via ?? null }),
+  ]
   switch (action.do) {
     case 'put':
       return request(action, { do: 'put', key: action.key, value: action.value })

@@ -15,8 +15,7 @@ export function serverRole(settings: Settings): Role<Server, RaftMessage, RaftTi
       const turn = { s, self: ctx.self as string, ctx, settings }
       const before = s.commitIndex
       rule(turn)
-      const isDue =
-        settings.snapshotEvery > 0 && s.commitIndex - s.snapshot.lastIncludedIndex >= settings.snapshotEvery
+      const isDue = settings.snapshotEvery > 0 && s.commitIndex - s.snapshot.lastIncludedIndex >= settings.snapshotEvery
       if (isDue && s.commitIndex > before) takeSnapshot(turn)
     })
   return {

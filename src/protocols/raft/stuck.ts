@@ -9,17 +9,11 @@ import type { RaftState } from './state.ts'
 const MOST_TIMEOUTS = 100
 
 /** Elections can fail for ever, such as where a vote takes longer than a timeout. Clients give up by themselves. */
-export function givesUp(
-  world: World<RaftState>,
-  waited_us: number,
-  { timeout_ms, spread_ms }: RaftConfig,
-): boolean {
+export function givesUp(world: World<RaftState>, waited_us: number, { timeout_ms, spread_ms }: RaftConfig): boolean {
   return (
     waited_us > MOST_TIMEOUTS * fromMilliseconds(timeout_ms + spread_ms) &&
     !isHeld(world) &&
-    world.operations.every(
-      ({ node, returned_us }) => returned_us !== undefined || world.status(node) !== 'up',
-    )
+    world.operations.every(({ node, returned_us }) => returned_us !== undefined || world.status(node) !== 'up')
   )
 }
 

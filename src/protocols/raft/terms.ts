@@ -3,11 +3,7 @@ import { milestones } from './milestones.ts'
 import type { Server, Turn } from './state.ts'
 
 /** Sets the one timer of a server anew: a leader's next heartbeat, or an election timeout that chance draws. */
-export function resetTimer({
-  s,
-  ctx,
-  settings: { timeout_ms, spread_ms, heartbeat_ms = timeout_ms / 2 },
-}: Turn): void {
+export function resetTimer({ s, ctx, settings: { timeout_ms, spread_ms, heartbeat_ms = timeout_ms / 2 } }: Turn): void {
   if (s.timer !== null) ctx.cancelTimer(s.timer)
   if (s.isHeld) s.timer = null
   else if (s.role === 'leader')

@@ -50,9 +50,7 @@ export function label(message: RaftMessage): string {
         prevLogIndex: before,
         entries: { length },
       } = message
-      return length === 0
-        ? 'heartbeat'
-        : `AppendEntries(${before + 1}${length > 1 ? `–${before + length}` : ''})`
+      return length === 0 ? 'heartbeat' : `AppendEntries(${before + 1}${length > 1 ? `–${before + length}` : ''})`
     }
     case 'installSnapshot':
       return `InstallSnapshot(${message.snapshot.lastIncludedIndex})`

@@ -13,22 +13,15 @@ function picked<E extends v.ObjectEntries, K extends keyof E>(
 }
 
 /** Every heartbeat of every layer is a step, so the stack bounds its clocks more than the labs do. */
-const seconds = (meaning: string, usual: number, most: number) =>
-  v.optional(about(meaning, atLeast(1, most)), usual)
+const seconds = (meaning: string, usual: number, most: number) => v.optional(about(meaning, atLeast(1, most)), usual)
 
 export const stackConfigSchema = fields({
   machines: about(
     'The machines, named w1, w2 and so on. Each runs a MapReduce worker, a datanode, a Mesos agent, a Chord node and a replica of the store.',
     fields({
       count: about('Number of machines.', integer(4, 8)),
-      cpus: v.optional(
-        about('Number of CPUs per machine. Each map or reduce task uses 2 CPUs.', integer(2, 16)),
-        4,
-      ),
-      mem_gb: v.optional(
-        about('Memory per machine, in GB. Each map or reduce task uses 4 GB.', integer(4, 64)),
-        8,
-      ),
+      cpus: v.optional(about('Number of CPUs per machine. Each map or reduce task uses 2 CPUs.', integer(2, 16)), 4),
+      mem_gb: v.optional(about('Memory per machine, in GB. Each map or reduce task uses 4 GB.', integer(4, 64)), 8),
     }),
   ),
   parts: about(
@@ -51,11 +44,7 @@ export const stackConfigSchema = fields({
             3,
             5,
           ),
-          timeout_s: seconds(
-            'If a worker does not reply for this many seconds, the jobtracker marks it dead.',
-            10,
-            30,
-          ),
+          timeout_s: seconds('If a worker does not reply for this many seconds, the jobtracker marks it dead.', 10, 30),
           datanode_timeout_s: seconds(
             'If a datanode sends no heartbeat for this many seconds, the namenode marks it dead and re-replicates its blocks.',
             30,
@@ -94,11 +83,7 @@ export const stackConfigSchema = fields({
 
 export type StackConfig = v.InferOutput<typeof stackConfigSchema>
 
-const word = v.pipe(
-  v.string(),
-  v.minLength(1, 'at least one character'),
-  v.maxLength(40, 'at most 40 characters'),
-)
+const word = v.pipe(v.string(), v.minLength(1, 'at least one character'), v.maxLength(40, 'at most 40 characters'))
 
 export const stackActionSchema = v.variant('do', [
   action(

@@ -28,9 +28,7 @@ export const stackFormat: ScenarioFormat = {
       ...(isObject(network) && network.loss
         ? [fault('network.loss', '0, because requests between layers are not retried', network.loss)]
         : []),
-      ...(isObject(network) && sound(['network'])
-        ? delayFaults(network.latency_ms as Latency | undefined)
-        : []),
+      ...(isObject(network) && sound(['network']) ? delayFaults(network.latency_ms as Latency | undefined) : []),
       ...(Array.isArray(actions) ? (actions as Action[]) : []).flatMap((one, i) =>
         sound(['actions', i]) ? actionFaults(one, `actions[${i}]`, config) : [],
       ),
@@ -53,9 +51,7 @@ function partFaults(config: StackConfig): Fault[] {
   return PART_NAMES.flatMap((part) => {
     const read = readPart(config, part)
     const moved = (text: string) => text.replace(/^config/, `config.parts.${part}`)
-    return read.ok
-      ? []
-      : read.faults.map((found) => ({ ...found, path: moved(found.path), text: moved(found.text) }))
+    return read.ok ? [] : read.faults.map((found) => ({ ...found, path: moved(found.path), text: moved(found.text) }))
   })
 }
 
@@ -72,8 +68,7 @@ function jobFaults({
   },
 }: StackConfig): Fault[] {
   const path = `${JOB}.input`
-  const texts =
-    input && ('text' in input ? [input.text] : 'files' in input && input.files.map(({ text }) => text))
+  const texts = input && ('text' in input ? [input.text] : 'files' in input && input.files.map(({ text }) => text))
   if (!texts) return [fault(path, '{"text"} or {"files"}', input)]
   const long = atMost(path, 'characters', texts.join('').length)
   if (long.length > 0) return long
@@ -116,11 +111,7 @@ function actionFaults(action: Action, path: string, config: StackConfig): Fault[
   if (action.do === 'get') return keyFaults(`${path}.key`, action.key as string)
   if (action.do === 'partition')
     return [
-      fault(
-        `${path}.do`,
-        'an action other than partition, because requests between layers are not retried',
-        action.do,
-      ),
+      fault(`${path}.do`, 'an action other than partition, because requests between layers are not retried', action.do),
     ]
   const isOfMachine = action.node !== undefined && action.do !== 'fire'
   return isOfMachine && !machines.includes(action.node as string)

@@ -79,18 +79,9 @@ export interface Happening {
 }
 
 /** A lab's role with the stack's code around each of its steps. */
-export function around<S>(
-  lab: unknown,
-  step: (state: S, happening: Happening, ctx: StackContext) => void,
-): AnyRole {
+export function around<S>(lab: unknown, step: (state: S, happening: Happening, ctx: StackContext) => void): AnyRole {
   const role = lab as AnyRole
-  const run = (
-    state: unknown,
-    kind: Happening['kind'],
-    input: unknown,
-    ctx: unknown,
-    asAlone: Happening['asAlone'],
-  ) =>
+  const run = (state: unknown, kind: Happening['kind'], input: unknown, ctx: unknown, asAlone: Happening['asAlone']) =>
     step(
       state as S,
       { kind, input, handover: kind === 'command' ? (input as Handover) : undefined, asAlone },

@@ -67,9 +67,7 @@ function storingWorker(settings: Settings): AnyRole {
     for (const id of open) {
       const attempt = w.reduces[id]
       if (attempt?.phase !== 'done') continue
-      const pairs = pairsIn(attempt.output ?? '').map(
-        ([word, count]) => [toText(word), String(count)] as const,
-      )
+      const pairs = pairsIn(attempt.output ?? '').map(([word, count]) => [toText(word), String(count)] as const)
       ctx.hand(QUORUM, STORE, { do: 'results', reduce: attempt.task, pairs })
       ctx.explain?.({ sends: say`passes its counts to the key-value store` })
     }

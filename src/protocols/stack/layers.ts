@@ -18,8 +18,7 @@ export type Layer = (typeof LAYERS)[number]
 
 export const machinesIn = ({ addresses }: World<unknown>): string[] =>
   addresses.map((address) => QUORUM.inner(address)).filter(isMachine) as string[]
-export const isUp = (world: World<unknown>, machine: string): boolean =>
-  world.status(MAPREDUCE.outer(machine)) === 'up'
+export const isUp = (world: World<unknown>, machine: string): boolean => world.status(MAPREDUCE.outer(machine)) === 'up'
 export const jobIn = (world: World<unknown>): Cluster => clusterOf(worldOf<MapReduceState>(MAPREDUCE, world))
 export const replicaOn = (world: World<unknown>, machine: string): StoreReplica =>
   world.state(QUORUM.outer(machine)) as StoreReplica
@@ -39,9 +38,7 @@ export function homesOf(ring: readonly string[], word: string, copies: number): 
 
 /** The words that have been put, with their counts. */
 export function wordsPut(world: World<unknown>): Map<string, string> {
-  const asked = world.operations.flatMap(({ node, description }) =>
-    node === STORE ? (description as Asked) : [],
-  )
+  const asked = world.operations.flatMap(({ node, description }) => (node === STORE ? (description as Asked) : []))
   return new Map(asked.flatMap((one): [string, string][] => (one.do === 'put' ? [[one.key, one.value]] : [])))
 }
 
@@ -67,9 +64,7 @@ export function countsOn(world: World<unknown>, layer: Layer, machine: string): 
     case 'hdfs':
       return jobIn(world).namenode.datanodes[machine]?.alive === true
     case 'chord':
-      return others.some(
-        (name) => successorsOf(world.state(ringId(name)) as ChordState)[0] === ringId(machine),
-      )
+      return others.some((name) => successorsOf(world.state(ringId(name)) as ChordState)[0] === ringId(machine))
     case 'quorum':
       return others.some((name) =>
         replicaOn(world, name)

@@ -24,8 +24,7 @@ import { neighboursOf, ringRole } from './ringLayer.ts'
 import { type StoreClient, storeClient } from './storeClient.ts'
 import { storeReplica } from './storeReplica.ts'
 
-export const isUpkeep = (handover: unknown): boolean =>
-  ['share', 'neighbours'].includes((handover as Handover).do)
+export const isUpkeep = (handover: unknown): boolean => ['share', 'neighbours'].includes((handover as Handover).do)
 
 /** The code of the four labs, each with what ties it to the others. */
 export function behaviour(scenario: Scenario): Behaviour<unknown, Envelope, unknown, unknown> {
@@ -49,10 +48,7 @@ export function behaviour(scenario: Scenario): Behaviour<unknown, Envelope, unkn
     chord: () => ring,
     quorum: (address) => (address === STORE ? client : replica),
   }
-  return together(
-    new Map(PART_NAMES.map((part) => [PARTS[part], { ...alone(part), role: roles[part] }])),
-    isUpkeep,
-  )
+  return together(new Map(PART_NAMES.map((part) => [PARTS[part], { ...alone(part), role: roles[part] }])), isUpkeep)
 }
 
 /** The nodes of the four labs, with what the stack adds to their states. */
@@ -62,8 +58,7 @@ export function population(scenario: Scenario, workload: RandomStream): Map<Addr
   for (const part of PART_NAMES)
     for (const [local, state] of PROTOCOLS[part].population(partScenario(scenario, part), workload))
       nodes.set(PARTS[part].outer(local), state)
-  const add = (address: Address, more: object) =>
-    nodes.set(address, { ...(nodes.get(address) as object), ...more })
+  const add = (address: Address, more: object) => nodes.set(address, { ...(nodes.get(address) as object), ...more })
   add(MAPREDUCE.outer(MASTER), { slots: {}, slotsAsked: {} })
   add(NAMENODE, { lacking: [] })
   for (const name of machinesOf(config))
@@ -80,8 +75,7 @@ export function population(scenario: Scenario, workload: RandomStream): Map<Addr
 
 export function* opening(scenario: Scenario, world: World<unknown>): Generator<Instruction<unknown>> {
   for (const part of PART_NAMES)
-    for (const one of PROTOCOLS[part].opening?.(partScenario(scenario, part), worldOf(PARTS[part], world)) ??
-      [])
+    for (const one of PROTOCOLS[part].opening?.(partScenario(scenario, part), worldOf(PARTS[part], world)) ?? [])
       if (one.do === 'command') yield { ...one, node: PARTS[part].outer(one.node) }
   for (const name of machinesOf(scenario.config as StackConfig)) {
     yield { do: 'command', node: MAPREDUCE.outer(name), command: { do: 'beat' } }

@@ -23,9 +23,7 @@ export function unfinished(world: World<unknown>): boolean {
   const live = machinesIn(world).filter((name) => isUp(world, name))
   if (live.length === 0) return false
   return (
-    (['mapreduce', 'mesos'] as const).some((part) =>
-      PROTOCOLS[part].unfinished?.(worldOf(PARTS[part], world)),
-    ) ||
+    (['mapreduce', 'mesos'] as const).some((part) => PROTOCOLS[part].unfinished?.(worldOf(PARTS[part], world))) ||
     live.some((name) => !countsOn(world, 'hdfs', name)) ||
     !stackProperties.judge(world, WHOLE.chord).holds ||
     wordsLacking(world).length > 0

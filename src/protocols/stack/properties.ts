@@ -1,10 +1,4 @@
-import {
-  holdsUnless,
-  type Property,
-  propertySuite,
-  undecided,
-  type Verdict,
-} from '../../engine/explore/property.ts'
+import { holdsUnless, type Property, propertySuite, undecided, type Verdict } from '../../engine/explore/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { worldOf } from '../../engine/parts/part.ts'
 import type { ChordState } from '../chord/messages.ts'
@@ -17,9 +11,7 @@ import { PROTOCOLS, ringId } from './parts.ts'
 /** A property of a lab, judged by that lab on its share of the world. */
 function ofPart(part: PartName, name: string): Property & { check(world: World<unknown>): Verdict } {
   const { suite } = PROTOCOLS[part]
-  const { label, meaning, kind, isViolationPermanent } = suite.properties.find(
-    (one) => one.name === name,
-  ) as Property
+  const { label, meaning, kind, isViolationPermanent } = suite.properties.find((one) => one.name === name) as Property
   return {
     name,
     label,
@@ -48,9 +40,7 @@ export const stackProperties = propertySuite(
     {
       ...booksAgree,
       check(world) {
-        const mistaken = machinesIn(world).filter(
-          (name) => isUp(world, name) !== countsOn(world, 'mesos', name),
-        )
+        const mistaken = machinesIn(world).filter((name) => isUp(world, name) !== countsOn(world, 'mesos', name))
         return mistaken.length > 0 ? holdsUnless(mistaken) : booksAgree.check(world)
       },
     },
@@ -66,8 +56,7 @@ export const stackProperties = propertySuite(
           ids.filter((id, i) => {
             const n = world.state(id) as ChordState
             return (
-              n.predecessor !== ids.at(i - 1) ||
-              successorsOf(n).some((one, k) => one !== ids[(i + 1 + k) % ids.length])
+              n.predecessor !== ids.at(i - 1) || successorsOf(n).some((one, k) => one !== ids[(i + 1 + k) % ids.length])
             )
           }),
         )

@@ -59,8 +59,7 @@ export const stack: LabProtocol<unknown, Envelope, unknown, unknown> = {
   opening,
   instructions,
   objections(action, world) {
-    if (action.do === 'submit')
-      return PROTOCOLS.mapreduce.objections?.(action, worldOf(MAPREDUCE, world)) ?? []
+    if (action.do === 'submit') return PROTOCOLS.mapreduce.objections?.(action, worldOf(MAPREDUCE, world)) ?? []
     const isSo =
       ['crash', 'fail', 'recover'].includes(action.do) &&
       isUp(world, action.node as string) === (action.do === 'recover')
@@ -150,8 +149,6 @@ function result(world: World<unknown>): Record<string, unknown> {
         ? { key: asked.key, count: copy ? Number(copy.value) : null, replicas: asked.replicas }
         : []
     }),
-    parts: Object.fromEntries(
-      PART_NAMES.map((part) => [part, PROTOCOLS[part].result(worldOf(PARTS[part], world))]),
-    ),
+    parts: Object.fromEntries(PART_NAMES.map((part) => [part, PROTOCOLS[part].result(worldOf(PARTS[part], world))])),
   }
 }

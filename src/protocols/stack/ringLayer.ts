@@ -25,8 +25,7 @@ export function ringRole(lab: AnyRole, copies: number, machineOf: (id: Id) => st
       },
     })
     const after = neighboursOf(n)
-    if (!isSameData(before, after))
-      ctx.hand(QUORUM, machineOf(ctx.self as Id), { do: 'neighbours', ...after })
+    if (!isSameData(before, after)) ctx.hand(QUORUM, machineOf(ctx.self as Id), { do: 'neighbours', ...after })
     else if (sought === undefined) ctx.announce?.({ routine: true })
   })
 }

@@ -67,11 +67,7 @@ export function storeClient(quorum: Quorum, machineOf: (id: Id) => string): AnyR
     })
   }
 
-  function take(
-    c: StoreClient,
-    pairs: readonly (readonly [string, string | null])[],
-    ctx: StackContext,
-  ): void {
+  function take(c: StoreClient, pairs: readonly (readonly [string, string | null])[], ctx: StackContext): void {
     const isIdle = c.errands.length === 0
     c.errands.push(...pairs.map(([word, value]) => ({ word, value, tries: 0 })))
     if (isIdle) lookUp(c, ctx)
@@ -96,11 +92,7 @@ export function storeClient(quorum: Quorum, machineOf: (id: Id) => string): AnyR
       value === null
         ? ({ do: 'get', key: word, from: [] } as const)
         : ({ do: 'put', key: word, value, now_us: 0 } as const)
-    clientOf({ ...quorum, replicasOf: () => nodes.map(machineOf) }).onCommand(
-      c,
-      command,
-      withoutMilestones(ctx),
-    )
+    clientOf({ ...quorum, replicasOf: () => nodes.map(machineOf) }).onCommand(c, command, withoutMilestones(ctx))
   }
 
   return around<StoreClient>(clientOf(quorum), (c, { kind, input, handover, asAlone }, ctx) => {

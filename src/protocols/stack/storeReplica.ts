@@ -26,11 +26,7 @@ function copiesIn({ copies }: StoreReplica, after: Id, owner: string): [string, 
  * A replica of the quorum lab that follows the ring: now and then it shows the words that it owns to its successors. They
  * take what they lack, and answer with what it lacks. A copy that is no longer needed stays where it is.
  */
-export function storeReplica(
-  quorum: Quorum,
-  period_us: Microseconds,
-  machineOf: (id: Id) => string,
-): AnyRole {
+export function storeReplica(quorum: Quorum, period_us: Microseconds, machineOf: (id: Id) => string): AnyRole {
   return around<StoreReplica>(replicaOf(quorum), (n, { kind, input, handover, asAlone }, ctx) => {
     const self = ctx.self as string
     if (handover?.do === 'share') return compare(n, handover, ctx)
@@ -61,18 +57,13 @@ export function storeReplica(
   })
 }
 
-function compare(
-  n: StoreReplica,
-  { from, after, copies }: Handover & { do: 'share' },
-  ctx: StackContext,
-): void {
+function compare(n: StoreReplica, { from, after, copies }: Handover & { do: 'share' }, ctx: StackContext): void {
   const theirs = new Map(copies)
   const missing = copies.filter(([word, copy]) => !includes(n.copies[word], copy))
   for (const [word, copy] of missing) n.copies[word] = duplicate(copy)
   const extra =
     after === null ? [] : copiesIn(n, after, from).filter(([word, copy]) => !includes(theirs.get(word), copy))
-  if (extra.length > 0)
-    ctx.hand(QUORUM, from, { do: 'share', from: ctx.self as string, after: null, copies: extra })
+  if (extra.length > 0) ctx.hand(QUORUM, from, { do: 'share', from: ctx.self as string, after: null, copies: extra })
   if (missing.length === 0)
     return ctx.announce?.({
       routine: true,

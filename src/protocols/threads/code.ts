@@ -66,9 +66,7 @@ export class Code {
     this.threads = this.routines.flatMap(({ threads }) => threads)
     this.lines = new Map(
       this.routines
-        .flatMap((routine) =>
-          linesOf(routine).map(([name, line]) => [`${routine.name}.${name}`, line] as const),
-        )
+        .flatMap((routine) => linesOf(routine).map(([name, line]) => [`${routine.name}.${name}`, line] as const))
         .filter(([id]) => !setup.without.includes(id)),
     )
   }

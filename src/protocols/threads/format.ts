@@ -4,20 +4,14 @@ import type { Action } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
 import { Code, PROGRAMS, setupOf } from './code.ts'
-import {
-  MOST_ROUNDS,
-  PROGRAM_NAMES,
-  type ThreadsConfig,
-  threadsActionSchema,
-  threadsConfigSchema,
-} from './config.ts'
+import { MOST_ROUNDS, PROGRAM_NAMES, type ThreadsConfig, threadsActionSchema, threadsConfigSchema } from './config.ts'
 import type { Program } from './program.ts'
 import { threadsProperties } from './properties.ts'
 
 const OPTIONAL_LINES = PROGRAM_NAMES.flatMap((program) =>
   Object.keys(PROGRAMS[program].variants).flatMap((variant) =>
-    [...Code.of(setupOf({ config: { program, variant, rounds: MOST_ROUNDS } })).lines].flatMap(
-      ([id, { canGo }]) => (canGo ? id : []),
+    [...Code.of(setupOf({ config: { program, variant, rounds: MOST_ROUNDS } })).lines].flatMap(([id, { canGo }]) =>
+      canGo ? id : [],
     ),
   ),
 )
@@ -58,14 +52,7 @@ function configFaults(config: ThreadsConfig): Fault[] {
   return [
     ...(Object.hasOwn(variants, variant)
       ? []
-      : [
-          fault(
-            'config.variant',
-            `one of ${Object.keys(variants).join(', ')}`,
-            variant,
-            Object.keys(variants),
-          ),
-        ]),
+      : [fault('config.variant', `one of ${Object.keys(variants).join(', ')}`, variant, Object.keys(variants))]),
     ...(threads >= range.min && threads <= range.max
       ? []
       : [fault('config.threads', formatThreadRange(range), threads)]),

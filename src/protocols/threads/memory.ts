@@ -10,8 +10,7 @@ export function memoryRole(code: Code): Role<Memory, ThreadsMessage, ThreadsTime
       if (access.kind !== 'access') return
       const answer = serve(code, memory, access, from as string)
       // They hear it first: when the thread has its answer, all of the line has happened.
-      for (const name of answer.woken)
-        if (waitsAt(memory, name) === undefined) ctx.send(name, { kind: 'wake' })
+      for (const name of answer.woken) if (waitsAt(memory, name) === undefined) ctx.send(name, { kind: 'wake' })
       ctx.send(from, answer)
       ctx.announce?.({
         routine: true,

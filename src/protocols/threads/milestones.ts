@@ -7,8 +7,7 @@ import { RELEASED_LABELS } from './releasedLabels.ts'
 export const milestones = defineMilestones(
   {
     block: (thread: Address) => `${thread} blocks`,
-    violation: (violation: Violation) =>
-      OUTCOME_TEXTS[violation].replace(/^./, (first) => first.toUpperCase()),
+    violation: (violation: Violation) => OUTCOME_TEXTS[violation].replace(/^./, (first) => first.toUpperCase()),
   },
   RELEASED_LABELS,
 )

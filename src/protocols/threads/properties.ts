@@ -35,8 +35,7 @@ export const threadsProperties = propertySuite<ThreadsState, Survey>(
       name: 'NoRace',
       label: 'No data race',
       kind: 'always',
-      meaning:
-        'Two threads are never about to access the same shared variable at once, unless both only read it.',
+      meaning: 'Two threads are never about to access the same shared variable at once, unless both only read it.',
       check: ({ race }) => holdsUnless(race?.threads ?? []),
     },
     {

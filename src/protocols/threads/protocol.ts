@@ -63,12 +63,7 @@ export const threads: LabProtocol<ThreadsState, ThreadsMessage, ThreadsTimer, Th
     const [memory, thread] = [memoryRole(code), threadRole(code)]
     return {
       role: (address) =>
-        (address === MEMORY ? memory : thread) as Role<
-          ThreadsState,
-          ThreadsMessage,
-          ThreadsTimer,
-          ThreadsCommand
-        >,
+        (address === MEMORY ? memory : thread) as Role<ThreadsState, ThreadsMessage, ThreadsTimer, ThreadsCommand>,
       spawn: () => undefined,
       transit: () => 0,
     }
@@ -124,10 +119,7 @@ function* population(scenario: Scenario): Generator<[string, ThreadsState]> {
         wrong: null,
       },
     ]
-  const cells = Object.entries(code.shared).map(([name, { value = 0 }]) => [
-    name,
-    { value, holder: null, queue: [] },
-  ])
+  const cells = Object.entries(code.shared).map(([name, { value = 0 }]) => [name, { value, holder: null, queue: [] }])
   const { scheduler } = scenario.config as ThreadsConfig
   yield [
     MEMORY,
@@ -139,8 +131,7 @@ function* instructions(action: Action, world: World<ThreadsState>): Generator<In
   const { scheduler, isTakenOver } = world.state(MEMORY) as Memory
   const isByHand = action.at_step !== undefined
   if (isTakenOver && !isByHand) return
-  if (action.do === 'chance')
-    return yield { do: 'command', node: MEMORY, command: { do: 'schedule', by: 'chance' } }
+  if (action.do === 'chance') return yield { do: 'command', node: MEMORY, command: { do: 'schedule', by: 'chance' } }
   if (isByHand && !(isTakenOver && scheduler === 'hand'))
     yield { do: 'command', node: MEMORY, command: { do: 'schedule', by: 'hand' } }
   yield { do: 'fire', node: action.node as string, timer: TURN }

@@ -16,8 +16,7 @@ export function waitWords({ memory }: Survey, { waitsAt }: Seen): string {
 export function stuck(world: World<ThreadsState>): Stuck[] {
   const survey = new Survey(world)
   const { deadlocked, ring, ready } = survey
-  if (ring.length > 1)
-    return [{ says: say`Deadlock: threads ${threadsInWords(ring)} wait for each other in a cycle` }]
+  if (ring.length > 1) return [{ says: say`Deadlock: threads ${threadsInWords(ring)} wait for each other in a cycle` }]
   if (deadlocked.length > 0) {
     const waits = survey.threads
       .filter(({ name }) => deadlocked.includes(name))

@@ -100,16 +100,11 @@ export class Survey {
   /** Two threads whose next accesses are to one variable, which at least one of them changes. */
   get race(): { readonly on: string; readonly threads: readonly string[] } | undefined {
     const uses = this.threads.flatMap(({ name, state, phase }) => {
-      const access =
-        phase === 'ready' || phase === 'running' ? this.code.nextAccessOf(name, state) : undefined
+      const access = phase === 'ready' || phase === 'running' ? this.code.nextAccessOf(name, state) : undefined
       return access && this.code.shared[access.on]?.kind === 'variable' ? { name, ...access } : []
     })
-    const write = uses.find(
-      (one) => one.op !== 'read' && uses.some((other) => other !== one && other.on === one.on),
-    )
-    return (
-      write && { on: write.on, threads: uses.filter(({ on }) => on === write.on).map(({ name }) => name) }
-    )
+    const write = uses.find((one) => one.op !== 'read' && uses.some((other) => other !== one && other.on === one.on))
+    return write && { on: write.on, threads: uses.filter(({ on }) => on === write.on).map(({ name }) => name) }
   }
 
   /** What the run has come to; undefined while it goes on. */

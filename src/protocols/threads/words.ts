@@ -17,14 +17,10 @@ export function label(message: ThreadsMessage): string {
 
 /** "A, B and C". */
 export function threadsInWords(names: readonly string[]): Sentence {
-  return names.flatMap((name, i) => [
-    ...(i === 0 ? [] : [i === names.length - 1 ? ' and ' : ', ']),
-    node(name),
-  ])
+  return names.flatMap((name, i) => [...(i === 0 ? [] : [i === names.length - 1 ? ' and ' : ', ']), node(name)])
 }
 
-const ringWords = ({ program }: Code): string =>
-  `each thread waits for another’s ${program.lockWord ?? 'lock'}`
+const ringWords = ({ program }: Code): string => `each thread waits for another’s ${program.lockWord ?? 'lock'}`
 
 /** What a thread has done to memory, without its name. */
 export function accessWords(code: Code, thread: string, { op, on }: Access, answer: Answer): Sentence {
@@ -41,8 +37,7 @@ export function accessWords(code: Code, thread: string, { op, on }: Access, answ
       return say`changes the shared variable “${on}” ${change(`from ${before} to ${value}`)}`
     case 'lock':
       if (!waits) return say`${change(`acquires ${lock}`)}`
-      if (holder === thread)
-        return say`requests ${lock}, which it already holds, so ${wrong('it blocks forever')}`
+      if (holder === thread) return say`requests ${lock}, which it already holds, so ${wrong('it blocks forever')}`
       return say`requests ${lock} and blocks, because ${node(holder as string)} holds it${answer.closesRing ? say`. Deadlock: ${wrong(ringWords(code))}` : ''}`
     case 'try':
       return value === 1

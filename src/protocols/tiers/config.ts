@@ -22,18 +22,12 @@ export const tiersConfigSchema = fields({
     1,
   ),
   keys: v.optional(
-    about(
-      'The number of pages. Pages are numbered from 1, and page 1 is the most popular.',
-      integer(1, MOST.keys),
-    ),
+    about('The number of pages. Pages are numbered from 1, and page 1 is the most popular.', integer(1, MOST.keys)),
     100,
   ),
   cacheSize: v.optional(about('The number of keys that each replica can cache.', integer(0, MOST.keys)), 100),
   warm: v.optional(
-    about(
-      'If true, each cache starts with its most popular keys. If false, the caches start empty.',
-      v.boolean(),
-    ),
+    about('If true, each cache starts with its most popular keys. If false, the caches start empty.', v.boolean()),
     true,
   ),
   skew: v.optional(

@@ -41,11 +41,7 @@ export function copyOf({ cacheSize }: TiersConfig, code: Code): TiersRole<CopySt
     },
     onCommand(copy, command, ctx) {
       if (command.do === 'clear')
-        return forget(
-          copy,
-          ctx,
-          say`Replica ${node(ctx.self)} is cleared, so ${change('its cache is now empty')}`,
-        )
+        return forget(copy, ctx, say`Replica ${node(ctx.self)} is cleared, so ${change('its cache is now empty')}`)
       copy.isStalled = true
       ctx.announce?.({
         says: say`Replica ${node(ctx.self)} is busy with other work, so ${change('its next reply will be slow')}`,
@@ -53,11 +49,7 @@ export function copyOf({ cacheSize }: TiersConfig, code: Code): TiersRole<CopySt
       })
     },
     onRecover: (copy, ctx) =>
-      forget(
-        copy,
-        ctx,
-        say`Replica ${node(ctx.self)} recovers from its crash with ${change('an empty cache')}`,
-      ),
+      forget(copy, ctx, say`Replica ${node(ctx.self)} recovers from its crash with ${change('an empty cache')}`),
   }
 }
 

@@ -37,8 +37,7 @@ export const tiersFormat: ScenarioFormat = {
             (name) => (nodes.has(name) ? undefined : aNode),
             nodes,
           )
-        if (Number(key) > config.keys)
-          return fault(`${list}[${i}].key`, `a key from 1 to ${config.keys}`, key)
+        if (Number(key) > config.keys) return fault(`${list}[${i}].key`, `a key from 1 to ${config.keys}`, key)
         const [known, words] = verb === 'stall' || verb === 'clear' ? [copies, aCopy] : [nodes, aNode]
         return node === undefined || known.has(node) ? [] : fault(`${list}[${i}].node`, words, node, known)
       })

@@ -72,14 +72,7 @@ export interface CopyState {
 export type IndexState = { readonly role: 'index'; line: Miss[]; versions: Versions; refused: number }
 export type DatabaseState = { readonly role: 'database'; versions: Versions; reads: number }
 export type JobsState = { readonly role: 'jobs'; input: Versions | null }
-export type TiersState =
-  | UserState
-  | BalancerState
-  | WebState
-  | CopyState
-  | IndexState
-  | DatabaseState
-  | JobsState
+export type TiersState = UserState | BalancerState | WebState | CopyState | IndexState | DatabaseState | JobsState
 
 export type TiersContext = Context<TiersMessage, TiersTimer>
 export type TiersRole<S> = Role<S, TiersMessage, TiersTimer, TiersCommand>

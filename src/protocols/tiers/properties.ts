@@ -1,9 +1,4 @@
-import {
-  holdsUnless,
-  type PropertySuite,
-  propertySuite,
-  type Verdict,
-} from '../../engine/explore/property.ts'
+import { holdsUnless, type PropertySuite, propertySuite, type Verdict } from '../../engine/explore/property.ts'
 import type { Operation, World } from '../../engine/kernel/world.ts'
 import type { Answer, Asked, TiersState } from './messages.ts'
 
@@ -46,8 +41,7 @@ export const tiersProperties: PropertySuite<TiersState> = propertySuite(
     {
       name: 'AnswersComplete',
       label: 'Replies are complete',
-      meaning:
-        'Every page is returned with all of its parts, and every update gets the acknowledgments that it needs.',
+      meaning: 'Every page is returned with all of its parts, and every update gets the acknowledgments that it needs.',
       kind: 'always',
       isViolationPermanent: true,
       check: nobody((one) => (answerOf(one)?.missing ?? 0) > 0),

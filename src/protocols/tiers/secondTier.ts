@@ -16,8 +16,7 @@ import { JOB_ms, LOOKUP_ms } from './times.ts'
 /** Who stood further back would hardly be answered before the timeout. */
 const LONGEST_LINE = 50
 
-const work = (ms: number, ctx: TiersContext) =>
-  ctx.setTimer({ do: 'work' }, fromMilliseconds(ms), 'foreground')
+const work = (ms: number, ctx: TiersContext) => ctx.setTimer({ do: 'work' }, fromMilliseconds(ms), 'foreground')
 
 /** It knows where rows lie, and looks up one at a time: that is what the caches shield. */
 export const index: TiersRole<IndexState> = {

@@ -61,8 +61,7 @@ export function webOf(config: TiersConfig, code: Code): TiersRole<WebState> {
       if (isRequest && open.tries < config.replicas && code.has('answer.retry')) {
         ctx.announce?.({ milestone: milestones.retry(ctx.self) })
         askCopies(open, 'answer.retry', config, ctx)
-      } else if (isRequest && open.tries <= config.replicas && code.has('answer.index'))
-        askIndex(open, config, ctx)
+      } else if (isRequest && open.tries <= config.replicas && code.has('answer.index')) askIndex(open, config, ctx)
       else return reply(web, open, ctx)
       wake(open, 'timeout', TIMEOUT_ms, ctx)
     },
@@ -174,5 +173,4 @@ function whom({ do: verb, missing }: Open): string {
   return `${verb === 'request' ? 'shard' : 'replica'} ${missing[0]}`
 }
 
-const lacking = (open: Open, ctx: TiersContext): Sentence =>
-  say`${node(ctx.self)} is still waiting for ${whom(open)}`
+const lacking = (open: Open, ctx: TiersContext): Sentence => say`${node(ctx.self)} is still waiting for ${whom(open)}`

@@ -3,8 +3,7 @@ import type { Glossary } from '../terms.ts'
 export const chordTerms: Glossary = {
   'consistent hashing':
     'A way to assign keys to nodes by placing both on a ring. When a node joins or leaves, only the keys next to that node move.',
-  successor:
-    'The next node clockwise on the ring. A key is stored on the first node at or after its identifier.',
+  successor: 'The next node clockwise on the ring. A key is stored on the first node at or after its identifier.',
   'predecessor|pred':
     'The previous node on the ring. A node is responsible for the keys after its predecessor, up to its own identifier.',
   'successor list':
@@ -17,7 +16,6 @@ export const chordTerms: Glossary = {
   'closest preceding finger|closest preceding node':
     'The node in the finger table that lies closest before a key on the ring. A lookup for the key is forwarded to this node.',
   churn: 'The continual change in a system’s membership as nodes join and leave.',
-  'virtual node':
-    'One of several ring positions held by the same machine. Virtual nodes spread the load more evenly.',
+  'virtual node': 'One of several ring positions held by the same machine. Virtual nodes spread the load more evenly.',
   'hot spot': 'A node that receives far more requests than the others.',
 }

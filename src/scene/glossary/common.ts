@@ -9,8 +9,7 @@ export const commonTerms: Glossary = {
   'network partition':
     'A failure that splits the nodes into groups. All nodes keep running, but messages between the groups are lost.',
   'acknowledgment|ack': 'A reply that confirms that a request has been processed.',
-  'stale|stale read':
-    'A read is stale if it returns an older value than a write that completed before the read began.',
+  'stale|stale read': 'A read is stale if it returns an older value than a write that completed before the read began.',
   leader: 'The one replica that accepts writes and decides their order.',
   barrier: 'A point that no thread or task may pass until all of them have reached it.',
   'data locality':

@@ -3,13 +3,11 @@ import type { Glossary } from '../terms.ts'
 export const mesosTerms: Glossary = {
   framework:
     'A system such as Hadoop or MPI that runs on Mesos. Its own scheduler decides which tasks to launch on the offered resources.',
-  agent:
-    'A machine that reports its resources to the Mesos master and runs tasks. The slides call it a slave.',
+  agent: 'A machine that reports its resources to the Mesos master and runs tasks. The slides call it a slave.',
   executor: 'A framework’s process on an agent. It runs that framework’s tasks there.',
   'resource offer|offer':
     'A list of free resources that the master proposes to one framework. Until the framework replies, these resources count as part of its share.',
-  'allocation module':
-    'The replaceable part of the Mesos master that chooses which framework receives the next offer.',
+  'allocation module': 'The replaceable part of the Mesos master that chooses which framework receives the next offer.',
   'dominant share':
     'A framework’s largest share of any one resource. A framework with 20% of the CPUs and 50% of the memory has a dominant share of 50%.',
   'DRF|dominant resource fairness':
@@ -21,8 +19,7 @@ export const mesosTerms: Glossary = {
   utilization: 'The fraction of the cluster’s resources that is in use.',
   makespan: 'The time from the arrival of the first task until the last task finishes.',
   'decline|declined': 'To return offered resources to the master unused.',
-  filter:
-    'A rule that stops the master from offering declined resources to the same framework again for a while.',
+  filter: 'A rule that stops the master from offering declined resources to the same framework again for a while.',
   'suppress|suppresses|suppressed':
     'To ask the master to stop sending offers, usually because the framework has no waiting tasks.',
   revive: 'To ask the master for offers again. Reviving also clears the framework’s filters.',

@@ -4,8 +4,7 @@ export const otherDhtTerms: Glossary = {
   overlay: 'A logical network of nodes and their routing links, built on top of the physical network.',
   zone: 'In CAN, the region of the coordinate space that one node owns. The node stores the keys whose points lie in its zone.',
   neighbor: 'In CAN, a node whose zone shares a border with another node’s zone.',
-  torus:
-    'A space whose opposite edges are joined, so that a path that leaves on the right re-enters on the left.',
+  torus: 'A space whose opposite edges are joined, so that a path that leaves on the right re-enters on the left.',
   prefix:
     'The first digits of an identifier. In Pastry and Tapestry, each hop usually goes to a node that shares a longer prefix with the key.',
   'leaf set':
@@ -20,6 +19,5 @@ export const otherDhtTerms: Glossary = {
   'nearest subtree':
     'In Kademlia, the smallest subtree of identifiers that contains a given node and has at least k nodes. The given node knows every node in this subtree.',
   contact: 'In Kademlia, another node that a node knows and can query.',
-  'XOR distance|XOR':
-    'Kademlia’s distance between two identifiers: their bitwise exclusive or, read as a number.',
+  'XOR distance|XOR': 'Kademlia’s distance between two identifiers: their bitwise exclusive or, read as a number.',
 }

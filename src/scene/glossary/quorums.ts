@@ -5,8 +5,7 @@ export const quorumTerms: Glossary = {
   NIL: 'The reply of a replica that has no value for the key.',
   quorum: 'A set of replicas that is large enough to complete an operation.',
   'write quorum': 'The W replicas that acknowledge a write before it returns.',
-  'read quorum':
-    'The R replicas that answer a read. If W + R > N, every read quorum overlaps every write quorum.',
+  'read quorum': 'The R replicas that answer a read. If W + R > N, every read quorum overlaps every write quorum.',
   version: 'A timestamp or vector clock stored with a value. Comparing versions shows which value is newer.',
   coordinator: 'The node that sends a read or write to the replicas and counts their replies.',
   'read repair': 'After a read, the newest value is sent to the replicas that replied with an older one.',
@@ -28,8 +27,7 @@ export const quorumTerms: Glossary = {
     'A tree of hashes over the stored keys. If two replicas have the same hash for a subtree, they can skip all keys in it.',
   'linearizable|linearizability':
     'A history is linearizable if each operation appears to take effect at one instant between its call and its return.',
-  'eventual consistency':
-    'The guarantee that all replicas end up with the same value if no new writes are made.',
+  'eventual consistency': 'The guarantee that all replicas end up with the same value if no new writes are made.',
   'CAP|CAP theorem':
     'During a network partition, a system must give up either consistency (reads see the latest write) or availability (every request succeeds).',
 }

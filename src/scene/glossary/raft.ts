@@ -9,8 +9,7 @@ export const raftTerms: Glossary = {
     'A log entry is committed when every future leader is guaranteed to have it. Only then may servers apply it.',
   'no-op':
     'An empty log entry that a new leader appends. When this entry is committed, all earlier entries are committed too.',
-  snapshot:
-    'A saved copy of the state machine. A server can then delete the log entries that the snapshot covers.',
+  snapshot: 'A saved copy of the state machine. A server can then delete the log entries that the snapshot covers.',
   'state machine':
     'The data that results from applying the committed log entries in order. Here it is a key-value store.',
   'pre-vote': 'A trial election in which a server checks that it could win before it increments its term.',

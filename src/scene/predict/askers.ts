@@ -37,8 +37,7 @@ export const askCondition: Asker = (step, trace) => {
   const line = findLine(trace.listing, id ?? '')?.line
   const condition = line && parseCondition(line.text)
   if (condition === undefined) return undefined
-  const comesTo = (outcome: boolean) =>
-    step.notes.some((note) => note.line === id && note.outcome === outcome)
+  const comesTo = (outcome: boolean) => step.notes.some((note) => note.line === id && note.outcome === outcome)
   return {
     kind: 'condition',
     asks: say`${occasionOf(step, trace)} ${condition.keyword === 'wait' ? 'Is this wait condition now true' : 'Is this condition true'}: ${call(condition.text)}?`,
@@ -91,9 +90,7 @@ export const askChange: Asker = (step, trace) => {
     kind: 'change',
     asks: say`${occasionOf(step, trace)} Which part of its state changes?`,
     choices: [
-      ...[...new Set(own.flatMap(fieldsOf))]
-        .sort()
-        .map((label) => ({ label, isRight: changed.includes(label) })),
+      ...[...new Set(own.flatMap(fieldsOf))].sort().map((label) => ({ label, isRight: changed.includes(label) })),
       { label: 'Nothing changes', isRight: changed.length === 0 },
     ],
   }

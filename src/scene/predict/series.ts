@@ -50,9 +50,7 @@ export function seriesOf(trace: Trace, own: readonly Asker[]): number[] {
     stops.filter((stop) => firstFit(stop, trace, own)),
     OWN,
   )
-  const others = spread(stops, 3 * SERIES).filter(
-    (stop) => !chosen.includes(stop) && questionOf(stop, trace, own),
-  )
+  const others = spread(stops, 3 * SERIES).filter((stop) => !chosen.includes(stop) && questionOf(stop, trace, own))
   return [...chosen, ...spread(others, SERIES - chosen.length)].sort((a, b) => a - b)
 }
 

@@ -59,9 +59,7 @@ function* ofNode(
   if (!isOneLab || !isInBoth) return
   const states = both(frames, (frame) =>
     Object.fromEntries(
-      Object.entries(frame.state(node) ?? {}).filter(
-        ([field]) => !frame.recording.bookkeeping.includes(field),
-      ),
+      Object.entries(frame.state(node) ?? {}).filter(([field]) => !frame.recording.bookkeeping.includes(field)),
     ),
   )
   yield* differingValues(...states, [], labels)
@@ -77,11 +75,7 @@ function differingChecks(runs: Both<ComparedRun>, frames: Both<Frame<unknown>>):
   })
 }
 
-function standingOf(
-  name: string,
-  { protocol, scenario }: ComparedRun,
-  frame: Frame<unknown>,
-): Standing | undefined {
+function standingOf(name: string, { protocol, scenario }: ComparedRun, frame: Frame<unknown>): Standing | undefined {
   const index = protocol.suite.properties.findIndex((one) => one.name === name)
   const [property, verdict] = [protocol.suite.properties[index], frame.verdicts[index]]
   if (property === undefined || verdict === undefined || verdict === NOT_APPLICABLE) return undefined

@@ -7,10 +7,7 @@ import { type Match, matches } from './matches.ts'
 
 export type Both<T> = readonly [T, T]
 
-export const both = <T, U>([a, b]: Both<T>, make: (one: T, side: 0 | 1) => U): Both<U> => [
-  make(a, 0),
-  make(b, 1),
-]
+export const both = <T, U>([a, b]: Both<T>, make: (one: T, side: 0 | 1) => U): Both<U> => [make(a, 0), make(b, 1)]
 
 export interface ComparedRun {
   readonly protocol: AnyProtocol
@@ -75,9 +72,7 @@ function stretchesApart(alignment: Alignment, deeds: Both<readonly string[]>): P
   const apart: { from: number; to: number }[] = []
   const done: [number, number] = [0, 0]
   for (let position = 1; position <= alignment.length; position++) {
-    const [a, b] = both(deeds, (all, side) =>
-      alignment.waitsAt(side, position) ? undefined : all[done[side]++],
-    )
+    const [a, b] = both(deeds, (all, side) => (alignment.waitsAt(side, position) ? undefined : all[done[side]++]))
     if (a === b) continue
     const last = apart.at(-1)
     if (last?.to === position - 1) last.to = position

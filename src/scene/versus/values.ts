@@ -28,10 +28,8 @@ export function* differingValues(
       if (!INCIDENTAL.test(name)) yield* differingValues(a[name], b[name], [...path, name], labels)
     }
   } else if (Array.isArray(a) && Array.isArray(b) && !(isShort(a) && isShort(b))) {
-    for (let i = 0; i < Math.max(a.length, b.length); i++)
-      yield* differingValues(a[i], b[i], [...path, i], labels)
-  } else
-    yield { what: formatFieldPath(path, labels), values: both([a, b], (value) => valueWords(value, labels)) }
+    for (let i = 0; i < Math.max(a.length, b.length); i++) yield* differingValues(a[i], b[i], [...path, i], labels)
+  } else yield { what: formatFieldPath(path, labels), values: both([a, b], (value) => valueWords(value, labels)) }
 }
 
 const isShort = (list: readonly unknown[]) => list.length <= MOST_ENTRIES && !list.some(isObject)
@@ -53,10 +51,7 @@ export function valueWords(value: unknown, labels?: FieldLabels, depth = 0): str
   const entries = Object.entries(value).filter(([name]) => !INCIDENTAL.test(name))
   const parts = entries
     .slice(0, MOST_ENTRIES)
-    .map(
-      ([name, part]) =>
-        `${isList ? '' : `${formatFieldName(name, labels)} `}${valueWords(part, labels, depth + 1)}`,
-    )
+    .map(([name, part]) => `${isList ? '' : `${formatFieldName(name, labels)} `}${valueWords(part, labels, depth + 1)}`)
   const text = [...parts, ...(entries.length > MOST_ENTRIES ? ['…'] : [])].join(', ')
   return depth === 0 ? text || 'none' : `(${text})`
 }

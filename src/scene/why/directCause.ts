@@ -8,17 +8,14 @@ type Run = Pick<Asking, 'causes' | 'recording' | 'names'> & { readonly actions: 
 
 /** The short answer to "Why this step?": the earlier event that led to it most directly. */
 export function directCause(step: Step<unknown> | undefined, run: Run): Sentence {
-  if (step === undefined)
-    return ['The run has not started yet. Step forward to see the first event and its cause.']
+  if (step === undefined) return ['The run has not started yet. Step forward to see the first event and its cause.']
   const cause = causeOf(step, run)
   if (cause !== undefined) {
     const hasSetTimer = step.kind === 'timer' && cause.index === step.causedBy
     return [hasSetTimer ? 'A timer fired. It was set earlier: ' : 'Earlier: ', ...narrate(cause, run.names)]
   }
-  if (step.kind === 'timer')
-    return [...timerFired(step), ' Timers let a node act without waiting for a message.']
-  if (step.kind === 'message' || step.kind === 'lost')
-    return ['No earlier event in this run affects this step.']
+  if (step.kind === 'timer') return [...timerFired(step), ' Timers let a node act without waiting for a message.']
+  if (step.kind === 'message' || step.kind === 'lost') return ['No earlier event in this run affects this step.']
   const isManual = step.action !== undefined && run.actions[step.action]?.at_step !== undefined
   return [
     isManual

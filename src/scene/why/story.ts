@@ -50,8 +50,7 @@ const MOST_WRITERS = 3
 export function* causesOf(run: Asking, asked: AnyStep, hanging: Partial<Link> = {}): Story {
   const { causes } = run
   const chain: AnyStep[] = []
-  for (let step: AnyStep | undefined = asked; step !== undefined; step = causes.trigger(step))
-    chain.push(step)
+  for (let step: AnyStep | undefined = asked; step !== undefined; step = causes.trigger(step)) chain.push(step)
   const told = new Set(chain)
   for (const [i, step] of chain.entries()) {
     const effect = chain[i - 1]
@@ -87,8 +86,7 @@ export function* causesOf(run: Asking, asked: AnyStep, hanging: Partial<Link> = 
         ),
       } as const
       // Where no message leads further back, as in a thread, the one step that it builds on does.
-      if (step === chain.at(-1) && own.length === 1 && writer === own[0])
-        yield* causesOf(run, writer.step, hangs)
+      if (step === chain.at(-1) && own.length === 1 && writer === own[0]) yield* causesOf(run, writer.step, hangs)
       else yield { ...linkOf(run, writer.step), ...hangs }
     }
   }
@@ -150,12 +148,10 @@ function* missedBy(run: Asking, step: AnyStep): Story {
 function linkOf({ names, listing }: Asking, step: AnyStep): Link {
   const valued = step.notes.filter(({ value }) => value !== undefined)
   const conditions = valued.filter(({ outcome }) => outcome !== undefined)
-  const found = (conditions.length > 0 ? conditions : valued.slice(0, 1)).map(
-    ({ line = '', value, outcome }) => ({
-      line: findLine(listing, line)?.line.text ?? '',
-      result: outcome === undefined ? `${value}` : `${value}: ${outcome ? 'yes' : 'no'}`,
-    }),
-  )
+  const found = (conditions.length > 0 ? conditions : valued.slice(0, 1)).map(({ line = '', value, outcome }) => ({
+    line: findLine(listing, line)?.line.text ?? '',
+    result: outcome === undefined ? `${value}` : `${value}: ${outcome ? 'yes' : 'no'}`,
+  }))
   return {
     step: step.index,
     kind: 'chain',
@@ -177,9 +173,7 @@ function written({ recording, fieldLabels }: Asking, { paths, state }: Writer, r
   const [path] = shown
   if (path === undefined) return `the list of events that ${formatNodeName(reader.node)} is waiting for`
   if (shown.length > 1 || path.length > 1)
-    return [...new Set(shown.map((one) => formatFieldPath(one.slice(0, 1), fieldLabels)))]
-      .slice(0, 2)
-      .join(', ')
+    return [...new Set(shown.map((one) => formatFieldPath(one.slice(0, 1), fieldLabels)))].slice(0, 2).join(', ')
   const value = valueWords(valueAt(state, path))
   const field = formatFieldPath(path, fieldLabels)
   return value === undefined ? field : `${field} (now ${value})`

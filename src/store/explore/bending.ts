@@ -31,11 +31,7 @@ export function setForm(line: string, text: string, form: Form): void {
 /** The scenario of the branch on screen. */
 export const shownScenario = ({ tree, branch }: Opened): Scenario => tree.branch(branch).scenario
 
-export function withForm(
-  { without = [], instead = {}, ...rest }: Scenario,
-  line: string,
-  form: Form,
-): Scenario {
+export function withForm({ without = [], instead = {}, ...rest }: Scenario, line: string, form: Form): Scenario {
   const gone = without.filter((one) => one !== line)
   if (form === 'out') gone.push(line)
   const bent = Object.entries(instead).filter(([one]) => one !== line)
@@ -54,8 +50,6 @@ const MOST_MORE = 1000
 function stepOfSameEvent({ protocol, recording, cursor }: Opened, changed: Scenario): number {
   const { steps, messages } = recording
   const before = eventNames({ steps: steps.slice(0, cursor), messages })
-  const after = new Map(
-    eventNames(outlineOf(protocol, changed, cursor + MOST_MORE)).map((name, i) => [name, i + 1]),
-  )
+  const after = new Map(eventNames(outlineOf(protocol, changed, cursor + MOST_MORE)).map((name, i) => [name, i + 1]))
   return after.get(before.findLast((name) => after.has(name)) ?? '') ?? 0
 }

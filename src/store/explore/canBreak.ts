@@ -74,8 +74,7 @@ export const useCanBreak = create<CanBreak>()((set, get) => {
 
     ask(property) {
       const { opened } = useSession.getState()
-      if (opened !== undefined)
-        search({ property, branch: opened.branch, step: opened.cursor }, get().allowed)
+      if (opened !== undefined) search({ property, branch: opened.branch, step: opened.cursor }, get().allowed)
     },
 
     allow(change) {

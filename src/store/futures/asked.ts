@@ -30,6 +30,5 @@ export function canAsk({ frame }: Pick<Opened, 'frame'>): boolean {
 
 // It is a question about one moment: who goes on has left it.
 useSession.subscribe(({ opened }, { opened: before }) => {
-  if (opened?.cursor !== before?.cursor || opened?.recording !== before?.recording)
-    useAsked.getState().close()
+  if (opened?.cursor !== before?.cursor || opened?.recording !== before?.recording) useAsked.getState().close()
 })

@@ -27,10 +27,7 @@ export type TryingReport =
 const QUIET_ms = 100
 
 /** Tries every order in which the messages in flight may arrive, and reports a few at a time. */
-export async function tryOrders(
-  { scenario, step }: Moment,
-  report: (report: TryingReport) => void,
-): Promise<void> {
+export async function tryOrders({ scenario, step }: Moment, report: (report: TryingReport) => void): Promise<void> {
   try {
     await prepareScenario(scenario)
     const futures = new Futures(protocolOf(scenario.lab), scenario, step)

@@ -40,8 +40,7 @@ export async function runInWorker(scenario: Scenario, controller: AbortControlle
       worker.addEventListener('error', (event) => {
         event.preventDefault()
         // A script that could not be loaded gives a plain Event.
-        if (event instanceof ErrorEvent)
-          reject(new Error(`Could not run the job’s functions: ${event.message}`))
+        if (event instanceof ErrorEvent) reject(new Error(`Could not run the job’s functions: ${event.message}`))
         else resolve(undefined)
       })
       worker.postMessage(scenario)

@@ -52,9 +52,7 @@ export function ChallengePane() {
           })}
         </ul>
         <p className={styles.outcome} role="status">
-          {now.met
-            ? solvedWords(now, opened.scenario)
-            : now.isOver && 'This attempt does not reach the goal.'}
+          {now.met ? solvedWords(now, opened.scenario) : now.isOver && 'This attempt does not reach the goal.'}
         </p>
         {!now.met && !now.isOver && <Allowed allowed={opened.scenario.allowed} presenting={presenting} />}
       </div>
@@ -74,8 +72,7 @@ function Allowed({ allowed = [], presenting }: { allowed?: Scenario['allowed']; 
       {items.length > 0 && !presenting && (
         <>
           <p className={styles.allowed}>
-            Step forward until the message is in flight. Then click the message and choose{' '}
-            {items.join(' or ')}.
+            Step forward until the message is in flight. Then click the message and choose {items.join(' or ')}.
           </p>
           <p className={styles.flying}>
             In flight: <InFlight />

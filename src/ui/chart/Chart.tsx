@@ -79,9 +79,7 @@ function Probe({
   const { area, x } = layout
   if (readings.length === 0) return null
   // A picture that has become smaller has fewer points.
-  const index = choice
-    ? nearestReading(readings, x.at(choice.x), x.at)
-    : Math.min(at ?? 0, readings.length - 1)
+  const index = choice ? nearestReading(readings, x.at(choice.x), x.at) : Math.min(at ?? 0, readings.length - 1)
   const reading = readings[index] as Reading
   const place = x.at(reading.x)
 
@@ -132,9 +130,7 @@ function Probe({
           <dl
             className={styles.tip}
             style={
-              place < width / 2
-                ? { left: place + 12, top: area.top }
-                : { right: width - place + 12, top: area.top }
+              place < width / 2 ? { left: place + 12, top: area.top } : { right: width - place + 12, top: area.top }
             }
           >
             <div>

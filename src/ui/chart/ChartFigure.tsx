@@ -43,11 +43,7 @@ export function ChartFigure({
         </Button>
       </div>
       <div className={styles.body} style={{ height }}>
-        {asTable ? (
-          <ChartTable picture={picture} />
-        ) : (
-          <Chart picture={picture} height={height} choice={choice} />
-        )}
+        {asTable ? <ChartTable picture={picture} /> : <Chart picture={picture} height={height} choice={choice} />}
       </div>
       <Sources picture={picture} />
     </figure>

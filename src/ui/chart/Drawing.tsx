@@ -70,9 +70,7 @@ function Axes({
       {small && <line x1={left} x2={left} y1={top} y2={bottom} stroke={palette.axis} />}
       {x.ticks.map(({ value, text }) => (
         <g key={value}>
-          {!small && (
-            <line x1={x.at(value)} x2={x.at(value)} y1={bottom} y2={bottom + 5} stroke={palette.axis} />
-          )}
+          {!small && <line x1={x.at(value)} x2={x.at(value)} y1={bottom} y2={bottom + 5} stroke={palette.axis} />}
           <text
             x={x.at(value) + (small && x.at(value) >= right ? 6 : 0)}
             y={bottom + fontSize + (small ? 4 : 7)}
@@ -164,15 +162,7 @@ function CurveShape({
 }
 
 /** The points of a line. Those of earlier runs are hollow, those of others' measurements rings to see through. */
-function Marks({
-  curve,
-  points,
-  palette,
-}: {
-  curve: Curve
-  points: readonly PlacedPoint[]
-  palette: Palette
-}) {
+function Marks({ curve, points, palette }: { curve: Curve; points: readonly PlacedPoint[]; palette: Palette }) {
   const fill = curve.tone === 'reference' ? 'none' : curve.pale ? palette.paper : palette.line[curve.tone]
   return points.map(({ x, y }, i) => (
     <path
@@ -191,9 +181,7 @@ function Name({ label: { curve, x, y, anchor, signX, markX }, palette }: { label
   return (
     <g>
       {signX !== undefined && <Sign curve={curve} x={signX} y={y} palette={palette} />}
-      {markX !== undefined && (
-        <Marks curve={curve} points={[{ x: markX, y, point: [0, 0] }]} palette={palette} />
-      )}
+      {markX !== undefined && <Marks curve={curve} points={[{ x: markX, y, point: [0, 0] }]} palette={palette} />}
       <text
         x={x}
         y={y}

@@ -115,12 +115,7 @@ export function spread(places: readonly number[], gap: number, lowest: number): 
 }
 
 /** Names on the curves of a small chart: under the point that was asked for, else over the last one. */
-function onCurves(
-  placed: readonly PlacedCurve[],
-  area: Area,
-  row: number,
-  measure: (text: string) => number,
-): Label[] {
+function onCurves(placed: readonly PlacedCurve[], area: Area, row: number, measure: (text: string) => number): Label[] {
   const names = placed
     .filter(({ upright }) => !upright)
     .flatMap(({ curve, points }): Label[] => {
@@ -145,8 +140,7 @@ function onCurves(
 function nearest(points: readonly PlacedPoint[], x: number | undefined): PlacedPoint | undefined {
   if (x === undefined) return points.at(-1)
   return points.reduce<PlacedPoint | undefined>(
-    (best, one) =>
-      best === undefined || Math.abs(one.point[0] - x) < Math.abs(best.point[0] - x) ? one : best,
+    (best, one) => (best === undefined || Math.abs(one.point[0] - x) < Math.abs(best.point[0] - x) ? one : best),
     undefined,
   )
 }

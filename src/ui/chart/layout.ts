@@ -29,13 +29,10 @@ export function layOut(picture: Picture, room: Room): Layout {
   }
   const bars = curves.filter(({ shape }) => shape === 'bars')
   const most = picture.x.scale === 'linear' && bars.length === 0 ? 10 : 20
-  const xCount = small
-    ? 4
-    : Math.max(2, Math.min(most, Math.floor((area.right - area.left) / (fontSize * 4.4))))
+  const xCount = small ? 4 : Math.max(2, Math.min(most, Math.floor((area.right - area.left) / (fontSize * 4.4))))
   const xs = curves.flatMap(({ points }) => points.map(([x]) => x))
   // Between whole numbers, such as of nodes, there is nothing to write; bars count, also where there are none yet.
-  const whole =
-    xs.length + bars.length > 0 && flat.every(({ points }) => points.every(([x]) => Number.isInteger(x)))
+  const whole = xs.length + bars.length > 0 && flat.every(({ points }) => points.every(([x]) => Number.isInteger(x)))
   const xEnds: Ends = { margin: bars.length > 0 ? 0.6 : 0, whole, written: small ? 3 : undefined }
   const x = scaleOf(picture.x, xs, [area.left, area.right], xCount, xEnds)
   const y = scaleOf(picture.y, ys, [area.bottom, area.top], yCount, yEnds)

@@ -22,11 +22,7 @@ export function readingsOf({ x, y, curves }: Picture): readonly Reading[] {
 }
 
 /** The reading whose place is nearest to a place in pixels; -1 where there is none. */
-export function nearestReading(
-  readings: readonly Reading[],
-  place: number,
-  at: (x: number) => number,
-): number {
+export function nearestReading(readings: readonly Reading[], place: number, at: (x: number) => number): number {
   return readings.length === 0
     ? -1
     : bisectCenter(

@@ -41,9 +41,7 @@ export function scaleOf(
 ): Scale {
   const domain = domainOf(axis, values, ends)
   const { at, written } =
-    axis.scale === 'linear'
-      ? linearScale(axis, domain, range, count, ends)
-      : logScale(axis, domain, range, count, ends)
+    axis.scale === 'linear' ? linearScale(axis, domain, range, count, ends) : logScale(axis, domain, range, count, ends)
   return {
     at,
     ticks: written
@@ -54,13 +52,7 @@ export function scaleOf(
 
 type Domain = readonly [low: number, high: number]
 
-function linearScale(
-  axis: ChartAxis,
-  domain: Domain,
-  range: Domain,
-  count: number,
-  { round, written }: Ends,
-) {
+function linearScale(axis: ChartAxis, domain: Domain, range: Domain, count: number, { round, written }: Ends) {
   const scale = scaleLinear(domain, range)
   if (round) scale.nice(count).domain(stated(axis, scale.domain()))
   const at = (value: number) => scale(value)

@@ -44,8 +44,7 @@ const FAULTS: readonly Fault[] = [
   {
     key: 'rounds',
     label: 'Timeouts',
-    title:
-      'Maximum number of times that the model checker may fire a repeating timer, such as a heartbeat timer',
+    title: 'Maximum number of times that the model checker may fire a repeating timer, such as a heartbeat timer',
     isOfMessages: true,
   },
 ]
@@ -86,8 +85,8 @@ export function CanBreak() {
         <Steps way={found.way} />
       ) : (
         <p className={styles.small}>
-          The model checker explores the states that the system can reach from step {numberOf(asked.step)}. A
-          state is a snapshot of all nodes and messages.
+          The model checker explores the states that the system can reach from step {numberOf(asked.step)}. A state is a
+          snapshot of all nodes and messages.
         </p>
       )}
       <div className={styles.faults}>
@@ -175,8 +174,7 @@ function Rules({ found, step, property }: { found: Found; step: string; property
       <ul>
         {property.kind === 'eventually' && (
           <li>
-            This invariant may be false for a while. It counts as violated only if it can never become true
-            again.
+            This invariant may be false for a while. It counts as violated only if it can never become true again.
           </li>
         )}
         {found.rules.map((rule) => (

@@ -80,8 +80,8 @@ function FuturesOf({ opened }: { opened: Opened }) {
       {tried && state === 'done' && <OutcomeTable outcomes={outcomes} travellers={tried.travellers} />}
       {tried && !presenting && (
         <p className={styles.note}>
-          The simulator delivered {tried.travellers.length} messages in every possible order. All other
-          messages kept their usual delays.
+          The simulator delivered {tried.travellers.length} messages in every possible order. All other messages kept
+          their usual delays.
         </p>
       )}
     </section>

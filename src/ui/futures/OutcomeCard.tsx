@@ -68,8 +68,8 @@ export function OutcomeCard({ outcome, all, travellers, onWatch }: Props) {
             const { label, from, to } = travellers.find((message) => message.id === id) as Traveller
             return (
               <li key={id}>
-                The message <code dir="auto">{label}</code> from {formatNodeName(from)} arrives at{' '}
-                {formatNodeName(to)}.<small>{future.finds[i]}</small>
+                The message <code dir="auto">{label}</code> from {formatNodeName(from)} arrives at {formatNodeName(to)}.
+                <small>{future.finds[i]}</small>
               </li>
             )
           })}

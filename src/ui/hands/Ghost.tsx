@@ -20,10 +20,7 @@ export function GhostTag({
 }) {
   const width = Math.max(height, (text.length + 2) * LETTER)
   return (
-    <g
-      className={`${styles.tag} ${isLost ? styles.lost : ''}`}
-      transform={`translate(${at.x} ${at.y}) scale(${zoom})`}
-    >
+    <g className={`${styles.tag} ${isLost ? styles.lost : ''}`} transform={`translate(${at.x} ${at.y}) scale(${zoom})`}>
       <rect
         x={-width / 2}
         y={-height / 2}
@@ -42,14 +39,7 @@ export function GhostTag({
 
 /** A line that would be. */
 export function GhostLine({ path, zoom }: { path: string; zoom: number }) {
-  return (
-    <path
-      className={styles.line}
-      d={path}
-      strokeWidth={3 * zoom}
-      strokeDasharray={`${7 * zoom} ${4 * zoom}`}
-    />
-  )
+  return <path className={styles.line} d={path} strokeWidth={3 * zoom} strokeDasharray={`${7 * zoom} ${4 * zoom}`} />
 }
 
 /** A line around what would be changed. */

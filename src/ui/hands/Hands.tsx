@@ -88,9 +88,7 @@ function Held({ hold, box }: { hold: Hold; box: RefObject<HTMLElement | null> })
       <svg className={styles.ghost} aria-hidden="true" data-held data-refused={refusal && true}>
         {prospect.ghost}
       </svg>
-      {pull === undefined && (
-        <HoldBar title={hold.title} box={box} onMove={move} onLetGo={() => letGo(prospect)} />
-      )}
+      {pull === undefined && <HoldBar title={hold.title} box={box} onMove={move} onLetGo={() => letGo(prospect)} />}
     </>
   )
 }

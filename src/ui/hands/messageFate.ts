@@ -32,8 +32,7 @@ export function outcomeOf(opened: Opened, held: MessageRecord, fate: Fate): Omit
       actions: [{ do: 'drop', message: held.id }],
     }
   if (other === undefined) {
-    const or =
-      frame.inFlight.length > 1 ? 'past another message to reorder them' : 'to its receiver to deliver it'
+    const or = frame.inFlight.length > 1 ? 'past another message to reorder them' : 'to its receiver to deliver it'
     return {
       says: say`You are moving ${name(held)}. Drag it off its path to drop it, or ${or}.`,
       actions: [],

@@ -30,12 +30,9 @@ export function useDrag(
     let wasDrag = false
     const listening = new AbortController()
     const options = { capture: true, passive: false, signal: listening.signal }
-    const on = <K extends keyof HTMLElementEventMap>(
-      type: K,
-      hear: (event: HTMLElementEventMap[K]) => void,
-    ) => figure.addEventListener(type, hear, options)
-    const pointOf = ({ clientX, clientY }: PointerEvent) =>
-      pointIn({ currentTarget: figure, clientX, clientY })
+    const on = <K extends keyof HTMLElementEventMap>(type: K, hear: (event: HTMLElementEventMap[K]) => void) =>
+      figure.addEventListener(type, hear, options)
+    const pointOf = ({ clientX, clientY }: PointerEvent) => pointIn({ currentTarget: figure, clientX, clientY })
     const cancel = () => {
       press = undefined
       giveUp()
@@ -69,8 +66,7 @@ export function useDrag(
     window.addEventListener('pointermove', move, options)
     window.addEventListener('pointerup', release, options)
     on('pointercancel', cancel)
-    for (const type of ['mousedown', 'touchstart'] as const)
-      on(type, (event) => press && event.stopPropagation())
+    for (const type of ['mousedown', 'touchstart'] as const) on(type, (event) => press && event.stopPropagation())
     for (const type of ['touchmove', 'selectstart', 'dragstart'] as const)
       on(type, (event) => press && event.cancelable && event.preventDefault())
     on('click', (event) => {

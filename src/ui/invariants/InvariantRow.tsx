@@ -43,9 +43,7 @@ export function InvariantRow({
 }) {
   const numberOf = useStepNumber()
   const target = nextTurn(turns, cursor)
-  const unchanging = verdict.isUndecided
-    ? 'This invariant has nothing to check in this run.'
-    : UNCHANGING[status]
+  const unchanging = verdict.isUndecided ? 'This invariant has nothing to check in this run.' : UNCHANGING[status]
   const hint = target === undefined ? unchanging : formatTurn(target, turns, numberOf(target.step))
   return (
     <div className={`${styles.check} ${styles[status]}`}>
@@ -66,11 +64,7 @@ export function InvariantRow({
       >
         <PropertyIcon state={status} />
         <span className={styles.label}>{label}</span>
-        {end === undefined ? (
-          <b>{formatInvariantStatus(property, verdict, status)}</b>
-        ) : (
-          <EndMarks end={end} />
-        )}
+        {end === undefined ? <b>{formatInvariantStatus(property, verdict, status)}</b> : <EndMarks end={end} />}
       </button>
       <AskButton property={property} />
       <p className={styles.meaning}>{property.meaning}</p>

@@ -40,9 +40,7 @@ export function InvariantSummary({ rows }: { rows: readonly Row[] }) {
             data-invariant-alert
           >
             <b>
-              {violated.length > 0
-                ? 'Invariant violated:'
-                : 'With your change, this invariant is false at the end:'}
+              {violated.length > 0 ? 'Invariant violated:' : 'With your change, this invariant is false at the end:'}
             </b>{' '}
             {first.label}
             {reported.length > 1 && ` (and ${reported.length - 1} more)`}

@@ -37,9 +37,7 @@ export function Pointing({ opened }: { opened: Opened }) {
       )}
       {mention && mention.kind !== 'node' && (
         <Button
-          onClick={() =>
-            askWhy({ side: 'effects', step: meantBy(mention, opened.frame, opened.protocol).origin ?? 0 })
-          }
+          onClick={() => askWhy({ side: 'effects', step: meantBy(mention, opened.frame, opened.protocol).origin ?? 0 })}
         >
           Show effects
         </Button>

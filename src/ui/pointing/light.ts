@@ -9,17 +9,11 @@ export const MARKS =
 const LIT = `${MARKS}, [data-lane], [data-flight], [data-pointer]`
 
 export const mentionOf = ({ dataset }: Mark): Mention | undefined =>
-  dataset.mention === undefined
-    ? undefined
-    : { kind: dataset.mention as Mention['kind'], text: dataset.text ?? '' }
+  dataset.mention === undefined ? undefined : { kind: dataset.mention as Mention['kind'], text: dataset.text ?? '' }
 
 const nodeOf = ({ dataset }: Mark) => dataset.node ?? dataset.card ?? dataset.lane ?? dataset.laneOf
 
-function isMeant(
-  mark: Mark,
-  { kind, text }: Mention,
-  { nodes, messages, steps, lines, fields }: Meant,
-): boolean {
+function isMeant(mark: Mark, { kind, text }: Mention, { nodes, messages, steps, lines, fields }: Meant): boolean {
   const { message, flight, flying, event, line, field, key, pointer } = mark.dataset
   if (key !== undefined) return kind !== 'node' && key === text
   if (line !== undefined) return lines.includes(line)
@@ -54,9 +48,7 @@ export function light(page: HTMLElement, source: Mark, { frame, protocol }: Open
     ...pieces.filter(({ dataset }) =>
       mentions.some(([{ kind, text }]) => kind === dataset.mention && text === dataset.text),
     ),
-    ...[...page.querySelectorAll<Mark>(LIT)].filter((mark) =>
-      mentions.some((pair) => isMeant(mark, ...pair)),
-    ),
+    ...[...page.querySelectorAll<Mark>(LIT)].filter((mark) => mentions.some((pair) => isMeant(mark, ...pair))),
   ]
   for (const mark of lit) mark.dataset.meant = ''
   // The figure does not flicker under a pointer that crosses it.

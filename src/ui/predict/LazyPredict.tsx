@@ -18,9 +18,7 @@ export function LazyPredict({ loadQuestions, ...props }: Props) {
   if (typeof loaded === 'object') return <loaded.View {...props} askers={loaded.askers} />
   return (
     <div className={props.railClass}>
-      {loaded && (
-        <p role="alert">Could not load the questions. Check your connection, then reload the page.</p>
-      )}
+      {loaded && <p role="alert">Could not load the questions. Check your connection, then reload the page.</p>}
     </div>
   )
 }

@@ -33,10 +33,7 @@ export function Predict({
       )}
       {figure.current &&
         quiz.question &&
-        createPortal(
-          <Targets quiz={quiz} question={quiz.question} figure={figure.current} />,
-          figure.current,
-        )}
+        createPortal(<Targets quiz={quiz} question={quiz.question} figure={figure.current} />, figure.current)}
     </>
   )
 }

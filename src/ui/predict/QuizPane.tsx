@@ -35,24 +35,15 @@ export function QuizPane({ quiz, title }: { quiz: Quiz; title: string }) {
               : 'There are no more questions in this run.'}
           </p>
         )}
-        {isOpen && choices.some(({ marks }) => marks) && (
-          <p>Click your answer in the figure, or choose it below.</p>
-        )}
+        {isOpen && choices.some(({ marks }) => marks) && <p>Click your answer in the figure, or choose it below.</p>}
         {isOpen && <Choices quiz={quiz} />}
         <div className={styles.actions}>
           {goOn && (
-            <Button
-              key={String(isOpen)}
-              weight={isOpen ? 'quiet' : 'solid'}
-              title="Next question (N)"
-              onClick={goOn}
-            >
+            <Button key={String(isOpen)} weight={isOpen ? 'quiet' : 'solid'} title="Next question (N)" onClick={goOn}>
               Next question <ArrowRight size={16} aria-hidden="true" />
             </Button>
           )}
-          {question && guess && (
-            <Button onClick={() => pose(trace.recording, question.step)}>Replay this step</Button>
-          )}
+          {question && guess && <Button onClick={() => pose(trace.recording, question.step)}>Replay this step</Button>}
           {isOpen && question.choices.length > LETTERS.length && (
             <Button weight="quiet" onClick={() => quiz.narrow(!isNarrowed)}>
               {isNarrowed ? 'Show all answers' : 'Show only three choices'}

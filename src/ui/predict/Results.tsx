@@ -10,8 +10,7 @@ import type { Quiz } from './useQuiz.ts'
 const BYTE_ORDER_MARK = '\uFEFF'
 
 export function Results({ quiz: { answers, steps, trace }, title }: { quiz: Quiz; title: string }) {
-  const save = () =>
-    download('predictions.csv', 'text/csv', BYTE_ORDER_MARK, csvOfAnswers(title, answers, trace))
+  const save = () => download('predictions.csv', 'text/csv', BYTE_ORDER_MARK, csvOfAnswers(title, answers, trace))
   const startOver = () => {
     keepAnswers(trace.recording, [])
     if (steps[0] !== undefined) pose(trace.recording, steps[0])

@@ -5,12 +5,7 @@ import { Button } from '../Button.tsx'
 export function StopButton() {
   const predict = useView((view) => view.predict)
   return (
-    <Button
-      weight="quiet"
-      aria-label="Stop predicting"
-      title="Stop predicting (Q)"
-      onClick={() => predict(false)}
-    >
+    <Button weight="quiet" aria-label="Stop predicting" title="Stop predicting (Q)" onClick={() => predict(false)}>
       <X size="1.25em" aria-hidden="true" />
     </Button>
   )

@@ -14,9 +14,7 @@ export function Targets({ quiz, question, figure }: { quiz: Quiz; question: Ques
       {shown.map((choice, place) => {
         const own = outlines.filter(({ label }) => label === choice.label)
         const state = guess === undefined ? 'open' : choice.isRight ? 'right' : 'wrong'
-        const sign = { open: choices.length <= LETTERS.length && LETTERS[place], right: '✓', wrong: '✕' }[
-          state
-        ]
+        const sign = { open: choices.length <= LETTERS.length && LETTERS[place], right: '✓', wrong: '✕' }[state]
         const at = own[0]?.badge
         return (
           // biome-ignore lint/a11y/noStaticElementInteractions: each has a button in the list of answers

@@ -31,10 +31,7 @@ export interface Quiz {
   narrow(on: boolean): void
 }
 
-function useQuestions(
-  { recording, protocol, listing, tree, branch, recordingOn }: Opened,
-  own: readonly Asker[],
-) {
+function useQuestions({ recording, protocol, listing, tree, branch, recordingOn }: Opened, own: readonly Asker[]) {
   const { config } = tree.branch(branch).scenario
   const trace = useMemo((): Trace => {
     // The listing has the lines as published: nothing is asked about it where others run.
@@ -58,10 +55,7 @@ export function useQuiz(opened: Opened, own: readonly Asker[]): Quiz {
 
   // The claim of a beat may tell what comes: nothing is asked beside it.
   const step = posed?.step ?? (byBeats && claimAt(opened) ? undefined : frame.next?.index)
-  const question = useMemo(
-    () => (step === undefined ? undefined : questionOf(step, trace, own)),
-    [step, trace, own],
-  )
+  const question = useMemo(() => (step === undefined ? undefined : questionOf(step, trace, own)), [step, trace, own])
   const all = question?.choices ?? []
   const choices = presenting || isNarrowed ? narrowed(all, LETTERS.length, step ?? 0) : all
   const guess = step === cursor ? all.find(({ label }) => label === posed?.guess) : undefined
@@ -78,8 +72,7 @@ export function useQuiz(opened: Opened, own: readonly Asker[]): Quiz {
     point(undefined)
   }
   useLayoutEffect(() => {
-    const byLetter = (place: number) =>
-      choices.length > LETTERS.length ? narrow(true) : choose(choices[place])
+    const byLetter = (place: number) => (choices.length > LETTERS.length ? narrow(true) : choose(choices[place]))
     useAsking.setState({
       sentence: isOpen && isPosed ? question.asks : told,
       choose: isOpen ? byLetter : undefined,

@@ -64,15 +64,7 @@ export function Sheet({
 }
 
 /** A part of the rail or the foot. A projection leaves it out, unless it `isProjected`. */
-export function Section({
-  title,
-  isProjected,
-  children,
-}: {
-  title: string
-  isProjected?: true
-  children: ReactNode
-}) {
+export function Section({ title, isProjected, children }: { title: string; isProjected?: true; children: ReactNode }) {
   return (
     <section className={styles.section} aria-label={title} data-aside={isProjected ? undefined : true}>
       <h2>{title}</h2>
@@ -82,11 +74,7 @@ export function Section({
 }
 
 /** Figures with their names; one that is a trouble has a cross. */
-export function Figures({
-  rows,
-}: {
-  rows: readonly (readonly [name: string, value: string, isTrouble?: boolean])[]
-}) {
+export function Figures({ rows }: { rows: readonly (readonly [name: string, value: string, isTrouble?: boolean])[] }) {
   return (
     <dl className={styles.figures}>
       {rows.map(([name, value, isTrouble]) => (

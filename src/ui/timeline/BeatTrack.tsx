@@ -2,15 +2,7 @@ import { plainClaim } from '../../scene/beats.ts'
 import styles from './BeatTrack.module.css'
 
 /** Beats as dots at equal distances, and how many are passed. */
-export function BeatTrack({
-  claims,
-  now,
-  onGo,
-}: {
-  claims: readonly string[]
-  now: number
-  onGo(beat: number): void
-}) {
+export function BeatTrack({ claims, now, onGo }: { claims: readonly string[]; now: number; onGo(beat: number): void }) {
   return (
     <div className={styles.track}>
       <ol>

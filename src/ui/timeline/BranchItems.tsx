@@ -46,8 +46,7 @@ const BEND = 10
 const FAR = 200
 
 function Lines({ twig: { id, from, forks, passing } }: { twig: Twig }) {
-  const down = (places: readonly number[], top: number) =>
-    places.map((x) => `M${x * WIDTH} ${top}V${FAR}`).join('')
+  const down = (places: readonly number[], top: number) => places.map((x) => `M${x * WIDTH} ${top}V${FAR}`).join('')
   const start = id === 0 ? 'M0 0' : `M${from * WIDTH} ${-FAR}V${-BEND}q0 ${BEND} ${BEND} ${BEND}`
   return (
     <svg className={styles.lines} aria-hidden="true">

@@ -2,13 +2,7 @@ import { useId, useMemo, useRef, useState } from 'react'
 import { forksAlong } from '../../scene/forks.ts'
 import { layOutBars } from '../../scene/gantt.ts'
 import { plotRows } from '../../scene/plotRows.ts'
-import {
-  type LaneSource,
-  layOutSpaceTime,
-  pointOnLine,
-  type SpaceTime,
-  type Target,
-} from '../../scene/spaceTime.ts'
+import { type LaneSource, layOutSpaceTime, pointOnLine, type SpaceTime, type Target } from '../../scene/spaceTime.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { violationsIn } from '../../scene/violations.ts'
 import type { Opened } from '../../store/opened.ts'
@@ -156,17 +150,10 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
         </Cover>
       )}
       {!phone && (
-        <Probe
-          opened={opened}
-          x={axis.x(playheadStep(playheadPlace(opened)))}
-          tipId={tipId}
-          point={hover.point}
-        />
+        <Probe opened={opened} x={axis.x(playheadStep(playheadPlace(opened)))} tipId={tipId} point={hover.point} />
       )}
       {!phone && <StepTable recording={recording} first={window.first} last={recorded} names={protocol} />}
-      {hover.target && tipAt && (
-        <Tip id={tipId} opened={opened} target={hover.target} at={tipAt} width={width} />
-      )}
+      {hover.target && tipAt && <Tip id={tipId} opened={opened} target={hover.target} at={tipAt} width={width} />}
     </div>
   )
 }
@@ -181,11 +168,7 @@ function withoutMessages(isGantt: boolean, layout: SpaceTime): SpaceTime {
 }
 
 /** What a mark covers, so that its tip can stand beside it. */
-function placeOf(
-  target: Target,
-  { events, world, messages }: SpaceTime,
-  width: number,
-): TipPlace | undefined {
+function placeOf(target: Target, { events, world, messages }: SpaceTime, width: number): TipPlace | undefined {
   if ('event' in target) {
     const event = events.find(({ step }) => step === target.event)
     if (event !== undefined) return { left: event.x, right: event.x, y: event.y }

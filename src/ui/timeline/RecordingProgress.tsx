@@ -17,12 +17,7 @@ export function RecordingProgress({ opened }: { opened: Opened }) {
     return (
       <div className={styles.progress}>
         <span>The run is not finished</span>
-        <button
-          type="button"
-          className={styles.cancel}
-          title="Simulate more steps of this run"
-          onClick={recordOn}
-        >
+        <button type="button" className={styles.cancel} title="Simulate more steps of this run" onClick={recordOn}>
           Continue
         </button>
       </div>

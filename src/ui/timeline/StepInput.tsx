@@ -34,9 +34,7 @@ export function StepInput({ opened }: { opened: Opened }) {
       type="range"
       className={styles.input}
       aria-label="Step"
-      aria-valuetext={
-        frame.last ? `${place}: ${narratePlainly(frame.last, protocol)}` : `${place}: start of the run`
-      }
+      aria-valuetext={frame.last ? `${place}: ${narratePlainly(frame.last, protocol)}` : `${place}: start of the run`}
       min={0}
       max={length}
       step={1}

@@ -37,12 +37,7 @@ export function Tip({
     const record = recording.message(target.message)
     if (record === undefined) return null
     return (
-      <div
-        id={id}
-        role="tooltip"
-        className={styles.tip}
-        style={{ left: beside, top: topFor(at), width: WIDTH }}
-      >
+      <div id={id} role="tooltip" className={styles.tip} style={{ left: beside, top: topFor(at), width: WIDTH }}>
         <p className={styles.title}>
           <code>{protocol.label(record.message)}</code>
           <span>
@@ -62,12 +57,7 @@ export function Tip({
   const step = recording.step(target.event)
   if (step === undefined) return null
   return (
-    <div
-      id={id}
-      role="tooltip"
-      className={styles.tip}
-      style={{ left: beside, top: topFor(at), width: WIDTH }}
-    >
+    <div id={id} role="tooltip" className={styles.tip} style={{ left: beside, top: topFor(at), width: WIDTH }}>
       <p className={styles.title}>
         <b>Step {formatStepNumber(recording, step.index)}</b>
         <span>{virtualTime(step.time_us)}</span>

@@ -29,12 +29,7 @@ export function Touches({
       {placed.map(
         ({ step, to, from, source }, i) =>
           from && (
-            <path
-              key={i}
-              d={`M${from.x} ${from.y}L${to.x} ${to.y}`}
-              strokeWidth={source?.width}
-              data-to={step}
-            />
+            <path key={i} d={`M${from.x} ${from.y}L${to.x} ${to.y}`} strokeWidth={source?.width} data-to={step} />
           ),
       )}
       {placed.map(({ step, to }, i) => (

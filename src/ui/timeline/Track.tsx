@@ -34,9 +34,7 @@ export function Track({
 }) {
   const { axis, cursor } = place
   const fill = useRef<SVGRectElement>(null)
-  usePlayhead(place, (x) =>
-    fill.current?.setAttribute('width', Math.max(0, Math.min(axis.width, x)).toFixed(1)),
-  )
+  usePlayhead(place, (x) => fill.current?.setAttribute('width', Math.max(0, Math.min(axis.width, x)).toFixed(1)))
   const top = y - look.height / 2
   return (
     <g>

@@ -31,10 +31,7 @@ export function thumbPlace(opened: Opened, axis: StepAxis): CursorPlace & { read
  * Where the playhead stands, in steps. At rest it is on the step, or between it and the next stop while
  * messages are in flight; a landing carries it on to the next stop, a setting out from the step to its rest.
  */
-export function playheadStep(
-  { cursor, next, messagesInFlight }: CursorPlace,
-  motion: Motion = AT_REST,
-): number {
+export function playheadStep({ cursor, next, messagesInFlight }: CursorPlace, motion: Motion = AT_REST): number {
   const rest = messagesInFlight ? BETWEEN_STOPS * (next - cursor) : 0
   const t = easeTravel(motion.progress)
   if (motion.phase === 'landing') return cursor + rest + (next - cursor - rest) * t

@@ -29,10 +29,7 @@ export function useLanes(
   const telling = useMemo(() => {
     const atWork = lab.bars?.(recording, known)?.map(({ address }) => address)
     if (atWork === undefined) return undefined
-    return new Set([
-      ...atWork,
-      ...lanes.filter((address) => recording.statusAt(address, known) === 'crashed'),
-    ])
+    return new Set([...atWork, ...lanes.filter((address) => recording.statusAt(address, known) === 'crashed')])
   }, [lab, recording, known, lanes])
   const [held, setHeld] = useState<ShownLanes>()
   const recorded = { first: window.first, last: Math.min(length, window.last) }

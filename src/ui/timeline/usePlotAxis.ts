@@ -29,8 +29,7 @@ export function usePlotAxis(opened: Opened, width: number, dragging: boolean): P
   // A string, so that the axis is rebuilt only when its stops change.
   const stopList = stops.length > 1 ? stops.join() : undefined
   const axis = useMemo(
-    () =>
-      stopList === undefined ? undefined : keyStepAxis(stopList.split(',').map(Number), width, recording),
+    () => (stopList === undefined ? undefined : keyStepAxis(stopList.split(',').map(Number), width, recording)),
     [stopList, width, recording],
   )
   return useMemo(() => {

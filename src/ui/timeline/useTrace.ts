@@ -42,18 +42,11 @@ export function useMilestones(
   return useMemo(() => {
     const isWhole = axis.first === 0 && axis.last >= length
     const keyStepsOnly = axis.keyStepInterval !== undefined || (labels && isWhole && keySteps.length > 0)
-    const milestones = keyStepsOnly
-      ? []
-      : milestonesIn(recording.milestones, { first: axis.first, last: recorded })
+    const milestones = keyStepsOnly ? [] : milestonesIn(recording.milestones, { first: axis.first, last: recorded })
     // An embed and the presenter bar draw only the milestones of a run in All messages mode.
     const own =
       keyStepsOnly || labels
-        ? between(
-            labeledMarks({ recording, protocol }, keySteps, summaryAt),
-            axis.first,
-            recorded,
-            ({ step }) => step,
-          )
+        ? between(labeledMarks({ recording, protocol }, keySteps, summaryAt), axis.first, recorded, ({ step }) => step)
         : []
     const marks = [...new Map([...milestones, ...own].map((mark) => [mark.step, mark])).values()]
     marks.sort((a, b) => a.step - b.step)

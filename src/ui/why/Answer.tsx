@@ -22,10 +22,7 @@ export function Answer({ opened, question }: { opened: Opened; question: Questio
   const { words } = useExplaining()
   const word = side === 'causes' && words ? question.word : undefined
   const horizon = opened.frame.foretells ? undefined : cursor
-  const causes = useMemo(
-    () => new Causes(recording, protocol.behaviour(scenario)),
-    [recording, protocol, scenario],
-  )
+  const causes = useMemo(() => new Causes(recording, protocol.behaviour(scenario)), [recording, protocol, scenario])
   const at = Math.min(question.step, horizon ?? length)
   const step = useMemo(
     () => (value ? causes.lastWrite(value.node, value.path, at) : recording.step(at)),
@@ -57,19 +54,14 @@ export function Answer({ opened, question }: { opened: Opened; question: Questio
     <>
       {value && (
         <h3>
-          Causes of the value of “{formatFieldPath(value.path, protocol.fieldLabels)}” at{' '}
-          {formatNodeName(value.node)} (step {formatStepNumber(recording, at)})
+          Causes of the value of “{formatFieldPath(value.path, protocol.fieldLabels)}” at {formatNodeName(value.node)}{' '}
+          (step {formatStepNumber(recording, at)})
         </h3>
       )}
       {way && <h3>Steps that processed “{word}”, latest first</h3>}
       <ol className={styles.links}>
         {links.map((link, i) => (
-          <LinkRow
-            key={i}
-            link={link}
-            isShown={link.step === cursor}
-            isAsked={i === 0 && side === 'causes' && !way}
-          />
+          <LinkRow key={i} link={link} isShown={link.step === cursor} isAsked={i === 0 && side === 'causes' && !way} />
         ))}
       </ol>
       {state === 'more' && (

@@ -11,15 +11,7 @@ import styles from './LinksOnTimeline.module.css'
 const HEIGHT = 18
 
 /** The steps of the answer to "Why?" on their lanes, joined; on the track where their nodes have none. */
-export function LinksOnTimeline({
-  axis,
-  lanes,
-  trackY,
-}: {
-  axis: StepAxis
-  lanes: readonly Lane[]
-  trackY: number
-}) {
+export function LinksOnTimeline({ axis, lanes, trackY }: { axis: StepAxis; lanes: readonly Lane[]; trackY: number }) {
   const recording = useSession((session) => session.opened?.recording)
   const source = use(LaneSourceContext)
   const links = useWhy((why) => why.links)
@@ -30,14 +22,10 @@ export function LinksOnTimeline({
   const placeOf = (step: number) => ({
     x: axis.x(Math.max(axis.first, Math.min(axis.last, step))),
     y:
-      lanes.find(
-        ({ address }) =>
-          address === laneOf(source, recording?.step(step)?.node, recording?.step(step)?.input),
-      )?.y ?? trackY,
+      lanes.find(({ address }) => address === laneOf(source, recording?.step(step)?.node, recording?.step(step)?.input))
+        ?.y ?? trackY,
   })
-  const marks = links
-    .filter(({ step }) => isInSight(step))
-    .map((link) => ({ ...link, ...placeOf(link.step) }))
+  const marks = links.filter(({ step }) => isInSight(step)).map((link) => ({ ...link, ...placeOf(link.step) }))
   const numbered: typeof marks = []
   for (const mark of marks) {
     const isCovered = numbered.some(

@@ -8,9 +8,7 @@ import styles from './Why.module.css'
 /** The glossary of the lab, the terms of the sentence first. */
 export function TermList({ opened }: { opened: Opened }) {
   const { glossary } = useExplaining()
-  const said = withTerms(plain(captionOf(opened.frame, opened.protocol, '')), glossary).map(
-    ({ term }) => term,
-  )
+  const said = withTerms(plain(captionOf(opened.frame, opened.protocol, '')), glossary).map(({ term }) => term)
   const all = Object.keys(glossary).sort((a, b) => a.localeCompare(b, 'en'))
   const parts = {
     'Terms in this step': all.filter((term) => said.includes(term)),

@@ -50,15 +50,13 @@ export function Values({ opened }: { opened: Opened }) {
         <Choices title={`Values that have changed at ${formatNodeName(node)}`}>
           {changedValues(frame, node).map((path, i) => (
             <Button key={i} onClick={() => askWhy({ value: { node, path } })}>
-              {formatFieldPath(path, protocol.fieldLabels)}{' '}
-              <b>{valueWords(valueAt(frame.state(node), path))}</b>
+              {formatFieldPath(path, protocol.fieldLabels)} <b>{valueWords(valueAt(frame.state(node), path))}</b>
             </Button>
           ))}
         </Choices>
       )}
       <p className={styles.note}>
-        Click a value to see which steps caused it. To list the values of another node, select that node in
-        the figure.
+        Click a value to see which steps caused it. To list the values of another node, select that node in the figure.
       </p>
     </>
   )

@@ -34,13 +34,7 @@ export function Why() {
   if (opened === undefined || question === undefined) return null
   const { side } = question
   return (
-    <section
-      ref={box}
-      className={styles.why}
-      tabIndex={-1}
-      aria-label="Why?"
-      data-presenting={presenting || undefined}
-    >
+    <section ref={box} className={styles.why} tabIndex={-1} aria-label="Why?" data-presenting={presenting || undefined}>
       <header>
         <h2 className="visually-hidden">Why?</h2>
         {SIDES.map(([name, title]) => (

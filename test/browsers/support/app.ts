@@ -61,9 +61,7 @@ export class App {
   async open(route: string, { isFirstVisit = false } = {}): Promise<void> {
     await this.#collectErrors()
     // A new query forces a reload, which a new fragment alone does not.
-    await this.driver.goto(
-      `${this.#server}?load=${++this.#loads}${isFirstVisit ? '&firstVisit' : ''}#/${route}`,
-    )
+    await this.driver.goto(`${this.#server}?load=${++this.#loads}${isFirstVisit ? '&firstVisit' : ''}#/${route}`)
     await this.waitFor(selectors.readyPage)
     await this.settle()
   }
@@ -106,10 +104,7 @@ export class App {
 
   async click(selector: string): Promise<void> {
     await this.waitFor(selector)
-    await this.evaluate(
-      (wanted) => document.querySelector(wanted)?.scrollIntoView({ block: 'nearest' }),
-      selector,
-    )
+    await this.evaluate((wanted) => document.querySelector(wanted)?.scrollIntoView({ block: 'nearest' }), selector)
     await this.settle()
     await this.driver.click(await this.center(selector))
   }

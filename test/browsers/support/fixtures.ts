@@ -74,8 +74,7 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
       const app = await appIn(engine)
       if (app === undefined) {
         const message = `${engine} is not installed. See docs/browsers.md.`
-        if (process.env.REQUIRE_BROWSERS === '1')
-          throw new Error(`${message} REQUIRE_BROWSERS=1 requires it.`)
+        if (process.env.REQUIRE_BROWSERS === '1') throw new Error(`${message} REQUIRE_BROWSERS=1 requires it.`)
         return testInfo.skip(true, message)
       }
       await provide(app)

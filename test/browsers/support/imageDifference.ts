@@ -39,9 +39,6 @@ export function imageDifference(files: readonly [Buffer, Buffer], blockSize: num
       if (difference > largest.difference) largest = { difference, x, y }
     }
   }
-  const sizeDifference = Math.max(
-    Math.abs(first.width - second.width),
-    Math.abs(first.height - second.height),
-  )
+  const sizeDifference = Math.max(Math.abs(first.width - second.width), Math.abs(first.height - second.height))
   return { ...largest, sizeDifference }
 }

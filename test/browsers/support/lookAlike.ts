@@ -31,24 +31,13 @@ export async function expectSameImage(
     }).toPass({ timeout: 60_000 })
   } catch (error) {
     for (const [index, body] of images.entries()) {
-      await test
-        .info()
-        .attach(`${name}, ${index === 0 ? 'actual' : 'Chromium'}`, { body, contentType: 'image/png' })
+      await test.info().attach(`${name}, ${index === 0 ? 'actual' : 'Chromium'}`, { body, contentType: 'image/png' })
     }
     throw error
   }
 }
 
 /** Expects the screen of the browser under test to look like Chromium's. */
-export function expectSameScreen(
-  name: string,
-  app: App,
-  reference: App,
-  comparison: Comparison,
-): Promise<void> {
-  return expectSameImage(
-    name,
-    () => Promise.all([app.driver.screenshot(), reference.driver.screenshot()]),
-    comparison,
-  )
+export function expectSameScreen(name: string, app: App, reference: App, comparison: Comparison): Promise<void> {
+  return expectSameImage(name, () => Promise.all([app.driver.screenshot(), reference.driver.screenshot()]), comparison)
 }

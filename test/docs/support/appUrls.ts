@@ -55,11 +55,7 @@ async function checkRun(lab: ListedLab, link: Link): Promise<readonly string[]> 
   return exists ? checkStep(link, publicScenario(name), name) : ['no such scenario or page']
 }
 
-async function checkStep(
-  link: Link,
-  written: Scenario,
-  name: string | undefined,
-): Promise<readonly string[]> {
+async function checkStep(link: Link, written: Scenario, name: string | undefined): Promise<readonly string[]> {
   if (link.cursor === 0 && link.branches.length === 0) return []
   const place = await placeOf(link, written, name)
   if ('kind' in place) return place.lines

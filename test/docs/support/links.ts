@@ -6,9 +6,7 @@ const hasScheme = (href: string) => /^[a-z][a-z+.-]*:/i.test(href)
 
 function htmlAttributes(page: Page, name: string): string[] {
   const pattern = new RegExp(`\\s${name}="([^"]*)"`, 'g')
-  return tokensOf(page, 'html').flatMap(({ text }) =>
-    [...text.matchAll(pattern)].map(([, value = '']) => value),
-  )
+  return tokensOf(page, 'html').flatMap(({ text }) => [...text.matchAll(pattern)].map(([, value = '']) => value))
 }
 
 export function linksOf(page: Page): string[] {

@@ -34,9 +34,7 @@ export async function runSamples(page: Page): Promise<string[]> {
       if ('output' in sample.attributes) {
         if (matchesOutput(sample, outcomes)) continue
         const printed = outcomes.map(({ stdout, stderr }) => stderr + stdout).join('')
-        problems.push(
-          `${formatSample(sample)}: not in the output: ${printed.slice(0, MAX_QUOTED_CHARACTERS)}`,
-        )
+        problems.push(`${formatSample(sample)}: not in the output: ${printed.slice(0, MAX_QUOTED_CHARACTERS)}`)
         continue
       }
       outcomes = []
@@ -45,9 +43,7 @@ export async function runSamples(page: Page): Promise<string[]> {
         outcomes.push(outcome)
         if (outcome.status === expectedStatus) continue
         const name = sample.language === 'sh' ? text : formatSample(sample)
-        problems.push(
-          `${name}: exit status ${outcome.status}: ${outcome.stderr.slice(0, MAX_QUOTED_CHARACTERS)}`,
-        )
+        problems.push(`${name}: exit status ${outcome.status}: ${outcome.stderr.slice(0, MAX_QUOTED_CHARACTERS)}`)
       }
     }
   } finally {

@@ -34,8 +34,7 @@ export const why = {
 }
 
 export const whyAnswers = {
-  reducerOfRose:
-    'The key “rose” goes to reducer 2, because it starts with r and this reducer gets the letters r to z',
+  reducerOfRose: 'The key “rose” goes to reducer 2, because it starts with r and this reducer gets the letters r to z',
   staleTerm: 'stale',
 }
 
@@ -45,16 +44,14 @@ export const comparison = {
   openItem: menuItem(/^Compare/),
   differences: byRole('region', 'Differences'),
   run: (scope: Scope, side: Side) => byRole('region', `Run ${side}`)(scope),
-  branchPicker: (scope: Scope, side: Side, branch: number) =>
-    button(new RegExp(`^${side} Branch ${branch}`))(scope),
+  branchPicker: (scope: Scope, side: Side, branch: number) => button(new RegExp(`^${side} Branch ${branch}`))(scope),
   readQuorumTitle: (scope: Scope, side: Side, r: number) => button(new RegExp(`^${side} R = ${r}`))(scope),
   settings: (scope: Scope, side: Side) => button(`Settings of run ${side}`)(scope),
   openAlone: (scope: Scope, side: Side) => byRole('link', `Open run ${side} on its own`)(scope),
   stepSlider: byRole('slider', 'Step in both runs'),
   statusRows: byRole('rowheader', /status/),
   /** The row of an invariant that run A violates and run B keeps. */
-  violatedOnlyInA: (scope: Scope) =>
-    scope.locator('tr:has(td[data-state="violated"] ~ td[data-state="holds"])'),
+  violatedOnlyInA: (scope: Scope) => scope.locator('tr:has(td[data-state="violated"] ~ td[data-state="holds"])'),
   unknownScenario: (scope: Scope, side: Side, name: string) =>
     scope.getByRole('heading', { name: new RegExp(`^${side}: .*${name}`) }),
 }

@@ -81,8 +81,7 @@ export const overlays = {
   nodesField: field('Nodes'),
   repair: button('Repair'),
   holdsPointNote: (scope: Scope) => scope.getByText('owns the point'),
-  partlyDrawnNote: (scope: Scope, nodes: number) =>
-    scope.getByText(new RegExp(`\\d+ of ${nodes} nodes shown`)),
+  partlyDrawnNote: (scope: Scope, nodes: number) => scope.getByText(new RegExp(`\\d+ of ${nodes} nodes shown`)),
 }
 
 export const overlayComparison = {

@@ -10,11 +10,9 @@ export const challenge = {
   pendingCondition: byText('needs a move'),
   failed: byText('This attempt does not reach the goal.'),
   solvedInOneMove: byText('Solved in one move, the minimum.'),
-  shownSolution: (scope: Scope, moves: number) =>
-    scope.getByText(`This sample solution takes ${moves} moves.`),
+  shownSolution: (scope: Scope, moves: number) => scope.getByText(`This sample solution takes ${moves} moves.`),
   message: (scope: Scope, label: string) => scope.locator('[data-flying]').filter({ hasText: label }),
-  messageBetween: (scope: Scope, from: string, to: string) =>
-    button(new RegExp(`from ${from} to ${to}`))(scope),
+  messageBetween: (scope: Scope, from: string, to: string) => button(new RegExp(`from ${from} to ${to}`))(scope),
   /** An attempt that dropped a message, and met `met` of the goal's one condition. */
   attempt: (scope: Scope, number: number, dropped: string, met: number) =>
     scope.getByRole('button', { name: `${number} drop ${dropped}` }).filter({ hasText: `${met} of 1` }),

@@ -5,8 +5,7 @@ export const experiments = {
   scenarioMenu: (scope: Scope) => scope.getByTitle('Scenarios'),
   menuItem: byRole('menuitemradio', /^Experiments/),
   form: byRole('form', 'Parameters'),
-  field: (scope: Scope, parameter: string) =>
-    scope.locator(`[data-parameter="${parameter}"]`).locator('input, select'),
+  field: (scope: Scope, parameter: string) => scope.locator(`[data-parameter="${parameter}"]`).locator('input, select'),
   increaseSeed: button('increase seed'),
   run: button('Run'),
   runSweep: button(/^Run sweep/),

@@ -19,8 +19,7 @@ export const mesos = {
   dominantShares: (scope: Scope) => scope.locator('svg [data-dominant-shares]'),
   useStrictPriority: (scope: Scope) => scope.getByText('Use strict priority'),
   row: (scope: Scope, name: string) => scope.locator(`[data-row="${name}"]`),
-  cell: (scope: Scope, row: string, field: string) =>
-    scope.locator(`[data-row="${row}"] [data-field="${field}"]`),
+  cell: (scope: Scope, row: string, field: string) => scope.locator(`[data-row="${row}"] [data-field="${field}"]`),
   jobColumn: byRole('columnheader', 'Job'),
 
   ledger: (scope: Scope) => scope.locator('[data-field="ledger"]'),

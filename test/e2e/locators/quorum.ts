@@ -19,8 +19,7 @@ export const quorum = {
   nSlider: byRole('slider', 'N, replicas'),
   wSlider: byRole('slider', 'W, write quorum'),
   rSlider: byRole('slider', 'R, read quorum'),
-  sizesCell: (scope: Scope, w: number, r: number) =>
-    byRole('gridcell', new RegExp(`^W = ${w}, R = ${r}: `))(scope),
+  sizesCell: (scope: Scope, w: number, r: number) => byRole('gridcell', new RegExp(`^W = ${w}, R = ${r}: `))(scope),
   sizesGrid: byRole('grid', /for each W and R/),
   odds: byRole('region', 'Chance of a stale read'),
   showOddsCommand: 'Show Staleness',
@@ -59,8 +58,7 @@ export async function showStaleness(scope: Scope) {
 }
 
 export const sliderScreen = {
-  slider: (scope: Scope, letter: 'N' | 'W' | 'R') =>
-    byRole('slider', new RegExp(`^${letter}, replicas `))(scope),
+  slider: (scope: Scope, letter: 'N' | 'W' | 'R') => byRole('slider', new RegExp(`^${letter}, replicas `))(scope),
   figure: (scope: Scope) => scope.locator('[data-worst-case]'),
   rule: (scope: Scope, id: 'overlap' | 'majority') => scope.locator(`[data-rule="${id}"]`),
   chance: (scope: Scope) => scope.locator('[data-stale-chance] b'),

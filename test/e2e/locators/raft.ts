@@ -14,8 +14,7 @@ type ServerAction = keyof typeof SERVER_ACTIONS
 
 export const raft = {
   server: (scope: Scope, name: string) => scope.locator(`svg [data-node="${name}"][data-role]`),
-  serverItem: (scope: Scope, action: ServerAction) =>
-    menuItem(new RegExp(`^${SERVER_ACTIONS[action]}`))(scope),
+  serverItem: (scope: Scope, action: ServerAction) => menuItem(new RegExp(`^${SERVER_ACTIONS[action]}`))(scope),
   serverButton: (scope: Scope, action: ServerAction) => button(`${SERVER_ACTIONS[action]} a server`)(scope),
   serverSubmit: (scope: Scope, action: ServerAction) =>
     byRole('form', `${SERVER_ACTIONS[action]} a server`)(scope).getByRole('button'),

@@ -9,8 +9,7 @@ export const stack = {
   get: actionForm('Read a word count', true),
   restart: actionForm('Recover a machine', true),
   crashItem: (scope: Scope, machine: string) => menuItem(new RegExp(`^Crash ${machine}`))(scope),
-  crashMachineItem: (scope: Scope, machine: string) =>
-    menuItem(new RegExp(`^Crash machine ${machine}`))(scope),
+  crashMachineItem: (scope: Scope, machine: string) => menuItem(new RegExp(`^Crash machine ${machine}`))(scope),
   openLayer: (scope: Scope, layer: string) => scope.locator(`[data-zoom="${layer}"]`),
   backToStack: (scope: Scope) => scope.getByRole('button', { name: 'Back to the whole stack' }),
   machineCrashed: (machine: string) => `${machine} crashes`,

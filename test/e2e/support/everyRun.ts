@@ -25,8 +25,6 @@ export function samplesByLab<Sample>(
 export function unlistedPages(listed: readonly string[]): string[] {
   const isListed = (url: string) => listed.some((other) => `${other}/`.startsWith(`${url}/`))
   return everyRun
-    .flatMap(({ lab, pages }) =>
-      pages.filter(({ id }) => id !== 'experiments').map(({ id }) => `#/${lab}/${id}`),
-    )
+    .flatMap(({ lab, pages }) => pages.filter(({ id }) => id !== 'experiments').map(({ id }) => `#/${lab}/${id}`))
     .filter((url) => !isListed(url))
 }

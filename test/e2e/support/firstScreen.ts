@@ -43,8 +43,7 @@ export function keyObjectVisibility(): number[] {
   const TOLERANCE_PX = 2
   return [...document.querySelectorAll('[data-key-object]')].flatMap((object) => {
     const box = object.getBoundingClientRect()
-    if (box.width === 0 || box.height === 0 || !object.checkVisibility({ visibilityProperty: true }))
-      return []
+    if (box.width === 0 || box.height === 0 || !object.checkVisibility({ visibilityProperty: true })) return []
     const clips = [new DOMRect(0, 0, innerWidth, innerHeight)]
     for (let parent = object.parentElement; parent !== null; parent = parent.parentElement) {
       const { overflow, display } = getComputedStyle(parent)

@@ -1,11 +1,4 @@
-import {
-  test as base,
-  type ConsoleMessage,
-  expect,
-  type Page,
-  type Request,
-  type WebError,
-} from '@playwright/test'
+import { test as base, type ConsoleMessage, expect, type Page, type Request, type WebError } from '@playwright/test'
 import { common } from '../locators/common.ts'
 import { BEEN_HERE, type KeptPages, keptPage, knownContext } from './keptPage.ts'
 

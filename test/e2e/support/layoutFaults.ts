@@ -97,10 +97,7 @@ export async function findLayoutFaults(): Promise<LayoutFault[]> {
       if (placed === 'fixed' && one !== element) break
       const style = styleOf(one)
       const holds =
-        one === element ||
-        placed !== 'absolute' ||
-        style.position !== 'static' ||
-        style.containerType !== 'normal'
+        one === element || placed !== 'absolute' || style.position !== 'static' || style.containerType !== 'normal'
       if (!holds || style.display === 'contents') continue
       placed = style.position
       if (style.overflowX === 'visible' && style.overflowY === 'visible') continue
@@ -131,8 +128,7 @@ export async function findLayoutFaults(): Promise<LayoutFault[]> {
       const range = document.createRange()
       range.selectNodeContents(node)
       const short = words.length > 40 ? `${words.slice(0, 40)}…` : words
-      const enlarged =
-        element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : element.currentCSSZoom
+      const enlarged = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : element.currentCSSZoom
       const size = Number.parseFloat(styleOf(element).fontSize) * enlarged
       const style = styleOf(element)
       const isCut = [element, ...ancestorsOf(element)].find(
@@ -174,8 +170,7 @@ export async function findLayoutFaults(): Promise<LayoutFault[]> {
       if (rect.width === 0) continue
       const { seen, cutter } = clip(target, rect)
       const words = `${element.getAttribute('aria-label') ?? (target.textContent?.trim().slice(0, 40) || nameOf(element))}`
-      if (cutter !== undefined)
-        faults.add(`target cut off by ${nameOf(cutter.element)}: “${words}” ${say(rect)}`)
+      if (cutter !== undefined) faults.add(`target cut off by ${nameOf(cutter.element)}: “${words}” ${say(rect)}`)
       if (width(seen) <= 0 || height(seen) <= 0) continue
       // An invisible part of it can make a target larger than what is seen.
       const more = getComputedStyle(target, '::after')

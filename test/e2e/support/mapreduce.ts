@@ -18,9 +18,7 @@ export async function seek(page: Page, step: number) {
 
 /** The first step that runs a line of the listing, at `node` if one is given. */
 export const stepOnLine = (model: RunModel, line: string, node?: string) =>
-  model.findStep(
-    (step) => (node === undefined || step.node === node) && step.notes.some((note) => note.line === line),
-  )
+  model.findStep((step) => (node === undefined || step.node === node) && step.notes.some((note) => note.line === line))
 
 /** Opens a scenario or page of the lab through the scenario picker, and returns its title. */
 export async function pick(page: Page, name: string): Promise<string> {

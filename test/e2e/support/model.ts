@@ -36,8 +36,7 @@ export class RunModel {
   milestone(id: string) {
     const all = milestonesIn(this.recording.milestones, { first: 0, last: this.lastStep })
     const found = all.find((milestone) => milestone.id === id)
-    if (found === undefined)
-      throw new Error(`No milestone ${id} among: ${all.map((one) => one.id).join('; ')}`)
+    if (found === undefined) throw new Error(`No milestone ${id} among: ${all.map((one) => one.id).join('; ')}`)
     return found
   }
 

@@ -22,9 +22,7 @@ export async function frameOf(page: Page): Promise<string> {
       )
       return `<${[element.tagName, ...attributes].join(' ')}>${inside.join('')}</>`
     }
-    return selectors
-      .map((selector) => [...document.querySelectorAll(selector)].map(describe).join('\n'))
-      .join('\n\n')
+    return selectors.map((selector) => [...document.querySelectorAll(selector)].map(describe).join('\n')).join('\n\n')
   }, FRAME_PARTS)
 }
 

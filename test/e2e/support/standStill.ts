@@ -41,9 +41,7 @@ export async function findMoved({ steps, smallest }: { steps: number; smallest: 
       // Who waits in a queue moves up.
       if (!isSeen(element) || element.matches('[data-lacking]')) continue
       const { dataset } = element
-      const name = NAMED.flatMap((key) =>
-        dataset[key] === undefined ? [] : [`${key} ${dataset[key]}`],
-      ).join(', ')
+      const name = NAMED.flatMap((key) => (dataset[key] === undefined ? [] : [`${key} ${dataset[key]}`])).join(', ')
       const owner = element.parentElement?.closest<HTMLElement>('[data-node]')?.dataset.node
       const full = owner === undefined ? name : `${name} of ${owner}`
       // Its box may grow with what is in it, or around it.

@@ -12,11 +12,7 @@ export async function encodeStill(encoder: Page, png: Buffer): Promise<Buffer> {
 /** Encodes only the pixels that differ from the previous screenshot given to the same `encoder` page. */
 export const encodeChanges = (encoder: Page, png: Buffer) => encode(encoder, png, true)
 
-async function encode(
-  encoder: Page,
-  png: Buffer,
-  onlyChanges: boolean,
-): Promise<Omit<WebpFrame, 'duration_ms'>> {
+async function encode(encoder: Page, png: Buffer, onlyChanges: boolean): Promise<Omit<WebpFrame, 'duration_ms'>> {
   const { base64, ...bounds } = await encoder.evaluate(
     async ({ source, quality, onlyChanges }) => {
       const image = new Image()

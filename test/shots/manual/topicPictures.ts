@@ -62,8 +62,7 @@ export const TOPIC_PICTURES: readonly Picture[] = [
       {
         target: inFigure('[data-card="44"]'),
         side: 'right',
-        legend:
-          'Node 44 still has node 58 as its successor. It learns about node 50 only when it runs `stabilize()`.',
+        legend: 'Node 44 still has node 58 as its successor. It learns about node 50 only when it runs `stabilize()`.',
       },
       {
         target: inMain('[data-line="notify.transfer"]'),
@@ -204,8 +203,7 @@ export const TOPIC_PICTURES: readonly Picture[] = [
       {
         target: inMain('[data-overlay="chord"] [data-count="messages"] > :first-child'),
         side: 'right',
-        legend:
-          'Each table counts hops, messages and routing entries, so you can compare the costs of the DHTs.',
+        legend: 'Each table counts hops, messages and routing entries, so you can compare the costs of the DHTs.',
       },
     ],
   },
@@ -289,8 +287,7 @@ export const TOPIC_PICTURES: readonly Picture[] = [
       {
         target: inMain('[data-request="slow"] >> nth=1'),
         side: 'right',
-        legend:
-          'A request must wait for its last reply, so one slow reply (a red dot) makes the whole request slow.',
+        legend: 'A request must wait for its last reply, so one slow reply (a red dot) makes the whole request slow.',
       },
       {
         target: inMain('input[type="range"]'),
@@ -300,8 +297,7 @@ export const TOPIC_PICTURES: readonly Picture[] = [
       {
         target: inMain('[data-value="chance"]'),
         side: 'left',
-        legend:
-          'Only 1% of the replies are slow. With 100 servers per request, 63% of the requests are slow.',
+        legend: 'Only 1% of the replies are slow. With 100 servers per request, 63% of the requests are slow.',
       },
     ],
   },
@@ -318,8 +314,7 @@ export const TOPIC_PICTURES: readonly Picture[] = [
       {
         target: inFigure('[data-cell="mesos w1"]'),
         side: 'left',
-        legend:
-          'Mesos divides the CPUs and memory of the machines between the job and another framework, MPI.',
+        legend: 'Mesos divides the CPUs and memory of the machines between the job and another framework, MPI.',
       },
       {
         target: inFigure('[data-cell="hdfs w6"]'),

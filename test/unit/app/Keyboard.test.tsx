@@ -115,10 +115,7 @@ describe('the keys', () => {
   })
 
   test('a part of the page that used the key keeps it', () => {
-    const target = element(
-      page(<button type="button" onKeyDown={(event) => event.preventDefault()} />),
-      'button',
-    )
+    const target = element(page(<button type="button" onKeyDown={(event) => event.preventDefault()} />), 'button')
     press('ArrowRight', {}, target)
     expect(opened().cursor).toBe(5)
   })

@@ -11,8 +11,7 @@ beforeEach(() => {
   dismissAll()
 })
 
-const show: ReturnType<typeof useNotices.getState>['show'] = (notice) =>
-  act(() => useNotices.getState().show(notice))
+const show: ReturnType<typeof useNotices.getState>['show'] = (notice) => act(() => useNotices.getState().show(notice))
 
 test('errors are told at once and notes politely, in regions that are always there', () => {
   const { container } = render(<Notices />)

@@ -32,8 +32,7 @@ function contrast(one: Rgb, other: Rgb): number {
 
 type Matrix = readonly [Rgb, Rgb, Rgb]
 
-const times = (matrix: Matrix, [a, b, c]: Rgb) =>
-  matrix.map(([x, y, z]) => x * a + y * b + z * c) as unknown as Rgb
+const times = (matrix: Matrix, [a, b, c]: Rgb) => matrix.map(([x, y, z]) => x * a + y * b + z * c) as unknown as Rgb
 
 /** Full dichromacy after Machado, Oliveira and Fernandes (2009), on linear light. */
 const SIGHTS: Readonly<Record<string, Matrix>> = {
@@ -104,9 +103,7 @@ describe.each([
     ...[...tokens.keys()]
       .filter((name) => name.endsWith('-ink') && name !== 'on-ink')
       .flatMap((name) => ['paper', 'page', name.replace('-ink', '-tint')].map((on) => [name, on] as const)),
-    ...['ink', 'ink-2', 'ink-3'].flatMap((name) =>
-      ['paper', 'page', 'sunken'].map((on) => [name, on] as const),
-    ),
+    ...['ink', 'ink-2', 'ink-3'].flatMap((name) => ['paper', 'page', 'sunken'].map((on) => [name, on] as const)),
     ['on-ink', 'ink'] as const,
     ['on-msg', 'msg'] as const,
   ]

@@ -17,11 +17,7 @@ beforeEach(async () => {
   await useSession.getState().open(scenarioOf('chord-join-50'), { builtIn: 'chord-join-50' }, { cursor: 5 })
 })
 
-function drag(
-  type: 'dragenter' | 'dragover' | 'dragleave' | 'drop',
-  files: readonly File[],
-  types = ['Files'],
-) {
+function drag(type: 'dragenter' | 'dragover' | 'dragleave' | 'drop', files: readonly File[], types = ['Files']) {
   return !fireEvent(
     document.body,
     Object.assign(new Event(type, { bubbles: true, cancelable: true }), { dataTransfer: { types, files } }),
@@ -236,9 +232,7 @@ test('what is exported is the branch with its interventions, and importing it gi
     blob = given as Blob
     return 'blob:x'
   })
-  const click = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(function (
-    this: HTMLAnchorElement,
-  ) {
+  const click = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(function (this: HTMLAnchorElement) {
     expect(this.download).toBe(fileName(exported.title))
   })
   exportScenario()

@@ -90,8 +90,7 @@ test('before notify(50) arrives, the user is asked which pointer changes', async
 })
 
 test('the right answers to the questions of the lecture runs', async () => {
-  const rightAnswer = async (name: string, step: number) =>
-    (await questionAt(name, step)).question.right.label
+  const rightAnswer = async (name: string, step: number) => (await questionAt(name, step)).question.right.label
   expect(await rightAnswer('mesos-two-frameworks', 21)).toBe('MPI')
   expect(await rightAnswer('mapreduce-word-count', 115)).toBe('r2')
   expect(await rightAnswer('chord-join-50', 14)).toMatchInlineSnapshot(`"Node 44’s successor"`)
@@ -107,11 +106,7 @@ test('the causes and effects of notify(50)', () => {
     { step: 11, kind: 'state' },
   ])
   expect(effects).toHaveLength(5)
-  expect([
-    sending.how,
-    write.how,
-    plain(effects.find(({ otherwise }) => otherwise).otherwise),
-  ]).toMatchInlineSnapshot(`
+  expect([sending.how, write.how, plain(effects.find(({ otherwise }) => otherwise).otherwise)]).toMatchInlineSnapshot(`
     [
       "Sent notify(50)",
       "Changed predecessor (now 50)",

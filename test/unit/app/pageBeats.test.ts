@@ -22,9 +22,7 @@ test.each(withBeats.filter(isQuick))(TITLE, checkClaims)
 test.each(withBeats.filter((page) => !isQuick(page)))(TITLE, { tags: ['slow'] }, checkClaims)
 
 test('a stop that is a page has 3 to 7 beats', async () => {
-  const loaded = await Promise.all(
-    withBeats.map(async ({ id, loadBeats }) => ({ id, ...(await loadBeats()) })),
-  )
+  const loaded = await Promise.all(withBeats.map(async ({ id, loadBeats }) => ({ id, ...(await loadBeats()) })))
   const counts = lectures
     .flatMap(({ stops }) => stops.flatMap(({ place }) => place ?? []))
     .filter(({ lab, name }) => pages.some((page) => page.lab === lab && page.id === name && !page.runs))

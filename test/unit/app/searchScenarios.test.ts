@@ -9,9 +9,7 @@ const labs = await listLabs(all)
 
 describe('the scenarios that come with the app', () => {
   test.each(labs)('$title: those under one heading stand together', ({ scenarios }) => {
-    const headings = scenarios
-      .map(({ group }) => group)
-      .filter((group, i, all) => i === 0 || group !== all[i - 1])
+    const headings = scenarios.map(({ group }) => group).filter((group, i, all) => i === 0 || group !== all[i - 1])
     expect(new Set(headings).size).toBe(headings.length)
   })
 

@@ -12,11 +12,7 @@ const shown = (cursor: number, lecture?: Shown['lecture']): Shown => ({
   isCodeBig: false,
   pace: 'beats',
   cursor,
-  beats: [
-    beat(0, '[50] wants to join.'),
-    beat(7, '50 has its successor: *58*.'),
-    beat(9, 'The ring is whole.'),
-  ],
+  beats: [beat(0, '[50] wants to join.'), beat(7, '50 has its successor: *58*.'), beat(9, 'The ring is whole.')],
   claim: undefined,
   lecture,
 })

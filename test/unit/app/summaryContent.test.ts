@@ -5,10 +5,7 @@ import type { Opened } from '../../../src/store/opened.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 const contentOf = (name: string, { builtIn, basedOn, branch = 0 } = {}) =>
-  summaryContent(
-    { source: { builtIn }, scenario: { ...publicScenario(name), basedOn }, branch } as Opened,
-    lessons,
-  )
+  summaryContent({ source: { builtIn }, scenario: { ...publicScenario(name), basedOn }, branch } as Opened, lessons)
 
 test('an edited scenario and a branch keep the next topic of their original, but not its summary', () => {
   const name = 'mapreduce-word-count'

@@ -27,9 +27,7 @@ test('the slides are one a beat, each with its claim and notes as text', async (
   const read = (name: string) => strFromU8(parts[name] as Uint8Array)
   expect(Object.keys(parts).filter((name) => /^ppt\/slides\/[^/]+\.xml$/.test(name))).toHaveLength(2)
   expect(read('ppt/slides/slide1.xml')).toContain('<a:t>58 takes 50, in place of 44.</a:t>')
-  expect(read('ppt/slides/slide2.xml')).toContain(
-    '&lt;script&gt;alert(1)&lt;/script&gt; &amp; 节点 → 50</a:t>',
-  )
+  expect(read('ppt/slides/slide2.xml')).toContain('&lt;script&gt;alert(1)&lt;/script&gt; &amp; 节点 → 50</a:t>')
   expect(read('ppt/notesSlides/notesSlide1.xml')).toContain('Is 1 &lt; 2 &amp; 3? Nobody &lt;knows&gt; 50.')
   expect(read('docProps/core.xml')).toContain('a &lt;b&gt; &amp; &quot;c&quot;')
   // Each part that is named in a list of relations is there.

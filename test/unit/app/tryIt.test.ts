@@ -20,9 +20,7 @@ const labNamed = (name: string) => labs.find(({ id }) => name.startsWith(`${id}-
 /** The entries of Try it at the end of a built-in run. */
 async function entriesAtEnd(name: string) {
   const lab = await listLab(labNamed(name))
-  await useSession
-    .getState()
-    .open(publicScenario(name), { builtIn: name }, { cursor: Number.MAX_SAFE_INTEGER })
+  await useSession.getState().open(publicScenario(name), { builtIn: name }, { cursor: Number.MAX_SAFE_INTEGER })
   const context = { opened: opened(), views: await lab.load(), scenarios: lab.scenarios }
   return { context, entries: Object.fromEntries(FEATURES.map((one) => [one.id, planFeature(one, context)])) }
 }
@@ -75,15 +73,11 @@ test('a lab without a network does not offer to drop or reorder messages', async
   expect(Object.keys(entries).filter((id) => entries[id] === undefined)).toEqual(['drop', 'orders'])
 })
 
-test.each(labs)(
-  '$id: each entry starts in the first run, or in its example',
-  { tags: ['slow'] },
-  async (lab) => {
-    const { context, entries } = await entriesAtEnd(lab.first)
-    expect(Object.keys(entries).filter((id) => entries[id] && !entries[id].start)).toEqual([])
-    for (const [id, name] of Object.entries(context.views.tryIt?.examples ?? {})) {
-      const example = await entriesAtEnd(name)
-      expect(FEATURES.find((one) => one.id === id).plan(example.context), name).toHaveProperty('start')
-    }
-  },
-)
+test.each(labs)('$id: each entry starts in the first run, or in its example', { tags: ['slow'] }, async (lab) => {
+  const { context, entries } = await entriesAtEnd(lab.first)
+  expect(Object.keys(entries).filter((id) => entries[id] && !entries[id].start)).toEqual([])
+  for (const [id, name] of Object.entries(context.views.tryIt?.examples ?? {})) {
+    const example = await entriesAtEnd(name)
+    expect(FEATURES.find((one) => one.id === id).plan(example.context), name).toHaveProperty('start')
+  }
+})

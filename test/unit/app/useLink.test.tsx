@@ -261,11 +261,7 @@ describe('the address', () => {
     const replace = vi.spyOn(history, 'replaceState')
     act(() => useSession.getState().goTo(5))
     act(() => void useSession.getState().act({ do: 'crash', node: 58 }))
-    expect(replace).toHaveBeenLastCalledWith(
-      null,
-      '',
-      expect.stringMatching(/^#\/chord\/chord-join-50\/5\/x/),
-    )
+    expect(replace).toHaveBeenLastCalledWith(null, '', expect.stringMatching(/^#\/chord\/chord-join-50\/5\/x/))
     expect(push).toHaveBeenCalledOnce()
     expect(place()).toMatch(/^\/chord\/chord-join-50\/6\/[\w-]+$/)
     act(() => void useSession.getState().edit((scenario) => ({ ...scenario, seed: 7 })))

@@ -12,8 +12,7 @@ import { dismissAll, opened, scenarioText, testLab, titles } from './testLab.ts'
 const source = `{"schema": "clusterscope/1", "lab": "chord", "title": "t", "seed": 1, "seed": 2,
   "config": {"bits": 6, "nodes": [4, 8]}, "actions": [{"do": "lookup", "from": 4, "key": "K37"}]}`
 const openSource = () => openFiles([new File([source], 'slides.json')])
-const warnedPaths = () =>
-  useNotices.getState().notices.flatMap(({ lines }) => lines.map((line) => line.split(':')[0]))
+const warnedPaths = () => useNotices.getState().notices.flatMap(({ lines }) => lines.map((line) => line.split(':')[0]))
 
 beforeEach(dismissAll)
 afterEach(() => void vi.useRealTimers())

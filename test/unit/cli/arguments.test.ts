@@ -32,8 +32,7 @@ describe('what follows a verb', () => {
 
   test('an unknown option names the meant one, or all', () => {
     const known = ['reducers', 'top']
-    const say = (options) =>
-      optionFaults(options, known, ['quiet']).map(({ path, text }) => `${path} ${text}`)
+    const say = (options) => optionFaults(options, known, ['quiet']).map(({ path, text }) => `${path} ${text}`)
     const lines = [
       { reducer: '2' },
       { quite: undefined },

@@ -33,9 +33,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
   test('run FILE prints one JSON object, the result of the simulation, and exits with 0', () => {
     const { status, stdout, stderr, lines } = cli(['run', join50])
     expect([status, stderr, lines.length]).toEqual([0, '', 1])
-    expect(JSON.parse(stdout)).toEqual(
-      JSON.parse(JSON.stringify(simulate(chord, publicScenario('chord-join-50')))),
-    )
+    expect(JSON.parse(stdout)).toEqual(JSON.parse(JSON.stringify(simulate(chord, publicScenario('chord-join-50')))))
   })
 
   test.each([['while (true) {}'], ['fetch("/")']])(
@@ -74,10 +72,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
 
     const strict = { ...document, config: { ...document.config, w: 2 } }
     const whole = cli(['check', '-', '--property', 'FreshReads'], JSON.stringify(strict))
-    expect([whole.status, JSON.parse(whole.stdout)]).toMatchObject([
-      0,
-      { outcome: 'holds', counterexample: null },
-    ])
+    expect([whole.status, JSON.parse(whole.stdout)]).toMatchObject([0, { outcome: 'holds', counterexample: null }])
 
     const wrong = cli(['check', '-', '--property', 'FreshRead', '--losses', 'many'], JSON.stringify(document))
     expect([wrong.status, wrong.stdout]).toEqual([2, ''])
@@ -96,9 +91,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     const objects = lines.map((line) => JSON.parse(line) as Record<string, unknown>)
     const result = objects.pop()
     expect(result).toEqual(JSON.parse(JSON.stringify(simulate(chord, publicScenario('chord-lost-notify')))))
-    expect(objects.map(({ index }) => index)).toEqual(
-      Array.from({ length: result?.steps as number }, (_, i) => i + 1),
-    )
+    expect(objects.map(({ index }) => index)).toEqual(Array.from({ length: result?.steps as number }, (_, i) => i + 1))
     for (const step of objects) {
       expect(Object.keys(step)).toEqual([
         'index',

@@ -38,10 +38,7 @@ describe('what people save with other programs', { timeout: 0 }, () => {
   })
 
   test('wordcount: a byte order mark is no part of the first word', { tags: ['slow'] }, () => {
-    const { output, stderr } = cli(
-      ['wordcount', '-', '--top', '1'],
-      '\xEF\xBB\xBFto be or not to be\r\nto do\r\n',
-    )
+    const { output, stderr } = cli(['wordcount', '-', '--top', '1'], '\xEF\xBB\xBFto be or not to be\r\nto do\r\n')
     expect([output.top, output.bytes, stderr]).toEqual([[['to', 3]], 27, ''])
   })
 

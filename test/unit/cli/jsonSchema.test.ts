@@ -65,10 +65,7 @@ describe('public/scenario.schema.json', () => {
     ['a number out of range', { ...chordDocument([]), network: { loss: 1.1 } }],
     ['too many bits', chordDocument([], { config: { bits: 40 } })],
     ['a key that is neither an integer nor a name', chordDocument([], { config: { keys: { '014': 'V' } } })],
-    [
-      'an unknown distribution',
-      { ...chordDocument([]), network: { latency_ms: { kind: 'normal', mean: 1 } } },
-    ],
+    ['an unknown distribution', { ...chordDocument([]), network: { latency_ms: { kind: 'normal', mean: 1 } } }],
   ]
 
   test.each(wrong)('refuses %s', (_, document) => {

@@ -8,13 +8,12 @@ type Given = Record<string, unknown>
 
 /** Judges a history as `npm run cli -- linearizable -` does. */
 function judge(history: readonly Given[] | string, options: readonly string[] = []) {
-  const input =
-    typeof history === 'string' ? history : history.map((one) => `${JSON.stringify(one)}\n`).join('')
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    [inject('cli'), 'linearizable', '-', ...options],
-    { cwd: root, input, encoding: 'utf8' },
-  )
+  const input = typeof history === 'string' ? history : history.map((one) => `${JSON.stringify(one)}\n`).join('')
+  const { status, stdout, stderr } = spawnSync(process.execPath, [inject('cli'), 'linearizable', '-', ...options], {
+    cwd: root,
+    input,
+    encoding: 'utf8',
+  })
   return { status, stderr, output: stdout === '' ? undefined : (JSON.parse(stdout) as Given) }
 }
 

@@ -25,8 +25,7 @@ function wordcount(args: readonly string[], input = '', program = [inject('cli')
 /** The words of a text by their counts, the most frequent first, equal ones by their bytes. */
 function directly(text: string): [string, number][] {
   const counts = new Map<string, number>()
-  for (const word of text.split(/[ \t\n\r\f]+/))
-    if (word !== '') counts.set(word, (counts.get(word) ?? 0) + 1)
+  for (const word of text.split(/[ \t\n\r\f]+/)) if (word !== '') counts.set(word, (counts.get(word) ?? 0) + 1)
   const bytes = (word: string) => Buffer.from(word).toString('latin1')
   return [...counts].sort((a, b) => b[1] - a[1] || (bytes(a[0]) < bytes(b[0]) ? -1 : 1))
 }
@@ -58,14 +57,11 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
     expect(counters.MAP_INPUT_RECORDS).toBe(text.split('\n').length)
   })
 
-  test.each(['hash', 'text', 'firstLetter'] as const)(
-    'the partitioner %s changes no count',
-    (partitioner) => {
-      const text = readFileSync(declaration, 'utf8')
-      const { top } = countWords(Buffer.from(text), { ...shape, partitioner }, 1000, 10_000)
-      expect(top).toEqual(directly(text))
-    },
-  )
+  test.each(['hash', 'text', 'firstLetter'] as const)('the partitioner %s changes no count', (partitioner) => {
+    const text = readFileSync(declaration, 'utf8')
+    const { top } = countWords(Buffer.from(text), { ...shape, partitioner }, 1000, 10_000)
+    expect(top).toEqual(directly(text))
+  })
 
   test('reads standard input, which may be empty', () => {
     const { status, stdout } = wordcount(['-'])
@@ -130,8 +126,7 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
         fc.nat(20),
         async (data, pieceBytes, splitBytes, reducers, top) => {
           const splits = splitCount(data.length, splitBytes)
-          const read = (target: Uint8Array, offset: number) =>
-            target.set(data.subarray(offset, offset + target.length))
+          const read = (target: Uint8Array, offset: number) => target.set(data.subarray(offset, offset + target.length))
           const source = { size: data.length, isText: true, read }
           const here = countHere({ splitBytes, splits, words })
           const table = (await countPieces(source, [here], undefined, pieceBytes)) as WordTable
@@ -172,11 +167,7 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
         writeFileSync(file, data)
         // The sources start their threads in another way than the package.
         const program = data === text ? ['--import', 'tsx', 'src/cli/main.ts'] : undefined
-        const { status, stdout, stderr } = wordcount(
-          [file, '--top', '5', '--split-bytes', '1000000'],
-          '',
-          program,
-        )
+        const { status, stdout, stderr } = wordcount([file, '--top', '5', '--split-bytes', '1000000'], '', program)
         expect([status, stderr.includes(note)]).toEqual([0, true])
         const result = JSON.parse(stdout) as typeof expected
         expect(result.top).toEqual(expected.top)

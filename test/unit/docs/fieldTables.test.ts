@@ -35,7 +35,6 @@ test('the MapReduce and HDFS tables together have a row for every field and acti
 })
 
 test('a missing end marker is an error, so handwritten text is not overwritten', () => {
-  const page =
-    '<!-- generated: config raft -->\nText\n<!-- generated: actions raft -->\n<!-- end generated -->'
+  const page = '<!-- generated: config raft -->\nText\n<!-- generated: actions raft -->\n<!-- end generated -->'
   expect(() => fillRegions(page, regions)).toThrow('end generated')
 })

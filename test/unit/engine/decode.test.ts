@@ -23,14 +23,11 @@ const saved = [
 ]
 
 describe('one text in every encoding that programs save it in', () => {
-  test.each(saved)(
-    '%s: beyond doubt, so nothing is said; no mark sticks to the first word',
-    (name, given) => {
-      const encoding = name.replace(/ .*/, '')
-      expect(decode(given)).toEqual({ ok: true, text: TEXT, encoding, note: undefined })
-      expect(decodeToUtf8(given)).toEqual({ ok: true, bytes: utf8(TEXT), encoding, note: undefined })
-    },
-  )
+  test.each(saved)('%s: beyond doubt, so nothing is said; no mark sticks to the first word', (name, given) => {
+    const encoding = name.replace(/ .*/, '')
+    expect(decode(given)).toEqual({ ok: true, text: TEXT, encoding, note: undefined })
+    expect(decodeToUtf8(given)).toEqual({ ok: true, bytes: utf8(TEXT), encoding, note: undefined })
+  })
 
   test('Windows-1252: read, with a word about it', () => {
     const given = bytes('to be or not to be\nl\x92\xE9t\xE9 \xE0 Paris: 5 \x80\n')
@@ -52,9 +49,7 @@ describe('one text in every encoding that programs save it in', () => {
     const { text, note } = decode(part.subarray(0, -1))
     expect(text).toBe('Über größere Wörter kostet es 5 \uFFFD')
     expect(note).toBeTypeOf('string')
-    expect(note).toMatchInlineSnapshot(
-      `"is damaged: one character is not valid UTF-8 and will be shown as �"`,
-    )
+    expect(note).toMatchInlineSnapshot(`"is damaged: one character is not valid UTF-8 and will be shown as �"`)
   })
 })
 

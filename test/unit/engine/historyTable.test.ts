@@ -30,9 +30,7 @@ test('a table gives the same operations as its EDN form', () => {
     [1, ':info', ':cas', '["a b" 2]'],
   ]
   const table = readHistory(events.map((event) => event.join('\t')).join('\n'))
-  const edn = events.map(
-    ([process, type, f, value]) => `{:process ${process} :type ${type} :f ${f} :value ${value}}`,
-  )
+  const edn = events.map(([process, type, f, value]) => `{:process ${process} :type ${type} :f ${f} :value ${value}}`)
   expect(table.operations).toHaveLength(2)
   expect(table).toEqual(readHistory(edn.join('\n')))
 })

@@ -45,9 +45,6 @@ test.each(['[1▸}', '{"a": "say “hi”" ▸"b": 1}', '{"a": ▸}'])('no cause
   expect(causeOf(marked)).toBe('')
 })
 
-test.each(['[\n// first\n{"do": "get"}]', '// first'])(
-  'an error in a history names its cause: %j',
-  (text) => {
-    expect(readHistory(text).faults[0].text).toContain(causeOf(MISTAKES.comment[0]))
-  },
-)
+test.each(['[\n// first\n{"do": "get"}]', '// first'])('an error in a history names its cause: %j', (text) => {
+  expect(readHistory(text).faults[0].text).toContain(causeOf(MISTAKES.comment[0]))
+})

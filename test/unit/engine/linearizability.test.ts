@@ -16,13 +16,7 @@ const get = (value: string | null, call: number, end: number | null, key = 'x'):
   call,
   return: end,
 })
-const cas = (
-  expected: string | null,
-  value: string,
-  ok: boolean,
-  call: number,
-  end: number,
-): HistoryEntry => ({
+const cas = (expected: string | null, value: string, ok: boolean, call: number, end: number): HistoryEntry => ({
   do: 'cas',
   key: 'x',
   expect: expected,

@@ -64,8 +64,7 @@ describe('linearization points', () => {
 })
 
 describe('the smallest violation', () => {
-  const violates = (history: Parameters<typeof linearizability>[0]) =>
-    linearizability(history).verdict === false
+  const violates = (history: Parameters<typeof linearizability>[0]) => linearizability(history).verdict === false
 
   test('put [0,10], get → NIL [20,30] is violated by both; get → NIL [10,20] is allowed', () => {
     const history = (call: number, end: number) => [

@@ -1,12 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { call, change, key, node, plain, say } from '../../../src/engine/kernel/role.ts'
-import {
-  findLine,
-  lossWords,
-  narrate,
-  narrateArrival,
-  narratePlainly,
-} from '../../../src/engine/record/narrate.ts'
+import { findLine, lossWords, narrate, narrateArrival, narratePlainly } from '../../../src/engine/record/narrate.ts'
 import type { Step } from '../../../src/engine/record/step.ts'
 import type { Action } from '../../../src/engine/scenario/scenario.ts'
 import { type RelayState, relay, relayScenario } from '../../support/relay.ts'
@@ -28,9 +22,7 @@ function explained(notes: Step<RelayState>['notes']): Step<RelayState> {
 describe('sentences', () => {
   test('say joins text, nodes, calls, keys, changes, numbers and whole sentences', () => {
     const clause = say`hands ${key(46)} to ${node(50)}`
-    expect(
-      say`${node(58)} ${change('from 44 to 50')} after ${3} ${call('notify(50)')} and ${clause}`,
-    ).toEqual([
+    expect(say`${node(58)} ${change('from 44 to 50')} after ${3} ${call('notify(50)')} and ${clause}`).toEqual([
       { node: 58 },
       ' ',
       { change: 'from 44 to 50' },
@@ -65,22 +57,18 @@ describe('narration of a step that a role explains', () => {
 
   test('only one of the two', () => {
     expect(narratePlainly(explained([{ says }]), names)).toBe('58 changes its predecessor.')
-    expect(narratePlainly(explained([{ sends }]), names)).toMatchInlineSnapshot(
-      `"Node B sends notify(58) to 4."`,
-    )
+    expect(narratePlainly(explained([{ sends }]), names)).toMatchInlineSnapshot(`"Node B sends notify(58) to 4."`)
   })
 
   test('several of each', () => {
     const more = say`tells ${node(8)}`
-    expect(
-      narratePlainly(explained([{ says }, { sends }, { says: say`it rests` }, { sends: more }]), names),
-    ).toBe('58 changes its predecessor. it rests. It sends notify(58) to 4 and tells 8.')
+    expect(narratePlainly(explained([{ says }, { sends }, { says: say`it rests` }, { sends: more }]), names)).toBe(
+      '58 changes its predecessor. it rests. It sends notify(58) to 4 and tells 8.',
+    )
   })
 
   test('a decision can be narrated without the messages that it sends', () => {
-    expect(plain(narrateArrival(explained([{ says }, { sends }]), names) ?? [])).toBe(
-      '58 changes its predecessor',
-    )
+    expect(plain(narrateArrival(explained([{ says }, { sends }]), names) ?? [])).toBe('58 changes its predecessor')
     expect(narrateArrival(explained([]), names)).toBeUndefined()
   })
 })
@@ -88,12 +76,7 @@ describe('narration of a step that a role explains', () => {
 describe('narration of steps that no role explains', () => {
   test('crash, recovery, a lost arrival and a command', () => {
     expect(
-      narration(
-        send,
-        { do: 'crash', node: 'B', at_step: 1 },
-        { do: 'recover', node: 'B' },
-        { do: 'quit', node: 'C' },
-      ),
+      narration(send, { do: 'crash', node: 'B', at_step: 1 }, { do: 'recover', node: 'B' }, { do: 'quit', node: 'C' }),
     ).toMatchInlineSnapshot(`
       [
         "Node A says one to B.",
@@ -133,9 +116,7 @@ describe('narration of steps that no role explains', () => {
     expect(meddle({ do: 'drop' })).toMatchInlineSnapshot(
       `"The message “one” from node A is dropped, so it never arrives."`,
     )
-    expect(meddle({ do: 'delay', ms: 3 })).toMatchInlineSnapshot(
-      `"The message “one” from node A is delayed."`,
-    )
+    expect(meddle({ do: 'delay', ms: 3 })).toMatchInlineSnapshot(`"The message “one” from node A is delayed."`)
     expect(meddle({ do: 'duplicate' })).toMatchInlineSnapshot(
       `"The message “one” from node A is duplicated, so it will arrive twice."`,
     )
@@ -143,9 +124,7 @@ describe('narration of steps that no role explains', () => {
   })
 
   test('an arrival that a partition stops says so', () => {
-    expect(
-      narration(send, { do: 'partition', groups: [['A'], ['B']], at_step: 1 }).at(-1),
-    ).toMatchInlineSnapshot(
+    expect(narration(send, { do: 'partition', groups: [['A'], ['B']], at_step: 1 }).at(-1)).toMatchInlineSnapshot(
       `"The message “one” from node A is lost, because a network partition separates it from node B."`,
     )
   })

@@ -6,8 +6,7 @@ import { testKernel } from '../../support/kernel.ts'
 const network = (config: Partial<NetworkConfig> = {}) =>
   new Network({ ...DEFAULT_NETWORK, ...config }, new RandomStreams(1))
 
-const share = (count: number, toss: () => boolean) =>
-  Array.from({ length: count }, toss).filter(Boolean).length / count
+const share = (count: number, toss: () => boolean) => Array.from({ length: count }, toss).filter(Boolean).length / count
 
 describe('the network', () => {
   test('loses and duplicates messages with the given probabilities', () => {

@@ -35,8 +35,7 @@ const labsWithPartitions = Object.keys(formats).filter((lab) => lab !== 'threads
 
 test.each(labsWithPartitions)('%s accepts and applies overlapping groups', (lab) => {
   const name =
-    { chord: 'chord-join-50', overlays: 'overlays-can-lookup', mesos: 'mesos-two-frameworks' }[lab] ??
-    `${lab}-new`
+    { chord: 'chord-join-50', overlays: 'overlays-can-lookup', mesos: 'mesos-two-frameworks' }[lab] ?? `${lab}-new`
   const [a, b, c] = new Run(protocolOf(lab), publicScenario(name)).kernel.addresses
   const actions = [
     {
@@ -71,8 +70,7 @@ test('Raft: with one link down, the server that hears both sides moves to a late
     until_ms: 3000,
   })
   const recording = recorded(protocolOf('raft'), scenario)
-  const linksOf = (messages) =>
-    new Set(messages.map(({ from, to }) => [String(from), String(to)].sort().join()))
+  const linksOf = (messages) => new Set(messages.map(({ from, to }) => [String(from), String(to)].sort().join()))
   expect(linksOf(recording.messages.filter(({ lost }) => lost === 'partition'))).toEqual(new Set(['Ash,Oak']))
   expect(recording.frame(recording.length).state('Elm').currentTerm).toBeGreaterThan(1)
 })

@@ -29,10 +29,7 @@ describe('an action that names its event', () => {
   })
 
   test('goes with its event and its message where steps come before them', () => {
-    const { scenario, strays } = placeActions(
-      chord,
-      chordScenario([{ do: 'lookup', from: 44, key: 50 }, lookup, drop]),
-    )
+    const { scenario, strays } = placeActions(chord, chordScenario([{ do: 'lookup', from: 44, key: 50 }, lookup, drop]))
     const moved = scenario.actions.at(-1)
     expect(strays).toEqual([])
     expect(moved).toMatchObject({ at_event: drop.at_event, message_name: drop.message_name })

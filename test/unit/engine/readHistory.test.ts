@@ -11,8 +11,7 @@ function judged(text, initial = null) {
   return [verdict, ...witness.map(({ line }) => line)]
 }
 
-const lines = (...records) =>
-  records.map((one) => (typeof one === 'string' ? one : JSON.stringify(one))).join('\n')
+const lines = (...records) => records.map((one) => (typeof one === 'string' ? one : JSON.stringify(one))).join('\n')
 
 describe('one record an operation', () => {
   test('nanoseconds have 19 digits: the order of two times 60 ns apart counts', () => {
@@ -72,9 +71,7 @@ describe('one record an operation', () => {
 
 describe('two events an operation', () => {
   const jepsen = (...events) =>
-    events.map(
-      ([process, type, f, value]) => `{:process ${process}, :type :${type}, :f :${f}, :value ${value}}`,
-    )
+    events.map(([process, type, f, value]) => `{:process ${process}, :type :${type}, :f :${f}, :value ${value}}`)
 
   test('EDN as Jepsen writes it: paired by process, :fail did not happen, nobody knows of :info', () => {
     const history = (type) =>
@@ -96,11 +93,7 @@ describe('two events an operation', () => {
   })
 
   test('several registers: [key value], [key [old new]]; records with tags and more fields', () => {
-    const text = jepsen(
-      [0, 'invoke', 'write', '[7 1]'],
-      [0, 'ok', 'write', '[7 1]'],
-      [1, 'invoke', 'read', '[8 nil]'],
-    )
+    const text = jepsen([0, 'invoke', 'write', '[7 1]'], [0, 'ok', 'write', '[7 1]'], [1, 'invoke', 'read', '[8 nil]'])
       .concat(
         '#jepsen.history.Op{:index 3, :process 1, :type :ok, :f :read, :value [8 nil], :error ["a\nb" {:x #{1}}]}',
         jepsen([2, 'invoke', 'cas', '[7 [1 2]]'], [2, 'ok', 'cas', '[7 [1 2]]']),

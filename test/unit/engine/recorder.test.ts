@@ -60,11 +60,7 @@ describe('steps', () => {
   })
 
   test('changes name the field with its value before and after, and nothing that stayed equal', () => {
-    const recording = record([
-      tell('A', 'B', 'one'),
-      tell('A', 'B', 'two'),
-      { do: 'work', node: 'A', ticks: 0 },
-    ])
+    const recording = record([tell('A', 'B', 'one'), tell('A', 'B', 'two'), { do: 'work', node: 'A', ticks: 0 }])
     expect(changesOf(stepOf(recording, 1))).toEqual([])
     expect(changesOf(stepOf(recording, 4))).toEqual([
       { node: 'B', field: 'heard', before: ['one'], after: ['one', 'two'] },
@@ -127,11 +123,7 @@ describe('messages', () => {
     )
 
   test('a message is in flight from its sending to its arrival, in the order of sending', () => {
-    const recording = record([
-      tell('A', 'B', 'one'),
-      tell('A', 'C', 'two', { at_ms: 4 }),
-      tell('C', 'A', 'three'),
-    ])
+    const recording = record([tell('A', 'B', 'one'), tell('A', 'C', 'two', { at_ms: 4 }), tell('C', 'A', 'three')])
     expect(inFlight(recording)).toEqual([[], [1], [1, 2], [2], [], [3], []])
     expect(recording.frame(2).inFlight).toMatchObject([
       { id: 1, from: 'A', to: 'B', sentStep: 1, sentAt_us: 0, dueAt_us: 10_000, endStep: 3, lost: undefined },
@@ -251,13 +243,7 @@ describe('the world at a cursor', () => {
     const recording = record([tell('A', 'B', 'one'), tell('D', 'B', 'two'), { do: 'crash', node: 'B' }])
     const seen = Array.from({ length: 6 }, (_, cursor) => {
       const frame = recording.frame(cursor)
-      return [
-        frame.now_us,
-        frame.addresses.length,
-        frame.state('B')?.heard,
-        frame.status('B'),
-        frame.status('D'),
-      ]
+      return [frame.now_us, frame.addresses.length, frame.state('B')?.heard, frame.status('B'), frame.status('D')]
     })
     expect(seen).toEqual([
       [0, 3, [], 'up', undefined],
@@ -274,9 +260,7 @@ describe('the world at a cursor', () => {
   test('an operation is pending until the step that answers it', () => {
     const recording = record([{ do: 'ask', node: 'A', to: 'B' }])
     const results = [0, 1, 2, 3].map((cursor) =>
-      recording
-        .frame(cursor)
-        .operations.map(({ result, returned_us, judgement }) => [result, returned_us, judgement]),
+      recording.frame(cursor).operations.map(({ result, returned_us, judgement }) => [result, returned_us, judgement]),
     )
     expect(results).toEqual([
       [],
@@ -303,16 +287,7 @@ describe('the world at a cursor', () => {
       { do: 'crash', node: 'B' },
     ])
     const verdicts = Array.from({ length: 8 }, (_, cursor) => recording.frame(cursor).verdicts[0])
-    expect(verdicts.map((verdict) => verdict?.holds)).toEqual([
-      true,
-      true,
-      false,
-      false,
-      true,
-      true,
-      false,
-      true,
-    ])
+    expect(verdicts.map((verdict) => verdict?.holds)).toEqual([true, true, false, false, true, true, false, true])
     expect(verdicts[2]?.where).toEqual(['B'])
   })
 
@@ -341,16 +316,8 @@ describe('recording in parts', () => {
 
   test('advance records that many steps, and says when the run has ended', () => {
     const recorder = new Recorder(relay, relayScenario(actions))
-    expect([recorder.advance(3), recorder.recording.length, recorder.recording.complete]).toEqual([
-      false,
-      3,
-      false,
-    ])
-    expect([recorder.advance(100), recorder.recording.length, recorder.recording.complete]).toEqual([
-      true,
-      7,
-      true,
-    ])
+    expect([recorder.advance(3), recorder.recording.length, recorder.recording.complete]).toEqual([false, 3, false])
+    expect([recorder.advance(100), recorder.recording.length, recorder.recording.complete]).toEqual([true, 7, true])
     expect(recorder.advance(1)).toBe(true)
   })
 
@@ -396,10 +363,7 @@ describe('branches', () => {
   test('a branch shares the past, goes its own way, and leaves the first recording as it was', () => {
     const whole = record(actions)
     const before = JSON.stringify([whole.steps, whole.messages, whole.timers, whole.milestones])
-    const branched = relayScenario([
-      ...actions,
-      { do: 'drop', message: 1, at_step: 2, mark: 'dropped by hand' },
-    ])
+    const branched = relayScenario([...actions, { do: 'drop', message: 1, at_step: 2, mark: 'dropped by hand' }])
     const recorder = new Recorder(relay, branched, { recording: whole, cursor: 2 })
     expect(recorder.recording.length).toBe(2)
     expect(recorder.recording.step(2)).toBe(whole.step(2))
@@ -427,8 +391,7 @@ describe('branches', () => {
     const recording = new Recording<RelayState>()
     const { steps } = record([tell('A', 'B', 'one')])
     const template = steps[0] as Step<RelayState>
-    for (let index = 1; index <= 300_000; index++)
-      recording.endStep({ ...template, index, milestone: { id: 'here' } })
+    for (let index = 1; index <= 300_000; index++) recording.endStep({ ...template, index, milestone: { id: 'here' } })
     const prefix = recording.prefix(299_999)
     expect([prefix.length, prefix.milestones.length]).toEqual([299_999, 299_999])
     expect(prefix.frame(299_999).inFlight).toEqual([])

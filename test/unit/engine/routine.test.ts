@@ -76,8 +76,7 @@ test('a protocol may say how long each of its messages takes', () => {
     ...(relay as unknown as Protocol<never, never, never, never>),
     behaviour: (scenario) => ({
       ...(relay as unknown as Protocol<never, never, never, never>).behaviour(scenario),
-      transit: (message, network) =>
-        (message as { word?: string }).word === 'slow' ? 70_000 : network.delay() * 2,
+      transit: (message, network) => ((message as { word?: string }).word === 'slow' ? 70_000 : network.delay() * 2),
     }),
   }
   const run = recorded(slowWord, relayScenario([say('slow'), say('usual')]))

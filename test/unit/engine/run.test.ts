@@ -13,12 +13,7 @@ const tell = (node: string, to: string, word: string, more: Partial<Action> = {}
   hops: 0,
   ...more,
 })
-const wait = (
-  node: string,
-  ms: number,
-  kind: 'foreground' | 'background',
-  more: Partial<Action> = {},
-): Action => ({
+const wait = (node: string, ms: number, kind: 'foreground' | 'background', more: Partial<Action> = {}): Action => ({
   do: 'wait',
   node,
   ms,
@@ -37,17 +32,14 @@ function story(scenario: Scenario): string[] {
           : step.kind === 'timer'
             ? String(step.input)
             : ''
-    return [step.time_us / 1000, step.kind, step.node, words]
-      .filter((part) => part !== '' && part !== null)
-      .join(' ')
+    return [step.time_us / 1000, step.kind, step.node, words].filter((part) => part !== '' && part !== null).join(' ')
   })
 }
 
 const marks = (scenario: Scenario) =>
   recorded(relay, scenario)
     .steps.filter(
-      ({ milestone }) =>
-        milestone !== undefined && milestone.id !== 'even again' && !milestone.id.includes('hears'),
+      ({ milestone }) => milestone !== undefined && milestone.id !== 'even again' && !milestone.id.includes('hears'),
     )
     .map((step) => `${step.index} ${step.kind} ${step.milestone?.label}`)
 
@@ -62,16 +54,16 @@ describe('an action without a time starts when the previous action has settled',
   })
 
   test('a foreground timer is waited for, a background timer is not', () => {
-    expect(
-      story(relayScenario([wait('A', 7, 'foreground'), wait('A', 9, 'background'), tell('A', 'B', 'x')])),
-    ).toEqual([
-      '0 command A wait',
-      '7 timer A alarm',
-      '7 command A wait',
-      '7 command A say',
-      '16 timer A alarm',
-      '17 message B x',
-    ])
+    expect(story(relayScenario([wait('A', 7, 'foreground'), wait('A', 9, 'background'), tell('A', 'B', 'x')]))).toEqual(
+      [
+        '0 command A wait',
+        '7 timer A alarm',
+        '7 command A wait',
+        '7 command A say',
+        '16 timer A alarm',
+        '17 message B x',
+      ],
+    )
   })
 
   test('the run ends when all has settled, background timers or not', () => {
@@ -91,9 +83,7 @@ describe('an action without a time starts when the previous action has settled',
 
   test('"all" means the live nodes at the time of the action', () => {
     expect(
-      story(
-        relayScenario([{ do: 'crash', node: 'B' }, { do: 'quit', node: 'C' }, wait('all', 1, 'background')]),
-      ),
+      story(relayScenario([{ do: 'crash', node: 'B' }, { do: 'quit', node: 'C' }, wait('all', 1, 'background')])),
     ).toEqual(['0 crash B', '0 command C quit', '0 command A wait'])
   })
 
@@ -142,9 +132,7 @@ describe('actions with at_ms', () => {
 
   test('one whose time has gone by happens as soon as its turn comes', () => {
     expect(
-      story(
-        relayScenario([wait('A', 50, 'foreground'), tell('A', 'B', 'a'), tell('A', 'B', 'b', { at_ms: 20 })]),
-      ),
+      story(relayScenario([wait('A', 50, 'foreground'), tell('A', 'B', 'a'), tell('A', 'B', 'b', { at_ms: 20 })])),
     ).toEqual([
       '0 command A wait',
       '50 timer A alarm',
@@ -168,9 +156,7 @@ describe('actions with at_ms', () => {
 describe('advance', () => {
   test('time passes, what is due in it happens, then the next action', () => {
     expect(
-      story(
-        relayScenario([wait('A', 9, 'background'), { do: 'advance', seconds: 0.02 }, tell('A', 'B', 'x')]),
-      ),
+      story(relayScenario([wait('A', 9, 'background'), { do: 'advance', seconds: 0.02 }, tell('A', 'B', 'x')])),
     ).toEqual(['0 command A wait', '9 timer A alarm', '20 advance', '20 command A say', '30 message B x'])
   })
 
@@ -213,23 +199,16 @@ describe('the end of a run', () => {
   test('until_ms cuts off messages in flight, work and actions that come later', () => {
     expect(
       story(
-        relayScenario(
-          [{ do: 'work', node: 'A', ticks: 9 }, tell('A', 'B', 'x'), tell('A', 'B', 'y', { at_ms: 8 })],
-          {
-            until_ms: 7,
-          },
-        ),
+        relayScenario([{ do: 'work', node: 'A', ticks: 9 }, tell('A', 'B', 'x'), tell('A', 'B', 'y', { at_ms: 8 })], {
+          until_ms: 7,
+        }),
       ),
     ).toEqual(['0 command A work', '0 command A say', '3 timer A work', '6 timer A work'])
   })
 
   test('an advance that ends after until_ms does not happen', () => {
-    expect(
-      story(relayScenario([{ do: 'advance', seconds: 1 }, tell('A', 'B', 'x')], { until_ms: 999 })),
-    ).toEqual([])
-    expect(story(relayScenario([{ do: 'advance', seconds: 1 }], { until_ms: 1000 }))).toEqual([
-      '1000 advance',
-    ])
+    expect(story(relayScenario([{ do: 'advance', seconds: 1 }, tell('A', 'B', 'x')], { until_ms: 999 }))).toEqual([])
+    expect(story(relayScenario([{ do: 'advance', seconds: 1 }], { until_ms: 1000 }))).toEqual(['1000 advance'])
   })
 
   test('a scenario without actions has no step', () => {
@@ -256,9 +235,7 @@ describe('interventions: actions with at_step', () => {
   })
 
   test('at_step 0 is before everything, and after the last step is still in time', () => {
-    expect(story(relayScenario([tell('A', 'B', 'one'), { do: 'crash', node: 'B', at_step: 0 }]))[0]).toBe(
-      '0 crash B',
-    )
+    expect(story(relayScenario([tell('A', 'B', 'one'), { do: 'crash', node: 'B', at_step: 0 }]))[0]).toBe('0 crash B')
     expect(story(relayScenario([tell('A', 'B', 'one'), tell('B', 'A', 'more', { at_step: 2 })]))).toEqual([
       '0 command A say',
       '10 message B one',
@@ -297,14 +274,7 @@ describe('interventions: actions with at_step', () => {
           tell('all', 'A', 'hi', { at_step: 1 }),
         ]),
       ).slice(0, 6),
-    ).toEqual([
-      '0 command A say',
-      '0 heal',
-      '0 crash C',
-      '0 command A say',
-      '0 command B say',
-      '0 message A hi',
-    ])
+    ).toEqual(['0 command A say', '0 heal', '0 crash C', '0 command A say', '0 command B say', '0 message A hi'])
   })
 
   test('they meddle with messages by their ids', () => {
@@ -320,11 +290,7 @@ describe('interventions: actions with at_step', () => {
   test('an advance made by hand holds the script, and one of the script is not lost over it', () => {
     expect(
       story(
-        relayScenario([
-          { do: 'advance', seconds: 5 },
-          { do: 'advance', seconds: 2, at_step: 0 },
-          tell('A', 'B', 'x'),
-        ]),
+        relayScenario([{ do: 'advance', seconds: 5 }, { do: 'advance', seconds: 2, at_step: 0 }, tell('A', 'B', 'x')]),
       ),
     ).toEqual(['2000 advance', '7000 advance', '7000 command A say', '7010 message B x'])
     expect(
@@ -342,32 +308,24 @@ describe('interventions: actions with at_step', () => {
 describe('marks', () => {
   test('an action marks its first step, and no other', () => {
     expect(
-      marks(
-        relayScenario([tell('all', 'B', 'hi', { mark: 'greeting' }), tell('A', 'C', 'x', { mark: 'end' })]),
-      ),
+      marks(relayScenario([tell('all', 'B', 'hi', { mark: 'greeting' }), tell('A', 'C', 'x', { mark: 'end' })])),
     ).toEqual(['1 command greeting', '7 command end'])
   })
 
   test('advance marks the step that ends it', () => {
-    expect(
-      marks(relayScenario([wait('A', 1, 'background'), { do: 'advance', seconds: 1, mark: 'later' }])),
-    ).toEqual(['3 advance later'])
+    expect(marks(relayScenario([wait('A', 1, 'background'), { do: 'advance', seconds: 1, mark: 'later' }]))).toEqual([
+      '3 advance later',
+    ])
   })
 
   test('the mark of an action that does nothing is not given to another', () => {
     expect(
       marks(
-        relayScenario([
-          { do: 'recover', node: 'A', mark: 'nothing' },
-          wait('A', 1, 'foreground'),
-          tell('A', 'B', 'x'),
-        ]),
+        relayScenario([{ do: 'recover', node: 'A', mark: 'nothing' }, wait('A', 1, 'foreground'), tell('A', 'B', 'x')]),
       ),
     ).toEqual([])
     expect(
-      marks(
-        relayScenario([tell('all', 'B', 'hi'), { do: 'drop', message: 99, at_step: 2, mark: 'nothing' }]),
-      ),
+      marks(relayScenario([tell('all', 'B', 'hi'), { do: 'drop', message: 99, at_step: 2, mark: 'nothing' }])),
     ).toEqual([])
   })
 

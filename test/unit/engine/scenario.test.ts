@@ -1,12 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { Run } from '../../../src/engine/run/run.ts'
 import { fault, faultLines, faultSentences, shown } from '../../../src/engine/scenario/fault.ts'
-import {
-  checkScenario,
-  MAX_CHARACTERS,
-  parseScenario,
-  serializeScenario,
-} from '../../../src/engine/scenario/parse.ts'
+import { checkScenario, MAX_CHARACTERS, parseScenario, serializeScenario } from '../../../src/engine/scenario/parse.ts'
 import { documentOf } from '../../../src/engine/scenario/scenario.ts'
 import { chord } from '../../../src/protocols/chord/protocol.ts'
 import { formats, protocolOf } from '../../../src/protocols/registry.ts'
@@ -167,18 +162,10 @@ describe('what is wrong is said, with the path of the field, for all errors at o
       withConfig({ nodes: [4, 99, 4, 8] }),
       ['config.nodes[1]', 'config.nodes[2]'],
     ],
-    [
-      'nodes that are no identifiers',
-      withConfig({ nodes: [4, '8', -1] }),
-      ['config.nodes[1]', 'config.nodes[2]'],
-    ],
+    ['nodes that are no identifiers', withConfig({ nodes: [4, '8', -1] }), ['config.nodes[1]', 'config.nodes[2]']],
     ['more nodes than identifiers', withConfig({ nodes: { count: 65 } }), ['config.nodes.count']],
     ['nodes of no known shape', withConfig({ nodes: 'many' }), ['config.nodes']],
-    [
-      'an unknown placement',
-      withConfig({ nodes: { count: 3, placement: 'odd' } }),
-      ['config.nodes.placement'],
-    ],
+    ['an unknown placement', withConfig({ nodes: { count: 3, placement: 'odd' } }), ['config.nodes.placement']],
     ['keys that do not fit', withConfig({ keys: { 14: 'V14', 64: 'V64' } }), ['config.keys.64']],
     ['keys that are neither integers nor names', withConfig({ keys: { '014': 'V14' } }), ['config.keys.014']],
     ['a value that is no text', withConfig({ keys: { 14: 5 } }), ['config.keys.14']],
@@ -310,9 +297,7 @@ describe('who is in the ring, followed from action to action', () => {
         { do: 'fail', node: 60, at_step: 2 },
       ),
     ).toEqual([])
-    expect(faultsOf({ do: 'join', node: 50, via: 99 }, { do: 'stabilize', node: 50 })).toEqual([
-      'actions[0].via',
-    ])
+    expect(faultsOf({ do: 'join', node: 50, via: 99 }, { do: 'stabilize', node: 50 })).toEqual(['actions[0].via'])
   })
 
   test('the members of a ring that is drawn from the seed are known too', () => {
@@ -376,12 +361,9 @@ describe('hostile documents', () => {
     }
   })
 
-  test.each(['__proto__', 'constructor', 'toString', 'hasOwnProperty', 'prototype'])(
-    '%s is no lab',
-    (lab) => {
-      expect(rejectedPaths({ ...chordDocument([]), lab })).toEqual(['lab'])
-    },
-  )
+  test.each(['__proto__', 'constructor', 'toString', 'hasOwnProperty', 'prototype'])('%s is no lab', (lab) => {
+    expect(rejectedPaths({ ...chordDocument([]), lab })).toEqual(['lab'])
+  })
 
   test.each(['__proto__', 'constructor', 'toString', 'valueOf', 'hasOwnProperty', 'prototype'])(
     '%s is no field, neither of the document nor of an action; as a key it is a name like any other',

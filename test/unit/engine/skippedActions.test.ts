@@ -35,16 +35,8 @@ describe('skipped actions', () => {
       'mesos-answer-yourself',
       [{ do: 'accept', framework: 'Hadoop', launches: [], at_step: 8 }],
     ],
-    [
-      'a decline without an offer',
-      'mesos-answer-yourself',
-      [{ do: 'decline', framework: 'Hadoop', at_step: 8 }],
-    ],
-    [
-      'a resubmission of a running job',
-      'mapreduce-hello-world',
-      [{ do: 'submit' }, { do: 'resubmit', at_step: 3 }],
-    ],
+    ['a decline without an offer', 'mesos-answer-yourself', [{ do: 'decline', framework: 'Hadoop', at_step: 8 }]],
+    ['a resubmission of a running job', 'mapreduce-hello-world', [{ do: 'submit' }, { do: 'resubmit', at_step: 3 }]],
     ['replication by a follower', 'raft-new', [{ do: 'replicate', node: 'S1', to: 'S2', at_step: 5 }]],
     [
       'a turn of a crashed thread',
@@ -72,9 +64,7 @@ describe('skipped actions', () => {
       ],
     ],
   ])('%s is skipped', (_, name, actions) => {
-    expect(positions(skippedIn(withActions(name, actions)))).toEqual([
-      [actions.length - 1, actions.at(-1).at_step],
-    ])
+    expect(positions(skippedIn(withActions(name, actions)))).toEqual([[actions.length - 1, actions.at(-1).at_step]])
   })
 
   test('an action after the end of the run has no step', () => {
@@ -97,9 +87,9 @@ describe('skipped actions', () => {
 
   test('the schedule of a scenario is not reported when the user takes over the threads', () => {
     const scenario = publicScenario('threads-livelock')
-    expect(
-      skippedIn({ ...scenario, actions: [...scenario.actions, { do: 'run', node: 'P2', at_step: 3 }] }),
-    ).toEqual([])
+    expect(skippedIn({ ...scenario, actions: [...scenario.actions, { do: 'run', node: 'P2', at_step: 3 }] })).toEqual(
+      [],
+    )
   })
 
   test('the report names each action and its reason, up to a limit', () => {

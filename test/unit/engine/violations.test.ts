@@ -66,8 +66,7 @@ describe('violations', () => {
   })
 
   test('a permanent violation is found at its exact step in a long run', () => {
-    const puts = (key) =>
-      Array.from({ length: 12 }, (_, i) => ({ do: 'put', client: 'c', key, value: `${i}` }))
+    const puts = (key) => Array.from({ length: 12 }, (_, i) => ({ do: 'put', client: 'c', key, value: `${i}` }))
     const staleGet = [
       { do: 'wipe', node: 'N1' },
       { do: 'get', client: 'c', key: 'x', from: ['N1'] },
@@ -84,9 +83,7 @@ describe('violations', () => {
     ['LeaderCompleteness', 'raft-figure-8-lost', {}],
     ['NoStaleAnswer', 'tiers-stale', {}],
   ])('%s is violated in %s with %o', (property, name, change) => {
-    expect(violationsOf({ ...publicScenario(name), ...change }).map((one) => one.property)).toContain(
-      property,
-    )
+    expect(violationsOf({ ...publicScenario(name), ...change }).map((one) => one.property)).toContain(property)
   })
 
   /** The protocol with a fault: `corrupt` runs after every message handler. */

@@ -19,8 +19,7 @@ async function run(name: string, given: Values, control = QUIET) {
 }
 
 /** How far a figure is from what was published, as a share of that. */
-const off = (figure: number | undefined, published: number) =>
-  Math.abs((figure as number) - published) / published
+const off = (figure: number | undefined, published: number) => Math.abs((figure as number) - published) / published
 
 describe('D1 and D2 (CS162 slides 8 and 9): which keys move', () => {
   const keys = Array.from({ length: 64 }, (_, key) => key)
@@ -85,14 +84,10 @@ describe('small instances of the measurements of Stoica et al. 2003', () => {
 })
 
 describe('chord/path-length on large rings (Stoica et al. 2003, section V-C)', () => {
-  test.each([2 ** 12, 2 ** 14])(
-    '%i nodes: half of log2 N within 3 percent',
-    { tags: ['slow'] },
-    async (nodes) => {
-      const { summary } = await run('chord/path-length', { nodes, lookups: 10_000, seed: 7 })
-      expect(off(summary.mean, Math.log2(nodes) / 2)).toBeLessThan(0.03)
-    },
-  )
+  test.each([2 ** 12, 2 ** 14])('%i nodes: half of log2 N within 3 percent', { tags: ['slow'] }, async (nodes) => {
+    const { summary } = await run('chord/path-length', { nodes, lookups: 10_000, seed: 7 })
+    expect(off(summary.mean, Math.log2(nodes) / 2)).toBeLessThan(0.03)
+  })
 })
 
 describe('chord/failures (Stoica et al. 2003, table II): 1,000 nodes, r = 20, no stabilization', () => {
@@ -302,18 +297,11 @@ describe('every experiment', () => {
   test('one that is cancelled ends', async () => {
     makeEveryRestDue()
     const control = { progress: () => {}, cancelled: () => true }
-    await expect(run('chord/path-length', { nodes: 1024, lookups: 1_000_000 }, control)).rejects.toThrow(
-      Cancelled,
-    )
+    await expect(run('chord/path-length', { nodes: 1024, lookups: 1_000_000 }, control)).rejects.toThrow(Cancelled)
   })
 
   test.each([
-    [
-      'chord/load-balance',
-      { nodes: 100_000, virtualNodes: 11 },
-      'virtualNodes',
-      { nodes: 100_000, virtualNodes: 10 },
-    ],
+    ['chord/load-balance', { nodes: 100_000, virtualNodes: 11 }, 'virtualNodes', { nodes: 100_000, virtualNodes: 10 }],
     ['chord/path-length', { nodes: 65, bits: 6 }, 'nodes', { nodes: 64, bits: 6 }],
     ['chord/churn', { stabilizeMin_s: 46 }, 'stabilizeMin_s', { stabilizeMin_s: 45 }],
   ])('%s: values that do not go together are refused, not lowered', async (name, given, path, fitting) => {

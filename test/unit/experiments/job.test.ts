@@ -137,9 +137,7 @@ describe('a sweep', () => {
     const experiment = (await loadExperiment(name)) as Experiment
     const checked = valuesOf(experiment, {})
     if (!('values' in checked)) throw new Error('The standard values do not fit')
-    expect(
-      (experiment.sweeps ?? []).flatMap((one) => faultsOfPoints(experiment, one, checked.values)),
-    ).toEqual([])
+    expect((experiment.sweeps ?? []).flatMap((one) => faultsOfPoints(experiment, one, checked.values))).toEqual([])
   })
 })
 

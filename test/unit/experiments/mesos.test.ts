@@ -15,9 +15,7 @@ async function compared(load: string) {
 describe('mesos/utilization (CS162 slides 48 to 57)', () => {
   test('bursts: a static partition is used least, the global plan is done first, offers are between', async () => {
     const { fixed, global, offers, shared } = await compared('bursts')
-    expect(fixed.utilization).toBeLessThan(
-      Math.min(offers.utilization, shared.utilization, global.utilization),
-    )
+    expect(fixed.utilization).toBeLessThan(Math.min(offers.utilization, shared.utilization, global.utilization))
     expect(global.makespan_s).toBeLessThan(Math.min(offers.makespan_s, shared.makespan_s, fixed.makespan_s))
     expect(offers.utilization).toBeLessThan(global.utilization)
     expect(offers.makespan_s).toBeLessThan(fixed.makespan_s)
@@ -88,8 +86,7 @@ describe('mesos/delay-scheduling (CS162 slide 61; Hindman et al. 2011, section 6
 
   test('on a small cluster, jobs that wait have more local tasks', async () => {
     const local = async (wait_s: number) =>
-      (await runExperiment('mesos/delay-scheduling', { wait_s, nodes: 20, frameworks: 4, jobs: 8 })).summary
-        .local
+      (await runExperiment('mesos/delay-scheduling', { wait_s, nodes: 20, frameworks: 4, jobs: 8 })).summary.local
     expect(await local(5)).toBeGreaterThan(await local(0))
   })
 

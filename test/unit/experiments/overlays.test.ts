@@ -46,10 +46,7 @@ describe('D5 (CS162 slide 12): mean hops', () => {
 
 test('through tables that joins have left every answer is right, and walks are as long as the ways of messages', async () => {
   const given = { nodes: 40, lookups: 60, tables: 'joined', successors: 3, k: 3 }
-  const [walked, sent] = [
-    await figures('path-length', given),
-    await figures('failures', { ...given, failed: 0 }),
-  ]
+  const [walked, sent] = [await figures('path-length', given), await figures('failures', { ...given, failed: 0 })]
   for (const name of FIVE)
     expect(sent).toMatchObject({
       [`${name}Right`]: 1,
@@ -78,9 +75,7 @@ test('when half fail, CAN loses their zones, and Chord is as good as its success
   expect([all.chordRight, all.kademliaRight]).toEqual([1, 1])
   expect(all.canRight).toBeLessThan(0.5)
   for (const name of FIVE) expect(all[`${name}Timeouts`]).toBeGreaterThan(0.5)
-  expect((await figures('failures', { ...given, overlay: 'chord', successors: 1 })).chordRight).toBeLessThan(
-    0.9,
-  )
+  expect((await figures('failures', { ...given, overlay: 'chord', successors: 1 })).chordRight).toBeLessThan(0.9)
 })
 
 test('a join costs more among more nodes, but far less than in proportion', async () => {
@@ -109,7 +104,5 @@ test('an odd leaf set is refused, and joins can be cancelled', async () => {
   expect(faults[0]).toMatchInlineSnapshot(`"leaves: expected an even number, got 5"`)
   makeEveryRestDue()
   const control = { progress: () => {}, cancelled: () => true }
-  await expect(runExperiment('overlays/state', { nodes: 4096, tables: 'joined' }, control)).rejects.toThrow(
-    Cancelled,
-  )
+  await expect(runExperiment('overlays/state', { nodes: 4096, tables: 'joined' }, control)).rejects.toThrow(Cancelled)
 })

@@ -2,10 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { Cancelled, type Values } from '../../../src/experiments/experiment.ts'
 import { pointsNamed, runExperiment } from '../../support/experiments.ts'
 
-const elect = async (values: Values) =>
-  (await runExperiment('raft/election', { trials: 300, ...values })).summary
-const serve = async (values: Values) =>
-  (await runExperiment('raft/availability', { requests: 300, ...values })).summary
+const elect = async (values: Values) => (await runExperiment('raft/election', { trials: 300, ...values })).summary
+const serve = async (values: Values) => (await runExperiment('raft/availability', { requests: 300, ...values })).summary
 const off = (figure: number | undefined, from: number) => Math.abs((figure as number) / from - 1)
 
 describe('raft/election (Ongaro and Ousterhout 2014, figure 16)', () => {
@@ -14,25 +12,19 @@ describe('raft/election (Ongaro and Ousterhout 2014, figure 16)', () => {
     [25, 20],
   ]
 
-  test.each(BROADCASTS)(
-    '150-150 ms, broadcast %i ms: no leader in 10 s, which is said',
-    async (_, disk_ms) => {
-      const result = await runExperiment('raft/election', { spread_ms: 0, disk_ms, trials: 5 })
-      expect(result.summary.unelected).toBe(1)
-      expect(result.note).toContain('5')
-      expect(result.note).toMatchSnapshot()
-      expect(pointsNamed(result, 'elected').at(-1)).toEqual([10_000, 0])
-    },
-  )
+  test.each(BROADCASTS)('150-150 ms, broadcast %i ms: no leader in 10 s, which is said', async (_, disk_ms) => {
+    const result = await runExperiment('raft/election', { spread_ms: 0, disk_ms, trials: 5 })
+    expect(result.summary.unelected).toBe(1)
+    expect(result.note).toContain('5')
+    expect(result.note).toMatchSnapshot()
+    expect(pointsNamed(result, 'elected').at(-1)).toEqual([10_000, 0])
+  })
 
-  test.each(BROADCASTS)(
-    '150-155 ms, broadcast %i ms: a median near 287 ms',
-    async (broadcast_ms, disk_ms) => {
-      const summary = await elect({ disk_ms })
-      expect(summary).toMatchObject({ broadcast_ms, unelected: 0 })
-      expect(off(summary.median_ms, 287)).toBeLessThan(0.1)
-    },
-  )
+  test.each(BROADCASTS)('150-155 ms, broadcast %i ms: a median near 287 ms', async (broadcast_ms, disk_ms) => {
+    const summary = await elect({ disk_ms })
+    expect(summary).toMatchObject({ broadcast_ms, unelected: 0 })
+    expect(off(summary.median_ms, 287)).toBeLessThan(0.1)
+  })
 
   test('150-200 ms: the longest of 1000 trials is within a timeout of 513 ms', {
     tags: ['slow'],
@@ -92,7 +84,7 @@ test.each([
   ['raft/election', 'trials'],
   ['raft/availability', 'requests'],
 ])('%s can be cancelled', async (name, size) => {
-  await expect(
-    runExperiment(name, { [size]: 100_000 }, { progress: () => {}, cancelled: () => true }),
-  ).rejects.toThrow(Cancelled)
+  await expect(runExperiment(name, { [size]: 100_000 }, { progress: () => {}, cancelled: () => true })).rejects.toThrow(
+    Cancelled,
+  )
 })

@@ -7,11 +7,7 @@ import { interval95, percentile } from '../../../src/experiments/statistics.ts'
 const unwatched = async () => {}
 
 test('a sample has the percentiles and shares of the sorted values', async () => {
-  const value = fc.oneof(
-    fc.constant(0),
-    fc.double({ min: 0, max: 1e300, noNaN: true }),
-    fc.integer({ min: 0, max: 5 }),
-  )
+  const value = fc.oneof(fc.constant(0), fc.double({ min: 0, max: 1e300, noNaN: true }), fc.integer({ min: 0, max: 5 }))
   const share = fc.double({ min: 0.001, max: 1, noNaN: true })
   await fc.assert(
     fc.asyncProperty(fc.array(value, { minLength: 1 }), share, async (values, part) => {
@@ -40,10 +36,7 @@ test('a sample of several slices is one sample, and rests between them', async (
 
 test('integrals over 0..∞: of scales far apart, and of a factorial', () => {
   const scales = { shortest: 1e-3, longest: 1e3 }
-  expect(integrate((x) => 500 * Math.exp(-1000 * x) + 0.0005 * Math.exp(-x / 1000), scales)).toBeCloseTo(
-    1,
-    10,
-  )
+  expect(integrate((x) => 500 * Math.exp(-1000 * x) + 0.0005 * Math.exp(-x / 1000), scales)).toBeCloseTo(1, 10)
   expect(integrate((x) => x ** 5 * Math.exp(-x), { shortest: 1, longest: 1 })).toBeCloseTo(120, 8)
 })
 

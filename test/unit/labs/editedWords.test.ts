@@ -14,8 +14,7 @@ import { publicNames, publicScenario, read, refusal } from '../../support/scenar
 import { testScenarios } from '../../support/testScenarios.ts'
 
 const upTo = (most, first = 1) => Array.from({ length: most - first + 1 }, (_, i) => i + first)
-const configs = (values) => (old) =>
-  values.map((change) => ({ ...old, config: { ...old.config, ...change } }))
+const configs = (values) => (old) => values.map((change) => ({ ...old, config: { ...old.config, ...change } }))
 
 /** What the controls of each lab make of a scenario: every value that they offer, of sizes the first few. */
 const CHANGES = {
@@ -42,9 +41,7 @@ const CHANGES = {
       ? upTo(old.config.n - 1, 0).map((ackAfter) => withQuorums(old, { ackAfter }))
       : upTo(old.config.n).flatMap((size) => [withQuorums(old, { w: size }), withQuorums(old, { r: size })])),
     ...['timestamp', 'vectorClock'].map((versions) => withConfig(old, { versions })),
-    ...['none', 'asyncRepair', 'blockingRepair', 'writeBack'].map((policy) =>
-      withConfig(old, { read: policy }),
-    ),
+    ...['none', 'asyncRepair', 'blockingRepair', 'writeBack'].map((policy) => withConfig(old, { read: policy })),
   ],
   raft: (old) => [
     withServers(old, old.config.servers.length + 1),

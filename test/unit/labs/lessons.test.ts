@@ -43,16 +43,12 @@ describe.each(loaded)('$id', ({ scenarios, blank, views }) => {
   })
 
   test('the next topic is never the same scenario', () => {
-    expect(Object.keys(byScenario).filter((name) => byScenario[name].next.path.endsWith(`/${name}`))).toEqual(
-      [],
-    )
+    expect(Object.keys(byScenario).filter((name) => byScenario[name].next.path.endsWith(`/${name}`))).toEqual([])
   })
 
   test('summaries and questions fit the card', () => {
     const questions = [...lessons, fallback].map(({ suggestion }) => suggestion.question)
-    expect(lessons.map(({ summary }) => summary).filter(({ length }) => length > MAX_SUMMARY_LENGTH)).toEqual(
-      [],
-    )
+    expect(lessons.map(({ summary }) => summary).filter(({ length }) => length > MAX_SUMMARY_LENGTH)).toEqual([])
     expect(questions.filter(({ length }) => length > MAX_QUESTION_LENGTH)).toEqual([])
   })
 })

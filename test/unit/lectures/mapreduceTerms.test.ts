@@ -9,14 +9,7 @@ const SLIDE_TERMS = {
   'map and reduce': ['map', 'mapper', 'reduce', 'reducer', 'key-value pair', 'shuffle and sort'],
   'combine and partition': ['combiner', 'partitioner'],
   runtime: ['runtime', 'barrier', 'intermediate data', 'distributed file system'],
-  'execution overview': [
-    'user program',
-    'master',
-    'input split',
-    'local write',
-    'remote read',
-    'output file',
-  ],
+  'execution overview': ['user program', 'master', 'input split', 'local write', 'remote read', 'output file'],
 }
 
 /** Standard terms from the MapReduce paper (OSDI 2004) and Hadoop. */

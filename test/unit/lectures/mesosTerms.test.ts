@@ -33,9 +33,7 @@ const TERMS = {
 test('every Mesos term of the lecture appears in a headline', () => {
   const scenarios = readdirSync('public/scenarios')
     .filter((file) => file.startsWith('mesos-'))
-    .map((file): { beats?: { claim: string }[] } =>
-      JSON.parse(readFileSync(`public/scenarios/${file}`, 'utf8')),
-    )
+    .map((file): { beats?: { claim: string }[] } => JSON.parse(readFileSync(`public/scenarios/${file}`, 'utf8')))
   const headlines = [...scenarios, fourBeats, grainBeats, sharingBeats]
     .flatMap(({ beats = [] }) => beats.map(({ claim }) => claim))
     .join('\n')

@@ -26,8 +26,7 @@ test('the headlines of the threads lab use the terms of the lecture', () => {
   const text = readdirSync('public/scenarios')
     .filter((file) => file.startsWith('threads-'))
     .flatMap(
-      (file) =>
-        (JSON.parse(readFileSync(`public/scenarios/${file}`, 'utf8')).beats ?? []) as { claim: string }[],
+      (file) => (JSON.parse(readFileSync(`public/scenarios/${file}`, 'utf8')).beats ?? []) as { claim: string }[],
     )
     .map(({ claim }) => claim.replaceAll('*', '').toLowerCase())
     .join(' ')

@@ -6,8 +6,7 @@ const byRole =
   <Found extends HTMLElement>(role: string, name: string | RegExp) =>
   () =>
     screen.getByRole<Found>(role, {
-      name: (found) =>
-        typeof name === 'string' ? removeAccents(found) === name : name.test(removeAccents(found)),
+      name: (found) => (typeof name === 'string' ? removeAccents(found) === name : name.test(removeAccents(found))),
     })
 
 const button = (name: string | RegExp) => byRole('button', name)

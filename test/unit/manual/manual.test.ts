@@ -49,9 +49,7 @@ describe('links', () => {
 
 describe('articles', () => {
   test('headings get the same anchors as on GitHub', () => {
-    const { headings } = render(
-      '# What’s `at_ms`?\n## W + R > N\n## Try it\n## Try it\n## [Raft](raft.md) & co.',
-    )
+    const { headings } = render('# What’s `at_ms`?\n## W + R > N\n## Try it\n## Try it\n## [Raft](raft.md) & co.')
     expect(headings.map(({ id }) => id)).toEqual(['whats-at_ms', 'w--r--n', 'try-it', 'try-it-1', 'raft--co'])
   })
 
@@ -60,9 +58,7 @@ describe('articles', () => {
     const { html, images } = render('![A "ring"](images/ring.webp)')
     expect(images).toEqual(['docs/images/ring.webp'])
     expect(html).toBe(`<p><a href="images/ring.webp">${image}</a></p>\n`)
-    expect(render('[![A "ring"](images/ring.webp)](raft.md)').html).toBe(
-      `<p><a href="raft.html">${image}</a></p>\n`,
-    )
+    expect(render('[![A "ring"](images/ring.webp)](raft.md)').html).toBe(`<p><a href="raft.html">${image}</a></p>\n`)
   })
 
   test.each([

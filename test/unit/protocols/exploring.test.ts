@@ -52,22 +52,19 @@ describe('Chord, r = 2, whole operations one after the other; a node fails only 
   )
 })
 
-test.each([2, 3, 4])(
-  '%i nodes that stabilize at once, each at one of five places of it: 5^n states',
-  (count) => {
-    const nodes = [4, 20, 33, 44].slice(0, count)
-    const scenario = chordScenario(
-      nodes.map((node) => ({ do: 'stabilize', node })),
-      { config: { nodes } },
-    )
-    // To begin, to be asked, to answer, to notify, done: four events for each.
-    expect(found(chord, scenario, { property: 'AtLeastOneRing' })).toMatchObject({
-      outcome: 'holds',
-      states: 5 ** count,
-      depth: 4 * count,
-    })
-  },
-)
+test.each([2, 3, 4])('%i nodes that stabilize at once, each at one of five places of it: 5^n states', (count) => {
+  const nodes = [4, 20, 33, 44].slice(0, count)
+  const scenario = chordScenario(
+    nodes.map((node) => ({ do: 'stabilize', node })),
+    { config: { nodes } },
+  )
+  // To begin, to be asked, to answer, to notify, done: four events for each.
+  expect(found(chord, scenario, { property: 'AtLeastOneRing' })).toMatchObject({
+    outcome: 'holds',
+    states: 5 ** count,
+    depth: 4 * count,
+  })
+})
 
 describe('N = 3, W = R = 2, a put and two gets by three clients', () => {
   const scenario = (mode) =>

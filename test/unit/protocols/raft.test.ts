@@ -75,8 +75,7 @@ test.each([0, 7, 17])(
 )
 
 test('Raft, figure 10: a direct change elects two leaders, joint consensus and single changes do not', () => {
-  const safety = (membership) =>
-    simulate(raft, builtIn('two-leaders', [], { membership })).properties.ElectionSafety
+  const safety = (membership) => simulate(raft, builtIn('two-leaders', [], { membership })).properties.ElectionSafety
   expect(['direct', 'joint', 'single'].map(safety)).toEqual(['violated', 'holds', 'holds'])
 })
 
@@ -97,9 +96,10 @@ test.each(['joint', 'single'])('Raft, §6: all members are replaced, the leader 
 test('K5: on the same script the quorum lab’s leader loses the put, and Raft does not', () => {
   const [loses, keeps] = [publicScenario('quorum-leader-lost'), builtIn('leader-kept')]
   expect(loses.actions).toMatchObject(keeps.actions)
-  expect(
-    [simulate(quorum, loses), simulate(raft, keeps)].map(({ properties }) => properties.Linearizable),
-  ).toEqual(['violated', 'holds'])
+  expect([simulate(quorum, loses), simulate(raft, keeps)].map(({ properties }) => properties.Linearizable)).toEqual([
+    'violated',
+    'holds',
+  ])
 })
 
 test('Raft, §8: sequence numbers let a request count once, also where it is in the log twice', () => {

@@ -62,11 +62,7 @@ test('Raft, §8: without sequence numbers a request that is sent twice is not li
 test.each([
   ['in a lossy network', 7, { network: { loss: 0.6, duplication: 0.3 } }],
   ['past the end of the scenario', 5, { until_ms: 15 }],
-  [
-    'while timers are being released',
-    2,
-    { config: { ...LED, held: true }, actions: [{ do: 'release', at_step: 0 }] },
-  ],
+  ['while timers are being released', 2, { config: { ...LED, held: true }, actions: [{ do: 'release', at_step: 0 }] }],
   ['by a restart that forgets a vote', 0, { without: ['restart.vote'] }],
 ])('a way that is found %s replays, as a file and as a branch', (_, step, more) => {
   const scenario = raftScenario(LED, [PUT], { without: ['vote.once'], ...more })
@@ -76,8 +72,7 @@ test.each([
   const branch = BranchTree.of(raft, scenario)
     .grow({ parent: 0, ...way.origin })
     .branch(1)
-  for (const one of [file, branch.scenario])
-    expect(simulate(raft, one).properties.ElectionSafety).toBe('violated')
+  for (const one of [file, branch.scenario]) expect(simulate(raft, one).properties.ElectionSafety).toBe('violated')
 })
 
 test('with timers stopped the explorer does not say that no leader comes', () => {

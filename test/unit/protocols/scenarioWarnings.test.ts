@@ -62,21 +62,13 @@ describe('the initial state of Raft', () => {
 
   test.each([
     ['a majority with a later last term', neverElected, 'config.leader'],
-    [
-      'a majority with longer logs',
-      { leader: 'Oak', logs: { Oak: [1], Elm: [1, 1], Ash: [1, 1] } },
-      'config.leader',
-    ],
+    ['a majority with longer logs', { leader: 'Oak', logs: { Oak: [1], Elm: [1, 1], Ash: [1, 1] } }, 'config.leader'],
     [
       'entries appended after the election',
       { ...neverElected, logs: { ...neverElected.logs, Oak: [2, 7] } },
       'config.leader',
     ],
-    [
-      'a vote from a non-member',
-      { leader: 'Oak', members: ['Oak', 'Elm'], logs: { Elm: [1] } },
-      'config.leader',
-    ],
+    ['a vote from a non-member', { leader: 'Oak', members: ['Oak', 'Elm'], logs: { Elm: [1] } }, 'config.leader'],
     ['different entries before a shared entry', divergent, 'config.logs.Elm'],
     ['a term that starts at two indexes', { logs: { Oak: [1, 1, 3], Ash: [1, 3] } }, 'config.logs.Ash'],
   ])('is impossible with %s', async (_, config, path) => {
@@ -85,14 +77,8 @@ describe('the initial state of Raft', () => {
 
   test.each([
     ['one more up-to-date follower', { ...neverElected, logs: { Oak: [2], Elm: [2, 4], Ash: [2] } }],
-    [
-      'longer logs of an older term',
-      { leader: 'Oak', logs: { Oak: [1, 3], Elm: [1, 2, 2], Ash: [1, 2, 2] } },
-    ],
-    [
-      'entries of the current term',
-      { leader: 'Oak', term: 2, logs: { Oak: [1, 2], Elm: [1, 2], Ash: [1, 2] } },
-    ],
+    ['longer logs of an older term', { leader: 'Oak', logs: { Oak: [1, 3], Elm: [1, 2, 2], Ash: [1, 2, 2] } }],
+    ['entries of the current term', { leader: 'Oak', term: 2, logs: { Oak: [1, 2], Elm: [1, 2], Ash: [1, 2] } }],
     ['no leader', { logs: neverElected.logs }],
   ])('is possible with %s', async (_, config) => {
     expect(await found(raft(config))).toEqual([])
@@ -128,29 +114,16 @@ describe('a name that looks like an identifier', () => {
     ])
   })
 
-  test.each([
-    'K37',
-    'n 50',
-    '#12',
-    'key 14',
-    '3b7e',
-    '0B10',
-    '3, 9, 14',
-    '[N3 N9]',
-    '0x',
-    '0b102',
-    ' 0x10',
-    'K99999',
-  ])('%j gets a warning', async (key) => {
-    expect(await found(lookup(key))).toEqual([['nameLikeIdentifier', 'actions[0].key']])
-  })
-
-  test.each(['ada', 'cafe', '10.0.0.2', 'server1', 'route 66', '0x10', '0b10'])(
-    '%j gets none',
+  test.each(['K37', 'n 50', '#12', 'key 14', '3b7e', '0B10', '3, 9, 14', '[N3 N9]', '0x', '0b102', ' 0x10', 'K99999'])(
+    '%j gets a warning',
     async (key) => {
-      expect(await found(lookup(key))).toEqual([])
+      expect(await found(lookup(key))).toEqual([['nameLikeIdentifier', 'actions[0].key']])
     },
   )
+
+  test.each(['ada', 'cafe', '10.0.0.2', 'server1', 'route 66', '0x10', '0b10'])('%j gets none', async (key) => {
+    expect(await found(lookup(key))).toEqual([])
+  })
 
   test('letters alone count where identifiers are displayed in hexadecimal', async () => {
     expect(await found(lookup('CAFE', { overlay: 'tapestry', digitBits: 4 }, 'overlays'))).toHaveLength(1)

@@ -11,12 +11,7 @@ import { PROGRAMS } from '../../../src/protocols/threads/code.ts'
 import { ordersOf } from '../../../src/protocols/threads/orders.ts'
 import { formatOutcome } from '../../../src/protocols/threads/outcomeText.ts'
 import { threads } from '../../../src/protocols/threads/protocol.ts'
-import {
-  counterCode,
-  haircutsCode,
-  OUTCOME_CODES,
-  parseOutcome,
-} from '../../../src/protocols/threads/releasedCodes.ts'
+import { counterCode, haircutsCode, OUTCOME_CODES, parseOutcome } from '../../../src/protocols/threads/releasedCodes.ts'
 import { publicScenario, read, recorded, refusal } from '../../support/scenarios.ts'
 
 const documentOf = (config, more = {}) => ({
@@ -36,8 +31,7 @@ function allOf(config) {
   return search.all(24)
 }
 /** The number of interleavings for each outcome code. The codes are released names, not wording. */
-const countsOf = (config) =>
-  Object.fromEntries(allOf(config).results.map(({ words, count }) => [words, Number(count)]))
+const countsOf = (config) => Object.fromEntries(allOf(config).results.map(({ words, count }) => [words, Number(count)]))
 
 /** Every interleaving of read, add and write, one by one, without the engine. */
 function directCounts(count, rounds) {
@@ -84,10 +78,9 @@ describe('K8: a shared counter', () => {
     )
     expect(summary).toMatchObject({ orders: 20, wrongOrders: 18, wrongByChance: 0.75 })
     const scenario = scenarioOf({ program: 'counter' })
-    const lost = Array.from(
-      { length: 600 },
-      (_, seed) => simulate(threads, { ...scenario, seed }).outcome,
-    ).filter((one) => one === 'counter is 1')
+    const lost = Array.from({ length: 600 }, (_, seed) => simulate(threads, { ...scenario, seed }).outcome).filter(
+      (one) => one === 'counter is 1',
+    )
     expect(lost.length / 600).toBeCloseTo(0.75, 1)
   })
 })
@@ -112,9 +105,7 @@ describe('K8: dining philosophers', () => {
   })
 
   test('with one who takes the right fork first, no interleaving does', () => {
-    expect(Object.keys(countsOf({ program: 'philosophers', variant: 'oneRight' }))).toEqual([
-      'all have eaten',
-    ])
+    expect(Object.keys(countsOf({ program: 'philosophers', variant: 'oneRight' }))).toEqual(['all have eaten'])
   })
 
   test('those who give way have endlessly many orders', () => {
@@ -183,8 +174,7 @@ test('a choice by hand ends the order of the scenario; the run stands still unti
     'add.add',
   ])
   expect(
-    simulate(threads, { ...scenario, actions: [...chosen, { do: 'chance', at_step: 6 }] }).properties
-      .AllFinish,
+    simulate(threads, { ...scenario, actions: [...chosen, { do: 'chance', at_step: 6 }] }).properties.AllFinish,
   ).toBe('holds')
 })
 

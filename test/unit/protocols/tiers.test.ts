@@ -12,8 +12,7 @@ const request = (key = 1) => ({ do: 'request', key })
 const update = (user = 'u1') => ({ do: 'update', key: 1, user })
 const crash = (node) => ({ do: 'crash', node })
 const stall = { do: 'stall', node: '1a' }
-const measured = async (values) =>
-  (await runExperiment('tiers/requests', { requests: 2000, ...values })).summary
+const measured = async (values) => (await runExperiment('tiers/requests', { requests: 2000, ...values })).summary
 
 describe('K4, Dean and Barroso 2013', { timeout: 0 }, () => {
   function expectSlowShare(fanOut, slow, share, requests) {
@@ -26,9 +25,7 @@ describe('K4, Dean and Barroso 2013', { timeout: 0 }, () => {
     while (crowd.next());
     const tally = crowd.tally()
     expect(tally.hits).toBe(fanOut * requests)
-    expect(Math.abs(tally.slow / requests - share)).toBeLessThan(
-      3 * Math.sqrt((share * (1 - share)) / requests),
-    )
+    expect(Math.abs(tally.slow / requests - share)).toBeLessThan(3 * Math.sqrt((share * (1 - share)) / requests))
   }
 
   test.each([
@@ -47,9 +44,11 @@ describe('K4, Dean and Barroso 2013', { timeout: 0 }, () => {
 
 describe('K2 and K3, Extreme Computing: caches', () => {
   test('forget what was used least recently', () => {
-    expect(
-      run({ shards: 1, replicas: 1, cacheSize: 2, warm: false }, [1, 2, 1, 3, 1, 2].map(request)),
-    ).toMatchObject({ hits: 2, misses: 4, databaseReads: 4 })
+    expect(run({ shards: 1, replicas: 1, cacheSize: 2, warm: false }, [1, 2, 1, 3, 1, 2].map(request))).toMatchObject({
+      hits: 2,
+      misses: 4,
+      databaseReads: 4,
+    })
   })
 
   test('that hold a fifth of equally popular keys hit one time in five', async () => {

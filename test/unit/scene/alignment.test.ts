@@ -48,9 +48,7 @@ describe('one timeline for runs of one script', () => {
       fc.property(runs, (found) => {
         const aligned = align(found)
         for (const position of positions(aligned.length).slice(1)) {
-          const moves = found.map(
-            (_, run) => aligned.cursorAt(run, position) - aligned.cursorAt(run, position - 1),
-          )
+          const moves = found.map((_, run) => aligned.cursorAt(run, position) - aligned.cursorAt(run, position - 1))
           expect(Math.max(...moves)).toBeGreaterThan(0)
         }
       }),

@@ -5,9 +5,7 @@ import { chordScenario, recordedChord } from '../../support/scenarios.ts'
 
 describe('the event that a frame is about', () => {
   // With a successor list, a node waits for the answer to each question.
-  const recording = recordedChord(
-    chordScenario([{ do: 'stabilize', node: 8 }], { config: { successors: 3 } }),
-  )
+  const recording = recordedChord(chordScenario([{ do: 'stabilize', node: 8 }], { config: { successors: 3 } }))
 
   test('a node that only remembers what it waits for has changed nothing', () => {
     const asks = recording.frame(1)

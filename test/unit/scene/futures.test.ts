@@ -22,9 +22,7 @@ test('orders are told apart by the milestones that not all have, whatever came f
     ],
     properties,
   )
-  expect(
-    outcomes.map((outcome) => [outcome.futures.length, nameOf(outcome, outcomes), outcome.broken]),
-  ).toEqual([
+  expect(outcomes.map((outcome) => [outcome.futures.length, nameOf(outcome, outcomes), outcome.broken])).toEqual([
     [2, 'get returns new', []],
     [1, 'get returns old', ['Gets are fresh']],
   ])

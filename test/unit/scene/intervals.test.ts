@@ -12,20 +12,18 @@ const one = (id: number, lane: string, from: number, to: number, room = 20): Int
 })
 
 /** Intervals whose ends are all different steps, as those of operations are. */
-const intervals = fc
-  .uniqueArray(fc.integer({ min: 1, max: 400 }), { minLength: 2, maxLength: 24 })
-  .chain((steps) =>
-    fc.tuple(
-      ...Array.from({ length: steps.length >> 1 }, (_, i) =>
-        fc
-          .tuple(fc.constantFrom('a', 'b', 'c'), fc.integer({ min: 0, max: 120 }), fc.boolean())
-          .map(([lane, room, open]) => {
-            const [from, to] = [steps[2 * i] as number, steps[2 * i + 1] as number]
-            return one(i, lane, Math.min(from, to), open ? Infinity : Math.max(from, to), room)
-          }),
-      ),
+const intervals = fc.uniqueArray(fc.integer({ min: 1, max: 400 }), { minLength: 2, maxLength: 24 }).chain((steps) =>
+  fc.tuple(
+    ...Array.from({ length: steps.length >> 1 }, (_, i) =>
+      fc
+        .tuple(fc.constantFrom('a', 'b', 'c'), fc.integer({ min: 0, max: 120 }), fc.boolean())
+        .map(([lane, room, open]) => {
+          const [from, to] = [steps[2 * i] as number, steps[2 * i + 1] as number]
+          return one(i, lane, Math.min(from, to), open ? Infinity : Math.max(from, to), room)
+        }),
     ),
-  )
+  ),
+)
 
 describe('intervals over each other', () => {
   test('their ends stand in the order of their steps, and no words are cut or lie over others', () => {

@@ -13,21 +13,17 @@ const room = (width: number): LabelRoom => ({
 
 /** Milestones at growing steps, with labels of any length. */
 const story = fc
-  .uniqueArray(
-    fc.record({ step: fc.integer({ min: 0, max: 100 }), length: fc.integer({ min: 1, max: 30 }) }),
-    {
-      selector: ({ step }) => step,
-      maxLength: 60,
-    },
-  )
+  .uniqueArray(fc.record({ step: fc.integer({ min: 0, max: 100 }), length: fc.integer({ min: 1, max: 30 }) }), {
+    selector: ({ step }) => step,
+    maxLength: 60,
+  })
   .map((all) => all.toSorted((a, b) => a.step - b.step))
   .map((all) => all.map(({ step, length }) => ({ step, label: 'm'.repeat(length) })))
 const widths = fc.integer({ min: 60, max: 1400 })
 
 function labelsOf(milestones: readonly { step: number; label: string }[], width: number) {
   return placeMilestones(milestones, stepAxis({ first: 0, last: 100 }, width), room(width)).flatMap(
-    ({ labelX, labelWidth, x }) =>
-      labelX === undefined ? [] : [{ left: labelX, right: labelX + labelWidth, x }],
+    ({ labelX, labelWidth, x }) => (labelX === undefined ? [] : [{ left: labelX, right: labelX + labelWidth, x }]),
   )
 }
 

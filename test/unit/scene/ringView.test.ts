@@ -81,18 +81,14 @@ describe('a ring that is looked at closely', () => {
   test('the pieces on screen hold exactly the identifiers that are on screen', () => {
     const box = boxOf(stage, 40)
     fc.assert(
-      fc.property(
-        camera,
-        fc.array(fc.integer({ min: 0, max: size - 1 }), { minLength: 50 }),
-        (seen, some) => {
-          const zoomed = zoomedLayout(layout, seen)
-          const pieces = piecesIn(zoomed, box)
-          for (const id of some) {
-            const isIn = pieces.some(({ from, to }) => (id >= from && id <= to) || id + size <= to)
-            expect(isIn).toBe(contains(box, pointOf(zoomed, id)))
-          }
-        },
-      ),
+      fc.property(camera, fc.array(fc.integer({ min: 0, max: size - 1 }), { minLength: 50 }), (seen, some) => {
+        const zoomed = zoomedLayout(layout, seen)
+        const pieces = piecesIn(zoomed, box)
+        for (const id of some) {
+          const isIn = pieces.some(({ from, to }) => (id >= from && id <= to) || id + size <= to)
+          expect(isIn).toBe(contains(box, pointOf(zoomed, id)))
+        }
+      }),
     )
   })
 

@@ -78,9 +78,7 @@ test('the agents and running tasks of Mesos are not reported as unfinished opera
   const { recording, names, scenario } = runOf('mesos-two-frameworks')
   const summary = summarizeRun(recording, names, scenario, mesosViews)
   expect(summary).not.toBe(summarizeRun(recording, names, scenario))
-  expect(summary).toMatchInlineSnapshot(
-    `"No node crashed and no message was lost. No invariant was violated."`,
-  )
+  expect(summary).toMatchInlineSnapshot(`"No node crashed and no message was lost. No invariant was violated."`)
 })
 
 test('the direct cause of a delivery is the step that sent the message', () => {

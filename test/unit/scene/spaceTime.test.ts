@@ -14,14 +14,7 @@ import {
 } from '../../../src/scene/spaceTime.ts'
 import { stepAxis } from '../../../src/scene/stepAxis.ts'
 import { violationsIn } from '../../../src/scene/violations.ts'
-import {
-  chordScenario,
-  type Document,
-  publicText,
-  read,
-  recorded,
-  recordedChord,
-} from '../../support/scenarios.ts'
+import { chordScenario, type Document, publicText, read, recorded, recordedChord } from '../../support/scenarios.ts'
 
 const LANES = [15, 20, 32, 35, 44, 50, 58]
 const ROOM = { lanes: 7, hideIdle: false }

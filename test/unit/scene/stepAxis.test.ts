@@ -3,10 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { between, followWindow, stepAxis, WINDOW_STEPS } from '../../../src/scene/stepAxis.ts'
 
 const trace = fc.integer({ min: 0, max: 200_000 })
-const walk = fc.tuple(
-  trace,
-  fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 1, maxLength: 30 }),
-)
+const walk = fc.tuple(trace, fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 1, maxLength: 30 }))
 
 describe('the window of steps', () => {
   test('always shows the cursor, lies within the trace and is never too long', () => {
@@ -83,9 +80,7 @@ test('between finds what a filter finds', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 50 })), fc.nat(50), fc.nat(50), (keys, first, last) => {
       const items = keys.toSorted((a, b) => a - b)
-      expect(between(items, first, last, (key) => key)).toEqual(
-        items.filter((key) => key >= first && key <= last),
-      )
+      expect(between(items, first, last, (key) => key)).toEqual(items.filter((key) => key >= first && key <= last))
     }),
   )
 })

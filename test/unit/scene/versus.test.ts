@@ -54,10 +54,7 @@ test('a crash that nobody notices is one step apart, and one value', () => {
 })
 
 test('states that differ before the events do are reported as such, with one row for a key store', () => {
-  const sides = both(
-    ['chord-join-50', 'chord-lost-notify'],
-    (name) => ({ ...run(name), lab: { id: 'chord' } }) as Side,
-  )
+  const sides = both(['chord-join-50', 'chord-lost-notify'], (name) => ({ ...run(name), lab: { id: 'chord' } }) as Side)
   const differences = differencesOf(
     sides,
     both(sides, ({ recording }) => recording.frame(3)),

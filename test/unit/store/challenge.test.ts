@@ -11,8 +11,7 @@ const opened = () => {
   if (found === undefined) throw new Error('nothing is open')
   return found
 }
-const open = (scenario: Scenario, cursor: number) =>
-  session().open(scenario, { builtIn: undefined }, { cursor })
+const open = (scenario: Scenario, cursor: number) => session().open(scenario, { builtIn: undefined }, { cursor })
 
 let scenario: Scenario
 
@@ -81,7 +80,5 @@ test('what is allowed is said in words', () => {
       { do: 'crash', times: 2, nodes: ['a', 'b', 'c'] },
       { do: 'stabilize', times: 9 },
     ]),
-  ).toMatchInlineSnapshot(
-    `"crash 10, skew one clock, crash two of the nodes a, b or c and stabilize 9 times"`,
-  )
+  ).toMatchInlineSnapshot(`"crash 10, skew one clock, crash two of the nodes a, b or c and stabilize 9 times"`)
 })

@@ -12,10 +12,7 @@ import { publicText } from '../../support/scenarios.ts'
 beforeAll(() => {
   vi.stubGlobal('document', { baseURI: 'http://localhost/' })
   vi.stubGlobal('cancelAnimationFrame', () => {})
-  vi.stubGlobal(
-    'fetch',
-    async (address) => new Response(publicText(String(address).replace(/^.*\/(.*)\.json$/, '$1'))),
-  )
+  vi.stubGlobal('fetch', async (address) => new Response(publicText(String(address).replace(/^.*\/(.*)\.json$/, '$1'))))
 })
 afterAll(() => vi.unstubAllGlobals())
 
@@ -82,9 +79,7 @@ test('the same N is the same run, whichever way the slider went there', async ()
   const someLeftOut = notice()
   expect(someLeftOut).toBeDefined()
   expect(actionsOnMessages()).not.toEqual([])
-  expect(someLeftOut).toMatchInlineSnapshot(
-    `"Some of the scenario’s actions on messages (such as drops) were removed"`,
-  )
+  expect(someLeftOut).toMatchInlineSnapshot(`"Some of the scenario’s actions on messages (such as drops) were removed"`)
   expect(opened()?.cursor).toBeLessThan(29)
   setN(3)
   expect([opened()?.scenario.actions, messages()]).toEqual([actions, sent])
@@ -158,10 +153,6 @@ test.each([{ dimensions: 3 }, { overlay: 'kademlia' }])(
     editScenario('it', (old) => ({ ...old, config: { ...old.config, ...values } }))
     await recorded()
     const { recording } = opened()
-    expect(recording.frame(recording.length).operations.map(({ result }) => result.value)).toEqual([
-      null,
-      null,
-      'red',
-    ])
+    expect(recording.frame(recording.length).operations.map(({ result }) => result.value)).toEqual([null, null, 'red'])
   },
 )

@@ -36,10 +36,9 @@ test('wherever a node is let go, the keys that were named move, and no others', 
       moves++
       const foretold = new Map([...before].map(([key, holder]) => [key, holder === id ? place : holder]))
       for (const { key, to } of keyMoves(ground, id, place)) foretold.set(key, to)
-      expect(
-        holders(chordResult(branchOf(opened, moveActions(ground, id, place)))),
-        `${id} to ${place}`,
-      ).toEqual(foretold)
+      expect(holders(chordResult(branchOf(opened, moveActions(ground, id, place)))), `${id} to ${place}`).toEqual(
+        foretold,
+      )
     }
   expect(moves).toBe(42)
 })

@@ -23,10 +23,7 @@ beforeAll(() => {
   vi.stubGlobal('document', { baseURI: 'http://localhost/' })
   vi.stubGlobal('cancelAnimationFrame', () => {})
   vi.stubGlobal('matchMedia', () => ({ matches: true }))
-  vi.stubGlobal(
-    'fetch',
-    async (address) => new Response(publicText(String(address).replace(/^.*\/(.*)\.json$/, '$1'))),
-  )
+  vi.stubGlobal('fetch', async (address) => new Response(publicText(String(address).replace(/^.*\/(.*)\.json$/, '$1'))))
 })
 afterAll(() => vi.unstubAllGlobals())
 
@@ -64,13 +61,10 @@ describe('opening a run', () => {
     expect(opened().cursor).toBe(steps[0])
   })
 
-  test.each(['chord-join-50', 'mesos-challenge-starve'])(
-    '%s starts at step 0 in All messages',
-    async (name) => {
-      await openBuiltIn(name)
-      expect([player().pace, opened().cursor]).toEqual(['events', 0])
-    },
-  )
+  test.each(['chord-join-50', 'mesos-challenge-starve'])('%s starts at step 0 in All messages', async (name) => {
+    await openBuiltIn(name)
+    expect([player().pace, opened().cursor]).toEqual(['events', 0])
+  })
 })
 
 test('a link names its mode only if the step does not imply it', async () => {
@@ -137,8 +131,7 @@ describe('an edited built-in scenario', () => {
   const headlines = () => keySteps().flatMap((cursor) => claimAt(atStep(cursor)) ?? [])
   const atStep = (cursor: number) => ({ ...opened(), cursor, frame: opened().recording.frame(cursor) })
   const configured = (old, values) => ({ ...old, config: { ...old.config, ...values } })
-  const setDelay = () =>
-    editScenario('delay', (old) => ({ ...old, network: { ...old.network, latency_ms: 20 } }))
+  const setDelay = () => editScenario('delay', (old) => ({ ...old, network: { ...old.network, latency_ms: 20 } }))
 
   test.each([
     ['quorum-overlap', { r: 1 }, { r: 2 }],
@@ -218,9 +211,7 @@ test('in All messages the counter rises by one up to the end, although backgroun
 
 test('the counter names key steps, the steps between them and the end', async () => {
   await openBuiltIn('chord-join-50')
-  expect(
-    [7, 8, 16].map((step) => Object.values(counterAt(opened(), 'beats', step)).join(' ')),
-  ).toMatchInlineSnapshot(`
+  expect([7, 8, 16].map((step) => Object.values(counterAt(opened(), 'beats', step)).join(' '))).toMatchInlineSnapshot(`
     [
       "Key step 2 of 6",
       "After key step 2",

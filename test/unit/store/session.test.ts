@@ -151,9 +151,7 @@ describe('a parameter that is changed in a branch', () => {
     session().edit(withoutSecond)
     expect(opened().scenario.actions).toEqual([twoLookups.actions[0]])
     expect(notices()).toMatchObject([{ kind: 'info' }])
-    expect(notices()[0].title).toMatchInlineSnapshot(
-      `"Your actions on messages (such as drops) were removed"`,
-    )
+    expect(notices()[0].title).toMatchInlineSnapshot(`"Your actions on messages (such as drops) were removed"`)
   })
 
   test('keeps what a scenario does to messages, and leaves out what concerned those that are gone', async () => {
@@ -178,8 +176,7 @@ describe('a parameter that is changed in a branch', () => {
 })
 
 describe('while a long run is still being recorded', () => {
-  const long = () =>
-    chordScenario(Array.from({ length: 3000 }, (_, i) => ({ do: 'lookup', from: 4, key: i % 64 })))
+  const long = () => chordScenario(Array.from({ length: 3000 }, (_, i) => ({ do: 'lookup', from: 4, key: i % 64 })))
   const recorded = () =>
     new Promise<void>((resolve) => {
       const stop = useSession.subscribe(({ opened }) => {

@@ -195,8 +195,7 @@ describe('the diagram', () => {
 
   test('messages are past, now or to come', () => {
     const { container } = render(<Timeline lab={lab} />)
-    const tense = (id: number) =>
-      container.querySelector(`[data-message="${id}"]`)?.getAttribute('data-tense')
+    const tense = (id: number) => container.querySelector(`[data-message="${id}"]`)?.getAttribute('data-tense')
     expect([6, 7, 8].map(tense)).toEqual(['past', 'now', 'future'])
   })
 

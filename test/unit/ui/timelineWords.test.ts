@@ -38,9 +38,7 @@ test('the number of messages in flight is a sentence', () => {
 })
 
 describe('what an intervention does', () => {
-  const recording = { message: () => ({ message: 'notify(50)' }) } as unknown as Parameters<
-    typeof actionWords
-  >[2]
+  const recording = { message: () => ({ message: 'notify(50)' }) } as unknown as Parameters<typeof actionWords>[2]
 
   test.each([
     [{ do: 'drop', message: 9 }, [50]],
@@ -59,9 +57,7 @@ describe('what an intervention does', () => {
 
   test('names a message by its number where its recording is not known', () => {
     expect(numbersIn(actionWords({ do: 'drop', message: 9 }, names, undefined))).toEqual([9])
-    expect(actionWords({ do: 'drop', message: 9 }, names, undefined)).toMatchInlineSnapshot(
-      `"drop message 9"`,
-    )
+    expect(actionWords({ do: 'drop', message: 9 }, names, undefined)).toMatchInlineSnapshot(`"drop message 9"`)
   })
 })
 
@@ -97,9 +93,7 @@ describe('where a message is between', () => {
 
   test('it arrives', () => {
     expect(numbersIn(messageWords(record, never))).toEqual([10, 80, 11, 90])
-    expect(messageWords(record, never)).toMatchInlineSnapshot(
-      `"sent in step 10 (80 ms), arrives in step 11 (90 ms)"`,
-    )
+    expect(messageWords(record, never)).toMatchInlineSnapshot(`"sent in step 10 (80 ms), arrives in step 11 (90 ms)"`)
   })
 
   test('it is still on its way', () => {

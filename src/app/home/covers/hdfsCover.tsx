@@ -27,15 +27,7 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
     <>
       <LabeledBox box={{ x: 124, y: 4, width: 84, height: 26 }} label="namenode" />
       {racks.map(({ name }, column) => (
-        <rect
-          key={name}
-          x={1 + RACK_PITCH * column}
-          y={48}
-          width={66}
-          height={78}
-          rx={7}
-          fill="var(--sunken)"
-        />
+        <rect key={name} x={1 + RACK_PITCH * column} y={48} width={66} height={78} rx={7} fill="var(--sunken)" />
       ))}
       {datanodes.map(({ name, blocks: [block], x, y }) => (
         <g key={name}>
@@ -44,11 +36,7 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
             <circle cx={x + 13} cy={y + 16} r={6} stroke="var(--ink-2)" />
           </g>
           {block && (
-            <Sheet
-              at={{ x: x + 28, y: y + 6 }}
-              side={20}
-              {...(block.standing === 'stored' ? STORED : EXPECTED)}
-            />
+            <Sheet at={{ x: x + 28, y: y + 6 }} side={20} {...(block.standing === 'stored' ? STORED : EXPECTED)} />
           )}
         </g>
       ))}

@@ -29,8 +29,7 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
               width: BAR_WIDTH,
               height: scale * amount,
             })
-            const usedBefore = (index: number) =>
-              tasks.slice(0, index).reduce((sum, task) => sum + task[resource], 0)
+            const usedBefore = (index: number) => tasks.slice(0, index).reduce((sum, task) => sum + task[resource], 0)
             return (
               <g key={resource}>
                 {tasks.map((task, index) => (
@@ -40,13 +39,7 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
                     fill={fillOf(identities.get(task.framework) ?? { look: 0 })}
                   />
                 ))}
-                <rect
-                  {...bar(0, total[resource])}
-                  rx={3}
-                  fill="none"
-                  stroke="var(--ink-2)"
-                  strokeWidth={1.5}
-                />
+                <rect {...bar(0, total[resource])} rx={3} fill="none" stroke="var(--ink-2)" strokeWidth={1.5} />
               </g>
             )
           })}

@@ -19,15 +19,7 @@ export function Label({ at, ...text }: { at: Point } & SVGProps<SVGTextElement>)
   )
 }
 
-export function LabeledBox({
-  box,
-  label,
-  fill = 'var(--paper)',
-}: {
-  box: Box
-  label: string
-  fill?: string
-}) {
+export function LabeledBox({ box, label, fill = 'var(--paper)' }: { box: Box; label: string; fill?: string }) {
   return (
     <>
       <rect {...box} rx={7} fill={fill} stroke="var(--ink-2)" strokeWidth={1.5} />

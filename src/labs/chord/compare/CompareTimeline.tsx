@@ -42,8 +42,7 @@ export function CompareTimeline({
         right: axis.width + 8,
         gap: LABEL_GAP,
         dotGap: 0,
-        width: (text) =>
-          textWidth(text, `500 ${labelSize(axis.width)}px Inter, system-ui, sans-serif`, fonts) + 2,
+        width: (text) => textWidth(text, `500 ${labelSize(axis.width)}px Inter, system-ui, sans-serif`, fonts) + 2,
       }),
     [comparison, axis, fonts],
   )

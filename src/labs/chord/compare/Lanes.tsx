@@ -55,9 +55,7 @@ function Lane({
     if (worked > start) busy += `M${from(start)} ${y}H${from(worked)}`
     if (end > worked) waiting += `M${from(worked)} ${y}H${from(end)}`
   })
-  const broken = column.broken.map(
-    ({ from: first, to }) => `M${from(Math.max(0, first - 1))} ${y}H${from(to)}`,
-  )
+  const broken = column.broken.map(({ from: first, to }) => `M${from(Math.max(0, first - 1))} ${y}H${from(to)}`)
   return (
     <g data-lane={column.variant}>
       <path className={styles.waiting} d={waiting} />

@@ -69,8 +69,7 @@ export function VariantColumn({
         <span className={styles.count}>
           {waits && <span className={styles.waits}>{cursor < length ? 'Waiting' : 'Finished'}</span>}
           <span data-aside>
-            Step <b>{formatStepNumber(column.recording, cursor)}</b> of{' '}
-            {formatStepNumber(column.recording, length)}
+            Step <b>{formatStepNumber(column.recording, cursor)}</b> of {formatStepNumber(column.recording, length)}
             {!column.recording.complete && ', truncated'}
           </span>
         </span>

@@ -64,11 +64,7 @@ export function cursorOf({ alignment, columns }: Comparison, column: number, pos
 }
 
 /** The position at which the scenario's own variant has an event; `expected` where it has none. */
-export function positionOfEvent(
-  { alignment, columns, scenario }: Comparison,
-  mark: string,
-  expected: number,
-): number {
+export function positionOfEvent({ alignment, columns, scenario }: Comparison, mark: string, expected: number): number {
   const own = columns.findIndex((column) => column.scenario === scenario)
   const { recording } = columns[own] ?? {}
   const step = recording && stepWithMark(recording, mark, expected)
@@ -110,7 +106,5 @@ export function standingsOf(
 
 /** The positions at which an action begins. */
 export function actionStarts({ alignment }: Comparison): readonly number[] {
-  return alignment.starts.flatMap((start, part) =>
-    part > 0 && alignment.widthOf(part) > 0 ? [start + 1] : [],
-  )
+  return alignment.starts.flatMap((start, part) => (part > 0 && alignment.widthOf(part) > 0 ? [start + 1] : []))
 }

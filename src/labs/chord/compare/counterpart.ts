@@ -54,9 +54,7 @@ function alike(meant: MessageRecord, part: number, { recording, parts }: CutRun)
 function asFarInto(step: number, from: CutRun, to: CutRun): number {
   const part = partOfStep(step, from.parts)
   const stops = to.parts[part] ?? []
-  const done = isDone(step, part, from)
-    ? stops.length
-    : (from.parts[part] ?? []).filter((stop) => stop <= step).length
+  const done = isDone(step, part, from) ? stops.length : (from.parts[part] ?? []).filter((stop) => stop <= step).length
   return stops[Math.min(done, stops.length) - 1] ?? to.parts.slice(0, part).flat().at(-1) ?? 0
 }
 

@@ -79,9 +79,7 @@ export function recordVariants(
     for (const [number, action] of byHand(scenario).entries()) {
       const words = actionWords(action, protocol, own.recording)
       const carried =
-        number < MAX_CARRIED
-          ? counterpart(action, own, { scenario: current, recording, parts }, earliest)
-          : undefined
+        number < MAX_CARRIED ? counterpart(action, own, { scenario: current, recording, parts }, earliest) : undefined
       if (carried?.at_step === undefined) {
         notes.push(skippedWords(words, number))
         continue

@@ -45,8 +45,7 @@ export function BeadRing({
   const beads = useMemo(() => beadsOf(keys, after), [keys, after])
   const numbers = useMemo(
     () =>
-      layout &&
-      numberDepths(inOrder(beads, selected), layout, ({ key }) => key === selected || hashing.moved.has(key)),
+      layout && numberDepths(inOrder(beads, selected), layout, ({ key }) => key === selected || hashing.moved.has(key)),
     [beads, layout, selected, hashing],
   )
   const click = (event: MouseEvent<HTMLDivElement>) => {
@@ -90,12 +89,7 @@ export function BeadRing({
                 inMotion={inMotion}
               />
             ))}
-            <CenterText
-              space={freeRadius(layout)}
-              selected={selected}
-              owner={owner}
-              range={rangeText(owner, after)}
-            />
+            <CenterText space={freeRadius(layout)} selected={selected} owner={owner} range={rangeText(owner, after)} />
           </g>
         </svg>
       )}
@@ -123,17 +117,7 @@ const TEXT_RADIUS = { full: 6.2, short: 2.9 } as const
 const MIN_FONT_SIZE = 13
 
 /** The selected key and its owner, within `space` pixels of the ring's center. A small ring gets a shorter text. */
-function CenterText({
-  space,
-  selected,
-  owner,
-  range,
-}: {
-  space: number
-  selected: Id
-  owner: Id
-  range: string
-}) {
+function CenterText({ space, selected, owner, range }: { space: number; selected: Id; owner: Id; range: string }) {
   const isFull = space >= TEXT_RADIUS.full * MIN_FONT_SIZE
   const fontSize = space / TEXT_RADIUS[isFull ? 'full' : 'short']
   if (fontSize < MIN_FONT_SIZE) return null
@@ -186,10 +170,7 @@ function Bead({
   const turn = (angle * Math.PI) / 180
   const label = { x: inward * Math.sin(turn), y: -inward * Math.cos(turn) }
   return (
-    <g
-      className={sliding}
-      style={{ transform: `rotate(${angle}deg) ${cssTranslate({ x: 0, y: -radius }, svgSize)}` }}
-    >
+    <g className={sliding} style={{ transform: `rotate(${angle}deg) ${cssTranslate({ x: 0, y: -radius }, svgSize)}` }}>
       <g className={sliding} style={{ transform: `rotate(${-angle}deg)` }}>
         <KeyMark id={id} half={half} moved={moved} selected={selected} />
         {numberDepth !== undefined && (

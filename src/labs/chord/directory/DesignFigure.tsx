@@ -35,9 +35,7 @@ export function DesignFigure({ measured, label }: { measured: Measured | undefin
           {marks.way.map((curve, i) => (
             <Step key={i} curve={curve} />
           ))}
-          {marks.wayAlong && (
-            <path className={styles.way} d={marks.wayAlong} markerEnd="url(#head-message)" />
-          )}
+          {marks.wayAlong && <path className={styles.way} d={marks.wayAlong} markerEnd="url(#head-message)" />}
           <circle className={styles.from} cx={marks.from.x} cy={marks.from.y} r={6} />
           {marks.to && <Diamond at={marks.to} />}
           {marks.crashed && <Cross at={marks.crashed} />}
@@ -58,10 +56,7 @@ function Directory({ at, load, crashed }: { at: Point; load: number; crashed: bo
   const { width, height } = DIRECTORY_BOX
   const filled = height * load
   return (
-    <g
-      className={crashed ? styles.down : ''}
-      transform={`translate(${at.x - width / 2} ${at.y - height / 2})`}
-    >
+    <g className={crashed ? styles.down : ''} transform={`translate(${at.x - width / 2} ${at.y - height / 2})`}>
       <rect className={styles.box} width={width} height={height} rx={6} />
       <rect className={styles.fill} y={height - filled} width={width} height={filled} rx={6} />
       <text className={crashed ? '' : styles.onFill} x={width / 2} y={19}>

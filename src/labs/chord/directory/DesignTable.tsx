@@ -60,13 +60,7 @@ const ROWS: readonly Row[] = [
 ]
 
 /** The measured figures of the three designs, side by side. */
-export function DesignTable({
-  pairs,
-  selected,
-}: {
-  pairs: Readonly<Partial<Record<Design, Pair>>>
-  selected: Design
-}) {
+export function DesignTable({ pairs, selected }: { pairs: Readonly<Partial<Record<Design, Pair>>>; selected: Design }) {
   return (
     <table className={styles.table}>
       <caption className="visually-hidden">Measured cost of each design</caption>

@@ -26,10 +26,7 @@ export function KeyMark({
     >
       <rect className={styles.ground} x={-reach} y={-reach} width={reach + right} height={2 * reach} rx={4} />
       {moved && <path className={styles.line} d={`M${-reach} ${reach}H${right}`} />}
-      <path
-        className={styles.diamond}
-        d={`M0 ${-half}l${half} ${half}l${-half} ${half}l${-half} ${-half}z`}
-      />
+      <path className={styles.diamond} d={`M0 ${-half}l${half} ${half}l${-half} ${half}l${-half} ${-half}z`} />
       {font > 0 && (
         <text x={half + font * 0.25} dy="0.36em" fontSize={font}>
           {id}

@@ -90,8 +90,7 @@ export function wordsOf({ do: verb, id }: Change) {
 function OneNode({ nodes, onChange }: { nodes: readonly Id[]; onChange(change: Change): void }) {
   const [text, setText] = useState('26')
   const id = /^\d{1,2}$/.test(text) && Number(text) < SIZE ? Number(text) : undefined
-  const change: Change | undefined =
-    id === undefined ? undefined : { do: nodes.includes(id) ? 'remove' : 'add', id }
+  const change: Change | undefined = id === undefined ? undefined : { do: nodes.includes(id) ? 'remove' : 'add', id }
   const possible = change !== undefined && isPossible(nodes, change)
   return (
     <form

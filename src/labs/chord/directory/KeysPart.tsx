@@ -30,10 +30,7 @@ export function KeysPart({
   const { key, changes, cursor } = place
   const directories = useMemo(() => directoriesAt(place), [place])
   const { keys, after } = directories
-  const counts = useMemo(
-    () => [0, ...changes].map((_, cursor) => nodesAfter(changes, cursor).length),
-    [changes],
-  )
+  const counts = useMemo(() => [0, ...changes].map((_, cursor) => nodesAfter(changes, cursor).length), [changes])
 
   const go = (to: number) => {
     if (to < 0 || to > changes.length) return
@@ -68,16 +65,7 @@ export function KeysPart({
           onGo={go}
         />
       }
-      bar={
-        <KeysBar
-          place={place}
-          keys={keys}
-          asTable={asTable}
-          onChange={change}
-          onEdit={edit}
-          onTable={setAsTable}
-        />
-      }
+      bar={<KeysBar place={place} keys={keys} asTable={asTable} onChange={change} onEdit={edit} onTable={setAsTable} />}
     >
       <div className={`${styles.sides} ${asTable ? styles.asTable : ''}`}>
         <Side

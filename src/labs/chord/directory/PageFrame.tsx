@@ -39,12 +39,7 @@ export function PageFrame({
         </div>
         <nav data-aside className={styles.parts} aria-label="Sections of this page">
           {PARTS.map(([id, words], i) => (
-            <button
-              key={id}
-              type="button"
-              aria-current={id === part ? 'page' : undefined}
-              onClick={() => onPart(id)}
-            >
+            <button key={id} type="button" aria-current={id === part ? 'page' : undefined} onClick={() => onPart(id)}>
               <span aria-hidden="true">{i + 1}</span> {words}
             </button>
           ))}

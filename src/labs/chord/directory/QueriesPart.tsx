@@ -69,8 +69,8 @@ export function QueriesPart({
     >
       <div className={styles.part} data-measured={DESIGNS.every(isCurrent)}>
         <p className={styles.legend}>
-          The blue line is the path of one query, from its start <Sign kind="from" /> to its key{' '}
-          <Sign kind="key" />. Bars show each node’s share of all queries.
+          The blue line is the path of one query, from its start <Sign kind="from" /> to its key <Sign kind="key" />.
+          Bars show each node’s share of all queries.
         </p>
         <div className={styles.figures}>
           {DESIGNS.map((one) => (

@@ -23,12 +23,7 @@ export function StepRow({
   }, [current])
   return (
     <div className={styles.steps} role="group" aria-label={label}>
-      <Button
-        aria-label="Step back"
-        title="Step back (←)"
-        disabled={current === 0}
-        onClick={() => onGo(current - 1)}
-      >
+      <Button aria-label="Step back" title="Step back (←)" disabled={current === 0} onClick={() => onGo(current - 1)}>
         <ChevronLeft size={20} aria-hidden="true" />
       </Button>
       <ol ref={row} className={styles.row}>

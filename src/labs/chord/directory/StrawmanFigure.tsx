@@ -24,10 +24,7 @@ export function StrawmanFigure({
   const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)
   const { keys, after, before, modulo } = directories
-  const layout = useMemo(
-    () => size && boxesIn(size, keys, after.length, counts),
-    [size, keys, after.length, counts],
-  )
+  const layout = useMemo(() => size && boxesIn(size, keys, after.length, counts), [size, keys, after.length, counts])
   const font = layout?.cell.font ?? 0
   const half = layout === undefined ? 0 : font > 0 ? font * 0.46 : Math.min(6.4, layout.cell.width / 2 - 1)
   return (
@@ -41,13 +38,7 @@ export function StrawmanFigure({
         <svg width={size.width} height={size.height} aria-hidden="true">
           {layout.boxes.map(({ node, x, y, width, height }) => {
             const state =
-              node <= after.length
-                ? node > before.length
-                  ? 'new'
-                  : 'up'
-                : node <= before.length
-                  ? 'gone'
-                  : 'free'
+              node <= after.length ? (node > before.length ? 'new' : 'up') : node <= before.length ? 'gone' : 'free'
             return (
               <g key={node} className={styles[state]} data-box={node} data-state={state}>
                 <rect x={x + 1} y={y + 1} width={width - 2} height={height - 2} rx={8} />
@@ -64,11 +55,7 @@ export function StrawmanFigure({
             const at = layout.at.get(key)
             return (
               at && (
-                <g
-                  key={key}
-                  className={inMotion ? styles.sliding : ''}
-                  style={{ transform: cssTranslate(at, size) }}
-                >
+                <g key={key} className={inMotion ? styles.sliding : ''} style={{ transform: cssTranslate(at, size) }}>
                   <g transform={font > 0 ? `translate(${-font * 0.8} 0)` : ''}>
                     <KeyMark
                       id={key}

@@ -106,11 +106,7 @@ function stepsTo(key: Id, owner: Id): number {
 }
 
 /** The ring without its keys: nodes, who owns what, and the part that changes hands. */
-export function ringMarksOf(
-  { after, before, change }: Directories,
-  layout: RingLayout,
-  owner: Id,
-): RingMarks {
+export function ringMarksOf({ after, before, change }: Directories, layout: RingLayout, owner: Id): RingMarks {
   const gone = change?.do === 'remove' ? [change.id] : []
   const drawn = [...after, ...gone].sort((a, b) => a - b)
   const nodes = drawn.map((id, i): NodeMark => {

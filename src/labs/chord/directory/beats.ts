@@ -20,8 +20,7 @@ export const directoryBeats: PageBeats = {
     },
     {
       rest: 'keys/32/1/14/1/+50-15',
-      claim:
-        'A ninth node joins. Modulo hashing moves 27 of the 32 keys, but *consistent hashing moves only 4*.',
+      claim: 'A ninth node joins. Modulo hashing moves 27 of the 32 keys, but *consistent hashing moves only 4*.',
       check: [
         { path: 'nodes', equals: 9 },
         { path: 'modulo.moved', equals: 27 },

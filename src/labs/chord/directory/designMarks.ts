@@ -49,8 +49,7 @@ export function designMarks(measured: Measured, size: Size): DesignMarks {
     size: 2 ** BITS,
     zoom: 1,
   }
-  const place = (address: Address): Point =>
-    address === DIRECTORY ? layout.centre : pointOf(layout, address as Id)
+  const place = (address: Address): Point => (address === DIRECTORY ? layout.centre : pointOf(layout, address as Id))
   const { example, crashed, nodes } = measured
   const [first, last] = [example[0] as Address, example[example.length - 1] as Address]
   const isLong = example.length > MOST_HOPS
@@ -72,10 +71,7 @@ function barsOf({ nodes }: Measured, layout: RingLayout, whole: number) {
   const bars = Math.min(nodes.length, MOST_BARS)
   let path = ''
   for (let i = 0; i < bars; i++) {
-    const part = nodes.slice(
-      Math.floor((i * nodes.length) / bars),
-      Math.floor(((i + 1) * nodes.length) / bars),
-    )
+    const part = nodes.slice(Math.floor((i * nodes.length) / bars), Math.floor(((i + 1) * nodes.length) / bars))
     const load = part.reduce((sum, node) => sum + node.load, 0) / part.length
     const id = (part[Math.floor(part.length / 2)] as { id: Id }).id
     if (load * whole < 1) continue

@@ -3,11 +3,7 @@ import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Address, Behaviour } from '../../../engine/kernel/role.ts'
 import { DEFAULT_NETWORK } from '../../../engine/network/network.ts'
 import { SCHEMA, type Scenario } from '../../../engine/scenario/scenario.ts'
-import {
-  centralDirectory,
-  DIRECTORY,
-  directoryPopulation,
-} from '../../../protocols/chord/centralDirectory.ts'
+import { centralDirectory, DIRECTORY, directoryPopulation } from '../../../protocols/chord/centralDirectory.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { identifiers } from '../../../protocols/chord/population.ts'

@@ -13,13 +13,7 @@ export function drawSmall(rest: string, { width, height }: Size): ReactNode {
   return [modulo.moved, hashing.moved].map((moved, side) => (
     <g key={side} transform={`translate(${(side * width) / 2 + cell / 2} ${top})`}>
       {keys.map((key, i) => (
-        <Key
-          key={key}
-          x={(i % COLUMNS) * cell}
-          y={Math.floor(i / COLUMNS) * cell}
-          size={cell}
-          moved={moved.has(key)}
-        />
+        <Key key={key} x={(i % COLUMNS) * cell} y={Math.floor(i / COLUMNS) * cell} size={cell} moved={moved.has(key)} />
       ))}
     </g>
   ))

@@ -70,10 +70,7 @@ export function rangeText(id: Id, nodes: readonly Id[]): string {
 }
 
 /** What the step shows, in at most two sentences. */
-export function sentenceOf(
-  { keys, before, after, change: made, modulo, hashing }: Directories,
-  k: Id,
-): Sentence {
+export function sentenceOf({ keys, before, after, change: made, modulo, hashing }: Directories, k: Id): Sentence {
   if (made === undefined) {
     const owner = ownerOf(k, after) as Id
     return say`Modulo hashing puts ${key(k)} on node ${node(moduloNode(k, after.length))}. Consistent hashing puts it on node ${node(owner)}, the first node at or after identifier ${k}.`

@@ -67,11 +67,7 @@ function isWhole(pair: { now: Measured | undefined; base: Measured | undefined }
 }
 
 /** A design with its trouble and without. Only fingers can be wrong. */
-function systemsOf(
-  design: Design,
-  nodes: number,
-  trouble: QueriesPlace['trouble'],
-): [now: System, base: System] {
+function systemsOf(design: Design, nodes: number, trouble: QueriesPlace['trouble']): [now: System, base: System] {
   const base: System = { design, nodes, trouble: 'none' }
   return [trouble === 'wrecked' && design !== 'fingers' ? base : { design, nodes, trouble }, base]
 }

@@ -38,9 +38,7 @@ export function goingOnWords(frame: Frame<unknown>): string {
   const { best, states } = survey(frame as World<ChordState>)
   return [...best]
     .flatMap(([id, next]) =>
-      next === null || next === states.get(id)?.successor
-        ? []
-        : [`Node ${id}’s first live successor is node ${next}`],
+      next === null || next === states.get(id)?.successor ? [] : [`Node ${id}’s first live successor is node ${next}`],
     )
     .join('; ')
 }

@@ -13,12 +13,9 @@ export interface Handover {
 const MOST_SLIDING = 8
 
 export function handoverOf({ last, recording }: Frame<ChordState>): Handover | undefined {
-  if (last?.kind !== 'message' || last.causedBy === null || last.before?.keys === last.after?.keys)
-    return undefined
+  if (last?.kind !== 'message' || last.causedBy === null || last.before?.keys === last.after?.keys) return undefined
   const held = recording.step(last.causedBy)?.before?.keys ?? {}
-  const keys = Object.keys(last.after?.keys ?? {}).filter(
-    (key) => key in held && !(key in (last.before?.keys ?? {})),
-  )
+  const keys = Object.keys(last.after?.keys ?? {}).filter((key) => key in held && !(key in (last.before?.keys ?? {})))
   return keys.length === 0 ? undefined : { to: last.node as Id, keys: keys.slice(0, MOST_SLIDING) }
 }
 

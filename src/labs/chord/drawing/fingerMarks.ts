@@ -74,16 +74,12 @@ function placeLabel(
 ): Point | undefined {
   const height = FINGER_LABEL.height * zoom
   const isFree = (at: Point) =>
-    labels.every(
-      (o) => Math.abs(o.at.x - at.x) > (o.width + width) / 2 || Math.abs(o.at.y - at.y) > height,
-    ) &&
+    labels.every((o) => Math.abs(o.at.x - at.x) > (o.width + width) / 2 || Math.abs(o.at.y - at.y) > height) &&
     nodes.every(
-      (o) =>
-        Math.abs(o.at.x - at.x) > o.radius + width / 2 || Math.abs(o.at.y - at.y) > o.radius + height / 2,
+      (o) => Math.abs(o.at.x - at.x) > o.radius + width / 2 || Math.abs(o.at.y - at.y) > o.radius + height / 2,
     )
   const isClearOfBand = ({ x, y }: Point) =>
-    Math.hypot(Math.abs(x - centre.x) + width / 2, Math.abs(y - centre.y) + height / 2) <
-    radius - (BAND / 2) * zoom
+    Math.hypot(Math.abs(x - centre.x) + width / 2, Math.abs(y - centre.y) + height / 2) < radius - (BAND / 2) * zoom
   const free = fingerLabelPlaces(curve, width, height).filter(isFree)
   return free.find(isClearOfBand) ?? free[0]
 }

@@ -49,8 +49,7 @@ export function fingerTableLayout(table: FingerTableModel, { width, height }: Si
     { name: 'node', width: hasChange ? 2 * number + 52 : number + 30 },
     ...(table.search ? [{ name: 'result', width: 104 } as const] : []),
   ])
-  if (fitting !== undefined && rowHeight >= ROW_HEIGHT.min)
-    return { shape: 'rows', lines, rowHeight, ...fitting }
+  if (fitting !== undefined && rowHeight >= ROW_HEIGHT.min) return { shape: 'rows', lines, rowHeight, ...fitting }
   return stripLayout(table, width, number + 10)
 }
 

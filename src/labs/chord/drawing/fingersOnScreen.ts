@@ -20,9 +20,7 @@ export function fingersOnScreen(
   const isFree = (at: Point, width: number) =>
     (area === undefined || contains(area, at)) &&
     taken.every(
-      (o) =>
-        Math.abs(o.at.x - at.x) > (o.width + width) / 2 ||
-        Math.abs(o.at.y - at.y) > FINGER_LABEL.height * zoom,
+      (o) => Math.abs(o.at.x - at.x) > (o.width + width) / 2 || Math.abs(o.at.y - at.y) > FINGER_LABEL.height * zoom,
     )
   // The longest first: their labels have the most places to choose from, and say the most.
   return marks.toReversed().flatMap((mark): FingerMark[] => {

@@ -55,8 +55,7 @@ export function intervalLabels(
     at.x - width / 2 >= bounds.left &&
     at.x + width / 2 <= bounds.right &&
     labels.every(
-      (other) =>
-        Math.abs(other.at.x - at.x) > (other.width + width) / 2 + 4 || Math.abs(other.at.y - at.y) > height,
+      (other) => Math.abs(other.at.x - at.x) > (other.width + width) / 2 + 4 || Math.abs(other.at.y - at.y) > height,
     )
   const placeFirstFree = (candidates: readonly IntervalLabel[]) => {
     const free = candidates.find(isFree)

@@ -41,9 +41,7 @@ export function machines(world: World<ChordState>, of: ReadonlyMap<Id, number>):
 
 /** How many of the stored keys each live node is responsible for. */
 function ownedKeys(world: World<ChordState>): Map<Id, number> {
-  const live = (world.addresses as readonly Id[])
-    .filter((id) => world.status(id) === 'up')
-    .toSorted((a, b) => a - b)
+  const live = (world.addresses as readonly Id[]).filter((id) => world.status(id) === 'up').toSorted((a, b) => a - b)
   const keys = new Set(live.flatMap((id) => Object.keys(world.state(id)?.keys ?? {})))
   const owned = new Map<Id, number>()
   for (const key of keys) {
@@ -69,11 +67,7 @@ const LEAD = { from: 6, to: 18 } as const
 const ROUNDS = 60
 
 /** The letters around the ring. Those of nodes that lie close together make room for each other. */
-export function letterMarks(
-  ids: readonly Id[],
-  machines: ReadonlyMap<Id, number>,
-  layout: RingLayout,
-): LetterMark[] {
+export function letterMarks(ids: readonly Id[], machines: ReadonlyMap<Id, number>, layout: RingLayout): LetterMark[] {
   const { radius, zoom } = layout
   const lettered = ids.filter((id) => machines.has(id))
   const angles = lettered.map((id) => angleOf(layout, id))

@@ -19,14 +19,7 @@ import { type FingerMark, fingerMarks } from './fingerMarks.ts'
 import { fingersOnScreen } from './fingersOnScreen.ts'
 import { type ArcMark, arcMarks, type KeyMark, keyMarks, soughtKey } from './groundMarks.ts'
 import { type MessageMark, messageMarks, type RouteMark, routeMarks } from './messageMarks.ts'
-import {
-  type NameMark,
-  type NewcomerMark,
-  type NodeMark,
-  nameMarks,
-  newcomerMark,
-  nodeMarks,
-} from './nodeMarks.ts'
+import { type NameMark, type NewcomerMark, type NodeMark, nameMarks, newcomerMark, nodeMarks } from './nodeMarks.ts'
 import { type PathMark, pathMarks } from './pathMarks.ts'
 import { type PointerMark, pointerMarks } from './pointerMarks.ts'
 import { type RingScene, ringScene } from './ringScene.ts'

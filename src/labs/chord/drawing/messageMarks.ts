@@ -40,8 +40,7 @@ export function routeMarks(
     // A short hop is a shallow one: deep and narrow it would be a spike.
     const short = Math.min(
       1,
-      (spanOf(layout, from as Id, to as Id) * layout.radius) /
-        ((layout.home ?? layout.radius) * (Math.PI / 8)),
+      (spanOf(layout, from as Id, to as Id) * layout.radius) / ((layout.home ?? layout.radius) * (Math.PI / 8)),
     )
     const depth = ROUTE_DEPTH * short
     const curve = seen(messageCurve(layout, from as Id, to as Id, radius(from), radius(to), depth))
@@ -93,9 +92,7 @@ export function messageMarks(
       area,
       // Of a ring that is looked at closely only a part is in sight.
       ring:
-        area === undefined
-          ? { centre: layout.centre, radius: layout.radius - (BAND / 2) * layout.zoom }
-          : undefined,
+        area === undefined ? { centre: layout.centre, radius: layout.radius - (BAND / 2) * layout.zoom } : undefined,
     },
   )
   const marks = shown.map(({ record, look }, i) => ({

@@ -41,10 +41,7 @@ const cardsRight = (size: number) => (size > MAX_SIZE_OF_PLAIN_CARDS ? CARDS_RIG
 /** The width of the summary card on the right of the ring, or undefined if the ring would become too small. */
 export function summaryWidth(stage: Size, size: number): number | undefined {
   if (stage.width < WIDE || stage.height < SUMMARY.minHeight) return undefined
-  const width = Math.min(
-    SUMMARY.maxWidth,
-    Math.max(SUMMARY.minWidth, Math.round(SUMMARY.share * stage.width)),
-  )
+  const width = Math.min(SUMMARY.maxWidth, Math.max(SUMMARY.minWidth, Math.round(SUMMARY.share * stage.width)))
   return stageLayout(stage, size, 1, false, width).radius >= SUMMARY.minRadius ? width : undefined
 }
 

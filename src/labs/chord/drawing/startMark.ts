@@ -78,8 +78,7 @@ function placeLabel(
       const isInside = distance(end, layout.centre) < layout.radius - (BAND / 2) * layout.zoom
       const isFree = taken.every(
         (o) =>
-          Math.abs(o.at.x - middle.x) > (o.width + width) / 2 ||
-          Math.abs(o.at.y - middle.y) > (o.height + height) / 2,
+          Math.abs(o.at.x - middle.x) > (o.width + width) / 2 || Math.abs(o.at.y - middle.y) > (o.height + height) / 2,
       )
       if (isInside && isFree) return { at, anchor, hasSum: text === sum }
     }

@@ -28,11 +28,8 @@ export function withWrong(marks: RingMarks, frame: Frame<unknown>): RingMarks {
   const wrong = live.flatMap((id, i) => {
     const successor = states.get(id)?.successor ?? null
     const right = live[(i + 1) % live.length] as Id
-    return successor === null || successor === right
-      ? []
-      : [pointer('old', id, right), pointer('wrong', id, successor)]
+    return successor === null || successor === right ? [] : [pointer('old', id, right), pointer('wrong', id, successor)]
   })
-  const isReplaced = ({ kind, from }: PointerMark) =>
-    kind === 'successor' && wrong.some((one) => one.from === from)
+  const isReplaced = ({ kind, from }: PointerMark) => kind === 'successor' && wrong.some((one) => one.from === from)
   return { ...marks, pointers: [...marks.pointers.filter((one) => !isReplaced(one)), ...wrong] }
 }

@@ -71,11 +71,7 @@ export function FingerIntervals({
           </g>
         ))}
       {arrows.map(({ to, label, curve }) => (
-        <path
-          key={`${to} ${label}`}
-          d={curvePath(curve)}
-          {...target(groups.find((group) => group.to === to))}
-        />
+        <path key={`${to} ${label}`} d={curvePath(curve)} {...target(groups.find((group) => group.to === to))} />
       ))}
       {isOutside &&
         intervalLabels(layout, rows, highlight, bounds).map(({ text, at, isLit }) => (

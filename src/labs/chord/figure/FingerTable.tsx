@@ -28,8 +28,7 @@ export function FingerTable({
   const selectByKey = (event: KeyboardEvent) => {
     if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return
     event.preventDefault()
-    const next =
-      event.key === 'ArrowDown' ? lines.findLastIndex(isLit) + 1 : Math.max(0, lines.findIndex(isLit)) - 1
+    const next = event.key === 'ArrowDown' ? lines.findLastIndex(isLit) + 1 : Math.max(0, lines.findIndex(isLit)) - 1
     select(lines.at(next % lines.length))
   }
   const power = (
@@ -101,9 +100,7 @@ export function FingerTable({
           <tr
             key={line.first}
             aria-current={isLit(line) || undefined}
-            onPointerMove={() =>
-              (highlight?.first !== line.first || highlight.last !== line.last) && select(line)
-            }
+            onPointerMove={() => (highlight?.first !== line.first || highlight.last !== line.last) && select(line)}
             onPointerDown={() => select(line)}
             data-finger-row={line.first}
           >

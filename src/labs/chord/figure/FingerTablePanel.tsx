@@ -35,8 +35,7 @@ export function FingerTablePanel({
   const { owner, rows, stale, search } = view.table
   const presenting = useView((state) => state.presenting)
   const isOwnPage = use(OnSide) === undefined && use(InLayer) === undefined
-  const completion =
-    isOwnPage && !presenting && frame.foretells ? tableCompletionStep(frame, view.table) : undefined
+  const completion = isOwnPage && !presenting && frame.foretells ? tableCompletionStep(frame, view.table) : undefined
   const space = { width: width / scale, height: height / scale }
   const isExplained =
     !presenting &&
@@ -50,8 +49,7 @@ export function FingerTablePanel({
     ...space,
     height: space.height - (hasFooter ? FOOTER_HEIGHT : 0),
   })
-  const steadyHeight =
-    HEADING_HEIGHT + layout.lines.length * layout.rowHeight + (hasFooter ? FOOTER_HEIGHT : 0)
+  const steadyHeight = HEADING_HEIGHT + layout.lines.length * layout.rowHeight + (hasFooter ? FOOTER_HEIGHT : 0)
   const explanation = search
     ? `Node ${owner} checks its fingers from the last row upward. It uses the first finger that lies in ${search.interval}.`
     : 'Each interval is twice as long as the previous one, so a lookup can skip far ahead. Click a node to see its table.'

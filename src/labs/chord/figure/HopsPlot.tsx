@@ -72,10 +72,7 @@ export function HopsPlot({
         aria-label={`In this ring of ${n} nodes, an average lookup takes ${words} (${whole}).`}
       >
         <title>{`In this ring of ${n} nodes, an average lookup takes ${words} (${whole}).`}</title>
-        <path
-          className={styles.axis}
-          d={`M${left} ${MARGIN.top}V${HEIGHT - MARGIN.bottom}H${width - MARGIN.right}`}
-        />
+        <path className={styles.axis} d={`M${left} ${MARGIN.top}V${HEIGHT - MARGIN.bottom}H${width - MARGIN.right}`} />
         {[0, most / 2, most].map((tick) => (
           <text key={tick} className={styles.tick} x={left - 6} y={y(tick)} dy="0.36em" textAnchor="end">
             {tick}

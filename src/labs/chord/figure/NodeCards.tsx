@@ -44,9 +44,7 @@ export function NodeCards({
   onSelect(id: Id): void
 }) {
   return (
-    <div
-      className={`${styles.cards} ${full ? styles.full : ''} ${size > MAX_SIZE_OF_PLAIN_CARDS ? styles.long : ''}`}
-    >
+    <div className={`${styles.cards} ${full ? styles.full : ''} ${size > MAX_SIZE_OF_PLAIN_CARDS ? styles.long : ''}`}>
       {places.map((id, place) => {
         const state = id === undefined ? undefined : world.state(id)
         if (id === undefined || state === undefined) return <Free key={`place ${place}`} />

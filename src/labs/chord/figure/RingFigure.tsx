@@ -95,9 +95,7 @@ const Dial = memo(function Dial({
     : labels
   return (
     <g>
-      {!painted && (
-        <circle className={styles.track} cx={centre.x} cy={centre.y} r={radius} strokeWidth={BAND * zoom} />
-      )}
+      {!painted && <circle className={styles.track} cx={centre.x} cy={centre.y} r={radius} strokeWidth={BAND * zoom} />}
       <path className={styles.ticks} d={path} />
       {shown.map(({ id, at }) => (
         <text key={id} className={styles.tickLabel} x={at.x} y={at.y}>
@@ -169,13 +167,7 @@ const POINTER_TONE = {
   wrong: styles.pointerWrong,
 } as const
 
-const Pointers = memo(function Pointers({
-  pointers,
-  zoom,
-}: {
-  pointers: readonly PointerMark[]
-  zoom: number
-}) {
+const Pointers = memo(function Pointers({ pointers, zoom }: { pointers: readonly PointerMark[]; zoom: number }) {
   return (
     <g strokeWidth={2 * zoom}>
       {pointers.map((pointer) => (
@@ -224,13 +216,7 @@ const Fingers = memo(function Fingers({ fingers, zoom }: { fingers: readonly Fin
 const isLabelled = ({ label }: FingerMark) => label !== ''
 
 /** Above every pointer, which they interrupt. */
-const FingerLabels = memo(function FingerLabels({
-  fingers,
-  zoom,
-}: {
-  fingers: readonly FingerMark[]
-  zoom: number
-}) {
+const FingerLabels = memo(function FingerLabels({ fingers, zoom }: { fingers: readonly FingerMark[]; zoom: number }) {
   return (
     <g fontSize={14 * zoom}>
       {fingers.filter(isLabelled).map(({ label, labelAt }) => (
@@ -297,15 +283,7 @@ function Newcomer({ mark: { id, at, radius, nameAt }, zoom }: { mark: NewcomerMa
   )
 }
 
-function Nodes({
-  nodes,
-  chosen,
-  zoom,
-}: {
-  nodes: readonly NodeMark[]
-  chosen: Id | undefined
-  zoom: number
-}) {
+function Nodes({ nodes, chosen, zoom }: { nodes: readonly NodeMark[]; chosen: Id | undefined; zoom: number }) {
   return (
     <g>
       {nodes.map((node) => (

@@ -73,15 +73,7 @@ function Paths({ paths, zoom }: { paths: readonly PathMark[]; zoom: number }) {
   )
 }
 
-function FingerStart({
-  frame,
-  layout,
-  marks,
-}: {
-  frame: Frame<unknown>
-  layout: RingLayout
-  marks: RingMarks
-}) {
+function FingerStart({ frame, layout, marks }: { frame: Frame<unknown>; layout: RingLayout; marks: RingMarks }) {
   const mark = startMarkAt(frame, layout, marks)
   if (mark === undefined) return null
   const { node, i, start, at, label } = mark
@@ -122,10 +114,7 @@ function Copies({ copies, zoom }: { copies: readonly CopyMark[]; zoom: number })
           data-kind={kind}
           data-tone={tone}
         >
-          <path
-            d={`M0 ${-half}l${half} ${half}l${-half} ${half}l${-half} ${-half}z`}
-            strokeWidth={1.6 * zoom}
-          />
+          <path d={`M0 ${-half}l${half} ${half}l${-half} ${half}l${-half} ${-half}z`} strokeWidth={1.6 * zoom} />
           <text
             x={(half + 3 * zoom) * (side === 'left' ? -1 : 1)}
             dy="0.36em"

@@ -101,11 +101,7 @@ function keys(context: CanvasRenderingContext2D, { ground, layout, box }: RingSc
   context.stroke(path)
 }
 
-function pointers(
-  context: CanvasRenderingContext2D,
-  { ground, layout, visible }: RingScene,
-  colours: Colours,
-) {
+function pointers(context: CanvasRenderingContext2D, { ground, layout, visible }: RingScene, colours: Colours) {
   const { ids, successors } = ground
   context.strokeStyle = colours['--line-2']
   context.lineWidth = 1.5 * layout.zoom

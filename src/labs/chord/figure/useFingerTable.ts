@@ -2,12 +2,7 @@ import { useMemo, useState } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import { focusOf } from '../../../scene/focus.ts'
-import {
-  type FingerHighlight,
-  type FingerRange,
-  type FingerTableModel,
-  fingerTableAt,
-} from '../picture/fingerTable.ts'
+import { type FingerHighlight, type FingerRange, type FingerTableModel, fingerTableAt } from '../picture/fingerTable.ts'
 import { fingerTableOwner } from '../picture/fingerTableOwner.ts'
 
 /** The state that the finger table shares with its intervals and arrows on the ring. */

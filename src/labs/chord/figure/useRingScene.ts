@@ -55,9 +55,7 @@ export function useRingScene(
     carry,
     keep: keepRing,
     anchor: () =>
-      layout && selected !== undefined
-        ? { point: pointOf(layout, selected), place: layout.centre }
-        : undefined,
+      layout && selected !== undefined ? { point: pointOf(layout, selected), place: layout.centre } : undefined,
     isTaken: useCallback((event) => (event.target as Element).closest('[data-node]') !== null, []),
   })
   const scene = useMemo(
@@ -69,11 +67,7 @@ export function useRingScene(
   return { scene, movable, hovered: painted ? hovered : undefined, hover: painted ? hover : undefined }
 }
 
-function carry(
-  camera: Parameters<typeof carriedOver>[0],
-  before: Sized<RingLayout>,
-  after: Sized<RingLayout>,
-) {
+function carry(camera: Parameters<typeof carriedOver>[0], before: Sized<RingLayout>, after: Sized<RingLayout>) {
   return carriedOver(camera, framed(before), framed(after))
 }
 
@@ -96,7 +90,6 @@ export function useInSight(inEvent: Id | undefined, layout: RingLayout | undefin
       controls?.reveal(pointOf(layout, inEvent), layout.centre)
   }, [controls, following, inEvent, layout, frame])
   useLayoutEffect(() => {
-    if (typeof chosen === 'number' && layout !== undefined)
-      controls?.reveal(pointOf(layout, chosen), layout.centre)
+    if (typeof chosen === 'number' && layout !== undefined) controls?.reveal(pointOf(layout, chosen), layout.centre)
   }, [controls, chosen, layout])
 }

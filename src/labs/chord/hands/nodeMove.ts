@@ -44,11 +44,7 @@ export function moveSentence(id: Id, place: Id, moves: readonly KeyMove[]): Sent
   const [first, second] = groups(moves, ({ to }) => to).map(([to, own]) => {
     const keys = LIST.format(own.slice(0, MOST_NAMED).map(({ key }) => String(key)))
     const what =
-      own.length === 1
-        ? `key ${keys} moves`
-        : own.length > MOST_NAMED
-          ? `${own.length} keys move`
-          : `keys ${keys} move`
+      own.length === 1 ? `key ${keys} moves` : own.length > MOST_NAMED ? `${own.length} keys move` : `keys ${keys} move`
     return say`${change(what)} from node ${own[0]?.from ?? id} to node ${to}`
   })
   return say`Release to move node ${node(id)} to identifier ${place}: ${first ?? 'no keys move'}${second ? say`, and ${second}` : ''}.`

@@ -6,9 +6,7 @@ import { CodePane } from '../../../ui/CodePane.tsx'
 
 /** The pseudocode. Before the first step, it shows the procedure that the run begins with. */
 export function ChordCode() {
-  const idleProcedure = useSession(({ opened }) =>
-    opened?.cursor === 0 ? firstProcedure(opened) : undefined,
-  )
+  const idleProcedure = useSession(({ opened }) => (opened?.cursor === 0 ? firstProcedure(opened) : undefined))
   return idleProcedure === undefined ? <CodePane /> : <CodePane idleProcedure={idleProcedure} />
 }
 

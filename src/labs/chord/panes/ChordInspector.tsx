@@ -68,9 +68,7 @@ function NodePane() {
         onPhone && (
           <>
             <Survivors frame={opened.frame} scenario={opened.scenario} />
-            {shownComparison(opened.frame, config) && (
-              <HopsPlot frame={opened.frame} scenario={opened.scenario} />
-            )}
+            {shownComparison(opened.frame, config) && <HopsPlot frame={opened.frame} scenario={opened.scenario} />}
           </>
         )
       }
@@ -106,11 +104,7 @@ function Pointer({
   const shown = (value: unknown) => (typeof value === 'number' ? <NodeId address={value} /> : 'nil')
   return (
     <Field title={name === 'successor' ? 'Successor' : 'Predecessor'} name={name}>
-      {change === undefined ? (
-        shown(state[name])
-      ) : (
-        <Diff before={shown(change.before)} after={shown(change.after)} />
-      )}
+      {change === undefined ? shown(state[name]) : <Diff before={shown(change.before)} after={shown(change.after)} />}
     </Field>
   )
 }

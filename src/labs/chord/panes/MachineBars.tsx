@@ -36,11 +36,7 @@ export function MachineBars({ world, scenario }: { world: World<ChordState>; sce
                 height="12"
                 fill={machine.identity === 1 ? 'var(--cat-1)' : `url(#pattern-cat-${machine.identity})`}
               />
-              <path
-                className={styles.mean}
-                d={`M${(100 * mean) / most} 0V12`}
-                vectorEffect="non-scaling-stroke"
-              />
+              <path className={styles.mean} d={`M${(100 * mean) / most} 0V12`} vectorEffect="non-scaling-stroke" />
             </svg>
             <span>{loadText(machine)}</span>
           </li>

@@ -22,12 +22,7 @@ export function SuccessorList({ id, state, focus }: { id: Id; state: ChordState;
   const shown = countThatFits(after.map(widthOf), ROOM, MORE)
   return (
     <>
-      <Field
-        title="Successor list"
-        name="successors"
-        wraps
-        hint={`Successor list: ${after.join(', ') || 'empty'}`}
-      >
+      <Field title="Successor list" name="successors" wraps hint={`Successor list: ${after.join(', ') || 'empty'}`}>
         {changed ? (
           <Diff before={listText(before, ROOM_OF_TEXT)} after={listText(after, ROOM_OF_TEXT)} />
         ) : (

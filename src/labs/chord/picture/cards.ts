@@ -53,9 +53,7 @@ export function cardPlaces(
     for (const [place, id] of owners.entries()) lastPlace.set(id, place)
   }
   const ids = nodesOf(frame, chosen, focus)
-  return placed(owners, ids, placesFor, lastPlace).map((id) =>
-    id !== undefined && ids.includes(id) ? id : undefined,
-  )
+  return placed(owners, ids, placesFor, lastPlace).map((id) => (id !== undefined && ids.includes(id) ? id : undefined))
 }
 
 function nodesOf(frame: Frame<unknown>, chosen: Id | undefined, focus = focusOf(frame)): Id[] {
@@ -79,9 +77,7 @@ function placed(
     if (owners.includes(id)) continue
     const free = placesFor(id).filter((place) => !ids.includes(owners[place] as Id))
     const place =
-      free.find((one) => one === lastPlace.get(id)) ??
-      free.find((one) => owners[one] === undefined) ??
-      free[0]
+      free.find((one) => one === lastPlace.get(id)) ?? free.find((one) => owners[one] === undefined) ?? free[0]
     if (place !== undefined) owners[place] = id
   }
   return owners

@@ -31,12 +31,7 @@ export interface FingerTableModel {
   readonly highlight: FingerHighlight | undefined
 }
 
-export function fingerTableAt(
-  frame: Frame<unknown>,
-  focus: Focus,
-  owner: Id,
-  bits: number,
-): FingerTableModel {
+export function fingerTableAt(frame: Frame<unknown>, focus: Focus, owner: Id, bits: number): FingerTableModel {
   const fingers = (frame.state(owner) as ChordState | undefined)?.fingers ?? []
   const rows = fingerRows(owner, { fingers }, focus, bits)
   // A step that fills the table also searches it, to look up the next finger. The new entries matter more.
@@ -69,8 +64,7 @@ export function tableCompletionStep(
   for (let index = cursor + 1; index <= cursor + MAX_STEPS_AHEAD; index++) {
     const step = recording.step(index)
     if (step === undefined) break
-    if (step.node === owner && (step.after as ChordState | undefined)?.fingers.length === rows.length)
-      return index
+    if (step.node === owner && (step.after as ChordState | undefined)?.fingers.length === rows.length) return index
   }
   return undefined
 }

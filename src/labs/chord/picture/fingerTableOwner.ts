@@ -13,25 +13,16 @@ const MAX_STEPS_BACK = 256
  * The node whose finger table is on the stage. This is the clicked node, or else the node that uses its table at this
  * step. Between such steps, the table stays with the node that started the latest join or lookup.
  */
-export function fingerTableOwner(
-  frame: Frame<unknown>,
-  focus: Focus,
-  clicked: Id | undefined,
-): Id | undefined {
+export function fingerTableOwner(frame: Frame<unknown>, focus: Focus, clicked: Id | undefined): Id | undefined {
   if (clicked !== undefined && isPresent(frame, clicked)) return clicked
   const { last } = frame
-  if (
-    last?.node != null &&
-    !isFingerQuery(last) &&
-    last.notes.some(({ line = '' }) => FINGER_LINES.test(line))
-  )
+  if (last?.node != null && !isFingerQuery(last) && last.notes.some(({ line = '' }) => FINGER_LINES.test(line)))
     return last.node as Id
   const changed = focus.changes.find(({ field }) => field === 'fingers')
   if (changed !== undefined) return changed.node as Id
   const candidates = [latestInitiator(frame), ...focus.nodes, ...frame.addresses] as (Id | undefined)[]
   // At the start of a run, the node may be about to join. Its table is shown empty.
-  const firstActor =
-    last === undefined && frame.next?.kind === 'command' ? (frame.next.node as Id) : undefined
+  const firstActor = last === undefined && frame.next?.kind === 'command' ? (frame.next.node as Id) : undefined
   return firstActor ?? candidates.find((id) => id !== undefined && frame.status(id) === 'up')
 }
 

@@ -16,12 +16,7 @@ export interface FingerRow {
 }
 
 /** The finger table of a node at a frame, finger 0 first (slide 29; Stoica et al. 2003, table I). */
-export function fingerRows(
-  id: Id,
-  state: Pick<ChordState, 'fingers'>,
-  focus: Focus,
-  bits: number,
-): FingerRow[] {
+export function fingerRows(id: Id, state: Pick<ChordState, 'fingers'>, focus: Focus, bits: number): FingerRow[] {
   const change = changeOf(focus, id, 'fingers')
   const before = (change === undefined ? state.fingers : (change.before ?? [])) as readonly Id[]
   const after = (change === undefined ? state.fingers : (change.after ?? [])) as readonly Id[]

@@ -27,9 +27,7 @@ export interface RingGround {
 export function groundOf(frame: Frame<unknown>, focus: Focus): RingGround {
   const world = frame as World<ChordState>
   const kept = new Set<Address>([...focus.nodes, ...frame.inFlight.map((record) => record.from)])
-  const ids = (world.addresses as readonly Id[]).filter(
-    (id) => world.status(id) !== 'stopped' || kept.has(id),
-  )
+  const ids = (world.addresses as readonly Id[]).filter((id) => world.status(id) !== 'stopped' || kept.has(id))
   // Nodes that join stand behind the others, so the list is ascending nearly always.
   if (ids.some((id, i) => i > 0 && id < (ids[i - 1] as Id))) ids.sort((a, b) => a - b)
   const states = ids.map((id) => world.state(id) as ChordState)

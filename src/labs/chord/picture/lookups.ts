@@ -76,8 +76,7 @@ function againWords(frame: Frame<unknown>, first: Operation, second: Operation):
   for (let at = frame.cursor; at > 0; at--) {
     const step = frame.recording.step(at)
     if (step === undefined || step.time_us < first.invoked_us) break
-    if (step.kind === 'crash' && step.node !== null && step.time_us <= second.invoked_us)
-      crashed.add(step.node as Id)
+    if (step.kind === 'crash' && step.node !== null && step.time_us <= second.invoked_us) crashed.add(step.node as Id)
   }
   if (crashed.size === 0) return 'again'
   const [one] = crashed
@@ -156,9 +155,7 @@ function pathSoFar(frame: Frame<unknown>, { id, node }: Operation): readonly Id[
 
 function waitingAt(frame: Frame<unknown>, address: Id): readonly Query[] {
   const { waiting } = frame.state(address) as ChordState
-  return waiting === undefined
-    ? []
-    : Object.values(waiting).flatMap((one) => (one.for === 'hop' ? [one.query] : []))
+  return waiting === undefined ? [] : Object.values(waiting).flatMap((one) => (one.for === 'hop' ? [one.query] : []))
 }
 
 /**
@@ -169,7 +166,6 @@ export function lookupText({ routing, hops, state, wrong, again }: ShownLookup):
   const by = routing === 'finger' ? 'Fingers' : 'Successors only'
   const how = again === undefined ? by : `${by} ${again}`
   if (state === 'failed') return `${how}: failed after ${hopsText(hops)}`
-  if (wrong !== undefined)
-    return `${how}: ${hopsText(hops)}, wrong result (node ${wrong.owner} owns key ${wrong.key})`
+  if (wrong !== undefined) return `${how}: ${hopsText(hops)}, wrong result (node ${wrong.owner} owns key ${wrong.key})`
   return `${how}: ${hopsText(hops)}${state === 'found' ? '' : ' so far'}`
 }

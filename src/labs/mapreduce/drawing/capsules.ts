@@ -33,8 +33,7 @@ export function capsulesOf(
   const order = shownMessages(frame)
     .filter(({ record }) => around.layout.hasNodes || (record.message as MapReduceMessage).kind === 'piece')
     .sort((a, b) => byImportance(a.look, b.look))
-  const crowded =
-    order.filter(({ record }) => !isHeartbeat(record.message as MapReduceMessage)).length > MOST_WORDS
+  const crowded = order.filter(({ record }) => !isHeartbeat(record.message as MapReduceMessage)).length > MOST_WORDS
   const drawn = order.map(({ record, look: usual }, i): Unplaced => {
     const message = record.message as MapReduceMessage
     const own = followed && pieceWith(message, followed.word)
@@ -52,12 +51,7 @@ export function capsulesOf(
       width: small ? 11 : words.length * CAPSULE.character + CAPSULE.padding,
     }
   })
-  const rests = placeCapsules(
-    drawn,
-    around,
-    written(picture, around.layout),
-    besideShuffle(picture, around.layout),
-  )
+  const rests = placeCapsules(drawn, around, written(picture, around.layout), besideShuffle(picture, around.layout))
   return drawn
     .map(({ id, look, curve, words, keys, small, width }, i) => ({
       ...look,
@@ -103,9 +97,7 @@ function pieceWith(message: MapReduceMessage, word: string): string | undefined 
 function wordsOf(message: MapReduceMessage): string {
   if (message.kind !== 'piece' || message.piece === null) return capsuleText(message, label(message))
   if (message.piece.records > 3) return `${message.piece.records.toLocaleString('en')} pairs`
-  const words = pairsIn(message.piece.data).map(([word, value]) =>
-    formatPair(toText(word), shownValue(value)),
-  )
+  const words = pairsIn(message.piece.data).map(([word, value]) => formatPair(toText(word), shownValue(value)))
   const all = words.join(', ')
   return all.length <= MOST_CHARACTERS ? all : counted(message.piece.records, 'pair')
 }
@@ -144,8 +136,8 @@ export interface FollowedWord {
 
 /** Where on its way a capsule may rest, the best place first. */
 const RESTS = [
-  0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.22, 0.78, 0.14, 0.86, 0.1, 0.9, 0.3, 0.7, 0.38, 0.62,
-  0.46, 0.54,
+  0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.22, 0.78, 0.14, 0.86, 0.1, 0.9, 0.3, 0.7, 0.38, 0.62, 0.46,
+  0.54,
 ]
 
 function placeCapsules(

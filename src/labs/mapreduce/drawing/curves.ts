@@ -102,8 +102,7 @@ function fromStrip(address: Address, place: Place, around: Surroundings): Curve 
   const { layout, chips } = around
   const chip = chips.get(address)
   const box = boxOf(place, around)
-  const start =
-    chip === undefined ? { x: layout.margin, y: 0 } : { x: middle(chip).x, y: chip.y + chip.height }
+  const start = chip === undefined ? { x: layout.margin, y: 0 } : { x: middle(chip).x, y: chip.y + chip.height }
   if (place.at === 'node' || layout.scale === 'tiles') {
     const end = { x: middle(box).x, y: box.y - SHORT }
     return { from: start, control: { x: end.x, y: layout.corridorY }, to: end }

@@ -179,8 +179,7 @@ export function layOut(
       reduces: reduceRow >= (2 + TITLE_LINES) * line,
     },
     withPairs,
-    inLines:
-      narrow && scale === 'tiles' && (bottom - top) / Math.max(shape.maps, shape.reducers, 1) >= LINE * zoom,
+    inLines: narrow && scale === 'tiles' && (bottom - top) / Math.max(shape.maps, shape.reducers, 1) >= LINE * zoom,
     part: narrow ? part : undefined,
     margin,
     right,
@@ -221,13 +220,7 @@ function weighted(rows: JobLayout['rows'], keys: readonly number[], least: numbe
 const lowest = ({ width }: Size) => (width < ONE_LINE ? LOWEST.upright : LOWEST.wide)
 
 /** What stands under the columns: a backup, and beside it the actions; on a projection there are none. */
-function roomBelow(
-  size: Size,
-  phone: boolean,
-  presenting: boolean,
-  zoom: number,
-  hasBackups: boolean,
-): number {
+function roomBelow(size: Size, phone: boolean, presenting: boolean, zoom: number, hasBackups: boolean): number {
   const { height } = size
   if ((height < lowest(size) || !hasBackups) && (phone || presenting)) return 8
   if (phone) return 40
@@ -248,10 +241,7 @@ function spans(
     0,
   )
   const unit = Math.max(0.2, (end - start) / units)
-  const before = COLUMNS.slice(0, from).reduce(
-    (sum, column) => sum + widths[column].width + widths[column].gap,
-    0,
-  )
+  const before = COLUMNS.slice(0, from).reduce((sum, column) => sum + widths[column].width + widths[column].gap, 0)
   let x = start - before * unit
   const found = {} as Record<Column, Span>
   for (const column of COLUMNS) {

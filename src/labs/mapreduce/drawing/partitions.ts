@@ -52,15 +52,9 @@ export function partitionRows({ index, partitions = [] }: MapPicture, layout: Jo
 }
 
 /** The row of one partition, or the whole box if the partition has no row. */
-export function partitionRow(
-  map: MapPicture | undefined,
-  reducer: number,
-  layout: JobLayout,
-): Box | undefined {
+export function partitionRow(map: MapPicture | undefined, reducer: number, layout: JobLayout): Box | undefined {
   if (map === undefined) return undefined
-  return (
-    partitionRows(map, layout).find((row) => row.reducer === reducer) ?? boxIn(layout, 'partition', map.index)
-  )
+  return partitionRows(map, layout).find((row) => row.reducer === reducer) ?? boxIn(layout, 'partition', map.index)
 }
 
 /** The pairs of a row. The followed word comes first if it would otherwise be cut off. */

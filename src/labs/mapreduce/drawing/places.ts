@@ -132,13 +132,7 @@ function stored(writer: string, block: string, picture: JobPicture): Target {
 }
 
 /** Place number `at` of a pipeline: 0 is the writer, then come the datanodes. */
-function alongPipeline(
-  at: number,
-  node: Address,
-  writer: string,
-  target: Target,
-  picture: JobPicture,
-): Place {
+function alongPipeline(at: number, node: Address, writer: string, target: Target, picture: JobPicture): Place {
   if (at === 0) return attempt(writer, node, picture)
   if (target === undefined) return { at: 'node', address: node }
   if ('split' in target) return { at: 'replica', split: target.split, worker: String(node) }

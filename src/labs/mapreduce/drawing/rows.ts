@@ -52,8 +52,7 @@ export function rowsOfReduce(
 ): Rows<ReduceRow> | undefined {
   const box = boxIn(layout, 'reduce', index)
   if (box === undefined || !layout.detailed.reduces) return undefined
-  const isWanted = ({ word, fresh }: ReduceRow) =>
-    followed === undefined ? fresh.length > 0 : word === followed
+  const isWanted = ({ word, fresh }: ReduceRow) => (followed === undefined ? fresh.length > 0 : word === followed)
   return place(rows, box, layout, isWanted)
 }
 

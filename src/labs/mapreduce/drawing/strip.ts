@@ -20,11 +20,7 @@ const SQUARE = 14
  * Places the nodes: client, namenode and master on the left, the workers on the right, all in one line or,
  * where the stage is narrow, in two. Many workers become squares, in as many rows as they need.
  */
-export function placeChips(
-  layout: JobLayout,
-  services: readonly string[],
-  workers: readonly string[],
-): ChipPlace[] {
+export function placeChips(layout: JobLayout, services: readonly string[], workers: readonly string[]): ChipPlace[] {
   const { zoom, margin, right, strip } = layout
   const widthOf = (name: string) => widthOfName(name.length, zoom)
   const inTwo = strip.lines === 2
@@ -46,12 +42,7 @@ export function placeChips(
 }
 
 /** Chips with names, of one width: with as much room in them as there is; undefined where they do not fit. */
-function named(
-  workers: readonly string[],
-  box: Box,
-  fromLeft: boolean,
-  zoom: number,
-): ChipPlace[] | undefined {
+function named(workers: readonly string[], box: Box, fromLeft: boolean, zoom: number): ChipPlace[] | undefined {
   const longest = Math.max(0, ...workers.map((name) => name.length))
   for (const padding of [PADDING, 8]) {
     const width = widthOfName(longest, zoom, padding)

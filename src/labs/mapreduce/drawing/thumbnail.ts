@@ -40,12 +40,7 @@ const COLUMNS = {
 const UNITS = 400
 
 /** Lays a picture out in a small drawing. */
-export function smallJob(
-  picture: JobPicture,
-  frame: Frame<unknown>,
-  width: number,
-  height: number,
-): SmallJob {
+export function smallJob(picture: JobPicture, frame: Frame<unknown>, width: number, height: number): SmallJob {
   const unit = width / UNITS
   const column = (name: keyof typeof COLUMNS, count: number, gap: number): Box[] => {
     const [x, wide] = COLUMNS[name]

@@ -82,11 +82,7 @@ function inGrids(picture: JobPicture, layout: JobLayout): Tiles {
 }
 
 function simple(standing: string): TileState {
-  return standing === 'done'
-    ? 'done'
-    : standing === 'planned' || standing === 'waiting'
-      ? 'waiting'
-      : 'running'
+  return standing === 'done' ? 'done' : standing === 'planned' || standing === 'waiting' ? 'waiting' : 'running'
 }
 
 /** Lays tiles out in rows, as large as they all fit into the area. */

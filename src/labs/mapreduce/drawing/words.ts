@@ -38,11 +38,9 @@ export function linesIn(box: Box, layout: JobLayout, wanted: number): { most: nu
 export const footOf = (box: Box, { letters }: JobLayout) => box.y + box.height - letters.text * 0.6
 
 /** The lowest baseline of a split's text that leaves space for its location below. */
-export const lastLineAboveFoot = (box: Box, layout: JobLayout) =>
-  footOf(box, layout) - layout.letters.text * 1.2
+export const lastLineAboveFoot = (box: Box, layout: JobLayout) => footOf(box, layout) - layout.letters.text * 1.2
 
-export const showsLocation = ({ hosts }: SplitPicture, { hasNodes }: JobLayout) =>
-  hasNodes || hosts.length === 0
+export const showsLocation = ({ hosts }: SplitPicture, { hasNodes }: JobLayout) => hasNodes || hosts.length === 0
 
 /** A split that has space for fewer lines above its location puts the location in its title instead. */
 const MIN_LINES_ABOVE_FOOT = 5
@@ -99,12 +97,7 @@ export function wordsInLine(
 }
 
 /** Gives pixel positions to lines of tokens, whose first baseline starts at `start`. */
-export function placeWords(
-  lines: readonly (readonly Placed[])[],
-  start: Point,
-  lead: number,
-  size: number,
-): Word[] {
+export function placeWords(lines: readonly (readonly Placed[])[], start: Point, lead: number, size: number): Word[] {
   const cell = monoWidth('0', size)
   return lines.flatMap((line, i) =>
     line.map(({ at, ...token }) => ({
@@ -116,12 +109,7 @@ export function placeWords(
   )
 }
 
-function placed(
-  lines: readonly (readonly Token[])[],
-  box: Box,
-  layout: JobLayout,
-  maxLines?: number,
-): Word[] {
+function placed(lines: readonly (readonly Token[])[], box: Box, layout: JobLayout, maxLines?: number): Word[] {
   const { mono } = layout.letters
   const pad = padOf(box, layout)
   // The same line height in every box keeps the pairs beside the text that they come from.
@@ -141,9 +129,7 @@ function tokensOf(text: string, how: MapFunction): readonly (readonly Token[])[]
   let lines = known.get(name)
   if (lines === undefined) {
     const shown = text.replace(/\n+$/, '').split('\n')
-    lines = shown.map((line) =>
-      how === 'pairs' ? tokensOfPair(line) : line.split(' ').map(tokenOfWord(how)),
-    )
+    lines = shown.map((line) => (how === 'pairs' ? tokensOfPair(line) : line.split(' ').map(tokenOfWord(how))))
     if (known.size >= MOST_KNOWN) known.clear()
     known.set(name, lines)
   }

@@ -96,13 +96,7 @@ function Columns({ drawing }: { drawing: JobDrawing }) {
             if (box === undefined) return null
             return (
               <g key={split.index} className={look(name)}>
-                <SplitBox
-                  split={split}
-                  map={picture.shape.map}
-                  box={box}
-                  layout={layout}
-                  active={active.has(name)}
-                />
+                <SplitBox split={split} map={picture.shape.map} box={box} layout={layout} active={active.has(name)} />
               </g>
             )
           })}
@@ -117,13 +111,7 @@ function Columns({ drawing }: { drawing: JobDrawing }) {
                   <MapBox map={map} box={box} layout={layout} active={active.has(name)} />
                 </g>
                 <g className={look(`partition ${map.index}`)}>
-                  <PartitionBox
-                    map={map}
-                    box={partition}
-                    layout={layout}
-                    active={active}
-                    reducers={reducers}
-                  />
+                  <PartitionBox map={map} box={partition} layout={layout} active={active} reducers={reducers} />
                 </g>
               </g>
             )
@@ -141,12 +129,7 @@ function Columns({ drawing }: { drawing: JobDrawing }) {
                   <ReduceBox reduce={reduce} box={box} layout={layout} active={active.has(name)} />
                 </g>
                 <g className={look(`output ${reduce.index}`)}>
-                  <OutputBox
-                    output={file}
-                    box={output}
-                    layout={layout}
-                    active={active.has(`output ${reduce.index}`)}
-                  />
+                  <OutputBox output={file} box={output} layout={layout} active={active.has(`output ${reduce.index}`)} />
                 </g>
               </g>
             )

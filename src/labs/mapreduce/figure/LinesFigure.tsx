@@ -22,11 +22,7 @@ export function LinesFigure({ drawing: { tiles, layout, picture } }: { drawing: 
               {letter}
               {index}
             </text>
-            <Words
-              words={wordsInLine(picture, index, box, layout)}
-              tone={ink.data ?? ''}
-              size={letters.mono}
-            />
+            <Words words={wordsInLine(picture, index, box, layout)} tone={ink.data ?? ''} size={letters.mono} />
           </g>
         )
       })}

@@ -30,13 +30,7 @@ export function MapBox({
   const lines = linesOf(map)
   if (layout.withPairs)
     return (
-      <WideBox
-        map={map}
-        lines={lines}
-        box={box}
-        layout={layout}
-        look={`${look} ${active ? styles.activeBox : ''}`}
-      />
+      <WideBox map={map} lines={lines} box={box} layout={layout} look={`${look} ${active ? styles.activeBox : ''}`} />
     )
   const roomFor = Math.max(1, Math.floor((box.height - 8 * zoom) / (letters.text * 1.25)))
   const shown = lines.slice(0, Math.max(0, roomFor - 1))
@@ -46,9 +40,7 @@ export function MapBox({
   const fullName = `Map task ${map.index}`
   const fits = fullName.length + (inline ? worker.length + 1 : 0) <= uiFits(box.width - 2 * pad, idSize)
   const first =
-    shown.length === 0
-      ? box.y + box.height / 2 + idSize * 0.36
-      : box.y + Math.min(30 * zoom, idSize + 7 * zoom)
+    shown.length === 0 ? box.y + box.height / 2 + idSize * 0.36 : box.y + Math.min(30 * zoom, idSize + 7 * zoom)
   const middle = box.y + box.height / 2
   return (
     <g
@@ -66,9 +58,7 @@ export function MapBox({
         rx={Math.min(14 * zoom, box.height / 4)}
       />
       <text x={box.x + pad} y={first} fontSize={idSize}>
-        <tspan className={look === styles.pale ? ink.faint : ink.strong}>
-          {fits ? fullName : `Map ${map.index}`}
-        </tspan>
+        <tspan className={look === styles.pale ? ink.faint : ink.strong}>{fits ? fullName : `Map ${map.index}`}</tspan>
         {inline && (
           <tspan className={ink.plain} dx={5} fontSize={letters.text}>
             {worker}
@@ -76,22 +66,11 @@ export function MapBox({
         )}
       </text>
       {shown.map(({ text, tone }, i) => (
-        <text
-          key={i}
-          className={ink[tone]}
-          x={box.x + pad}
-          y={first + lead * (i + 1)}
-          fontSize={letters.text}
-        >
+        <text key={i} className={ink[tone]} x={box.x + pad} y={first + lead * (i + 1)} fontSize={letters.text}>
           {cutUi(text, box.width - pad, letters.text)}
         </text>
       ))}
-      <Arrow
-        from={box.x + box.width + 1}
-        to={columns.partition.x - 4}
-        y={middle}
-        pale={map.partitions === undefined}
-      />
+      <Arrow from={box.x + box.width + 1} to={columns.partition.x - 4} y={middle} pale={map.partitions === undefined} />
     </g>
   )
 }
@@ -119,12 +98,7 @@ function WideBox({
     textWidth([`Map task ${index}`, ...texts].join(' '), letters.text) * 0.95 <= box.width - 2 * pad
   const canAddOn = first?.text === worker && fits(`on ${worker}`, second?.text)
   return (
-    <g
-      className={`${styles.task} ${look}`}
-      data-task={`m${index}`}
-      data-standing={standing}
-      data-node={worker}
-    >
+    <g className={`${styles.task} ${look}`} data-task={`m${index}`} data-standing={standing} data-node={worker}>
       <rect className={styles.frame} {...box} rx={Math.min(10 * zoom, box.height / 4)} />
       <text x={box.x + pad} y={head} fontSize={letters.text}>
         <tspan className={isPale ? ink.faint : ink.strong}>Map task {index}</tspan>
@@ -147,13 +121,7 @@ function WideBox({
       )}
       <Words words={wordsOfMap(map, layout)} tone={ink.data ?? ''} size={letters.mono} />
       {lineOf !== undefined && (
-        <Lines
-          text={`Map task ${lineOf} reads this text.`}
-          box={box}
-          from={head}
-          pad={pad}
-          letters={letters}
-        />
+        <Lines text={`Map task ${lineOf} reads this text.`} box={box} from={head} pad={pad} letters={letters} />
       )}
       <Arrow
         from={box.x + box.width}
@@ -171,17 +139,7 @@ interface Line {
 }
 
 /** What a task says about itself, the most important first. */
-function linesOf({
-  standing,
-  worker,
-  down,
-  lost,
-  again,
-  backup,
-  byBackup,
-  doing,
-  pairs,
-}: MapPicture): Line[] {
+function linesOf({ standing, worker, down, lost, again, backup, byBackup, doing, pairs }: MapPicture): Line[] {
   if (standing === 'planned') return []
   const lines: Line[] = []
   if (down) {

@@ -35,26 +35,11 @@ export function ReduceRows({ reduce, layout }: { reduce: ReducePicture; layout: 
               {isHighlighted && followed === undefined && (
                 <>
                   <rect className={ink.highlight} {...area} rx={3} />
-                  <path
-                    className={ink.highlightLine}
-                    d={`M${area.x} ${area.y + area.height}h${area.width}`}
-                  />
+                  <path className={ink.highlightLine} d={`M${area.x} ${area.y + area.height}h${area.width}`} />
                 </>
               )}
-              <CodeText
-                text={key}
-                className={values === '' ? ink.faintMono : ink.data}
-                x={x}
-                y={y}
-                size={mono}
-              />
-              <CodeText
-                text={values}
-                className={ink.count}
-                x={x + groups.valuesAt * cell}
-                y={y}
-                size={mono}
-              />
+              <CodeText text={key} className={values === '' ? ink.faintMono : ink.data} x={x} y={y} size={mono} />
+              <CodeText text={values} className={ink.count} x={x + groups.valuesAt * cell} y={y} size={mono} />
             </g>
           </Followable>
         )

@@ -7,13 +7,7 @@ import styles from './Shuffle.module.css'
 const TONES = { here: styles.here, asked: styles.asked, coming: styles.coming } as const
 
 /** The ways of the partitions to their reducers: those that are there in the colour of the reducer. */
-export const Shuffle = memo(function Shuffle({
-  marks,
-  zoom,
-}: {
-  marks: readonly ShuffleMark[]
-  zoom: number
-}) {
+export const Shuffle = memo(function Shuffle({ marks, zoom }: { marks: readonly ShuffleMark[]; zoom: number }) {
   return (
     <g className={styles.shuffle}>
       {marks.map(({ map, reducer, standing, curve, hook, width }) => (

@@ -31,27 +31,18 @@ export function SplitBox({
   const foot = footOf(box, layout)
   const hasLocation = showsLocation(split, layout)
   const hasFoot =
-    hasLocation &&
-    (words.at(-1)?.y ?? head) <= lastLineAboveFoot(box, layout) &&
-    box.height >= 7 * letters.text
+    hasLocation && (words.at(-1)?.y ?? head) <= lastLineAboveFoot(box, layout) && box.height >= 7 * letters.text
   const isInTitle = hasLocation && !hasFoot
   const numberWidth = isInTitle ? String(index).length * letters.text * 0.62 + 12 * zoom : 0
   const location = cutUi(whereText(split), box.width - pad - numberWidth, letters.text)
   const middle = box.y + box.height / 2
   return (
     <g data-split={index} data-stored={stored}>
-      <CutCorner
-        box={box}
-        zoom={zoom}
-        className={`${stored ? '' : styles.pale} ${active ? styles.activeBox : ''}`}
-      />
+      <CutCorner box={box} zoom={zoom} className={`${stored ? '' : styles.pale} ${active ? styles.activeBox : ''}`} />
       <text x={box.x + pad} y={head} fontSize={letters.text}>
         <tspan className={stored ? ink.strong : ink.faint}>{isInTitle ? index : `Split ${index}`}</tspan>
         {hasLocation && (
-          <tspan
-            className={stored ? ink.plain : ink.faint}
-            {...(hasFoot ? { x: box.x + pad, y: foot } : { dx: 5 })}
-          >
+          <tspan className={stored ? ink.plain : ink.faint} {...(hasFoot ? { x: box.x + pad, y: foot } : { dx: 5 })}>
             {location}
           </tspan>
         )}

@@ -5,13 +5,7 @@ import { nameSize } from '../drawing/strip.ts'
 import styles from './Strip.module.css'
 
 /** The nodes: client, namenode and master, and the workers, each a tasktracker and a datanode. */
-export const Strip = memo(function Strip({
-  chips,
-  layout,
-}: {
-  chips: readonly ChipMark[]
-  layout: JobLayout
-}) {
+export const Strip = memo(function Strip({ chips, layout }: { chips: readonly ChipMark[]; layout: JobLayout }) {
   return (
     <g>
       {chips.map((chip) => (

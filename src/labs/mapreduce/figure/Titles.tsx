@@ -4,13 +4,7 @@ import { type Title, titleSize } from '../drawing/titles.ts'
 import styles from './Titles.module.css'
 
 /** The phases as column headings. The current phase is highlighted. */
-export const Titles = memo(function Titles({
-  layout,
-  titles,
-}: {
-  layout: JobLayout
-  titles: readonly Title[]
-}) {
+export const Titles = memo(function Titles({ layout, titles }: { layout: JobLayout; titles: readonly Title[] }) {
   const { y, height } = layout.headings
   const tip = height / 4
   return (
@@ -18,8 +12,7 @@ export const Titles = memo(function Titles({
       {titles.map(({ name, x, width, band, tense }, i) => {
         // A narrow stage shows only some of the columns.
         if (x < 0 || x + width > layout.size.width) return null
-        const end =
-          i === titles.length - 1 ? `h${tip}v${height}` : `l${tip} ${height / 2}l${-tip} ${height / 2}`
+        const end = i === titles.length - 1 ? `h${tip}v${height}` : `l${tip} ${height / 2}l${-tip} ${height / 2}`
         const notch = i === 0 ? '' : `l${tip} ${-height / 2}`
         return (
           <g key={name} className={`${styles.title} ${styles[tense]}`} data-phase={tense}>

@@ -47,17 +47,7 @@ export function Swatch({
 }
 
 /** The arrow from one column to the next. */
-export function Arrow({
-  from,
-  to,
-  y,
-  pale = false,
-}: {
-  from: number
-  to: number
-  y: number
-  pale?: boolean
-}) {
+export function Arrow({ from, to, y, pale = false }: { from: number; to: number; y: number; pale?: boolean }) {
   if (to - from < 7) return null
   return (
     <path

@@ -54,9 +54,7 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
     try {
       await loadSandbox(() => performance.now())
     } catch {
-      return setFaults([
-        'The JavaScript interpreter could not be loaded. Check your connection and try again.',
-      ])
+      return setFaults(['The JavaScript interpreter could not be loaded. Check your connection and try again.'])
     }
     const found = faultsOf(job)
     setFaults(found)
@@ -112,20 +110,13 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
         <Button weight="solid" onClick={() => void run()}>
           Run these functions
         </Button>
-        {config.job !== 'wordcount' && (
-          <Button onClick={() => edit('wordcount')}>Use the built-in job</Button>
-        )}
-        <Button
-          onClick={takeAway}
-          title="Download this job as scripts for Hadoop Streaming or for a local shell"
-        >
+        {config.job !== 'wordcount' && <Button onClick={() => edit('wordcount')}>Use the built-in job</Button>}
+        <Button onClick={takeAway} title="Download this job as scripts for Hadoop Streaming or for a local shell">
           Download for Hadoop
         </Button>
       </div>
       {!isSameDraft(draft, running) && (
-        <p className={menu.hint}>
-          To include your changes in the download, first choose “Run these functions”.
-        </p>
+        <p className={menu.hint}>To include your changes in the download, first choose “Run these functions”.</p>
       )}
     </div>
   )

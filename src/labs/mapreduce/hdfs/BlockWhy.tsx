@@ -68,9 +68,7 @@ function Singles({ reasons }: { reasons: readonly Reason[] }) {
 const groupOf = ({ status, rack }: Reason) => (status === 'wrongRack' ? `${status} ${rack}` : status)
 
 function Groups({ reasons }: { reasons: readonly Reason[] }) {
-  const groups = new Map(
-    reasons.filter(({ status }) => status !== 'chosen').map((reason) => [groupOf(reason), reason]),
-  )
+  const groups = new Map(reasons.filter(({ status }) => status !== 'chosen').map((reason) => [groupOf(reason), reason]))
   return (
     <dl className={styles.groups}>
       {[...groups].map(([group, member]) => (

@@ -16,13 +16,7 @@ import { useStageLayers } from '../layers.ts'
 import { workersIn } from '../picture/picture.ts'
 
 /** What users can ask of the file system, and what can happen to its datanodes. */
-export function HdfsActions({
-  world,
-  selected,
-}: {
-  world: World<MapReduceState>
-  selected: Address | undefined
-}) {
+export function HdfsActions({ world, selected }: { world: World<MapReduceState>; selected: Address | undefined }) {
   const { layers } = useStageLayers()
   const control = useOneOpen()
   const datanodes = workersIn(world)
@@ -31,8 +25,7 @@ export function HdfsActions({
   const namenode = world.state(NAMENODE)
   const files = namenode?.role === 'namenode' ? fileNames(namenode) : []
   const users = [CLIENT, ...datanodes].filter((name) => world.status(name) === 'up')
-  const initial = (among: readonly string[]) =>
-    among.find((name) => name === selected) ?? (among[0] as string)
+  const initial = (among: readonly string[]) => among.find((name) => name === selected) ?? (among[0] as string)
   const who = {
     name: 'client',
     label: 'Client',
@@ -96,9 +89,7 @@ export function HdfsActions({
                   file,
                   { name: 'bytes', label: 'Bytes', kind: 'integer', min: 1, max: 8_000_000, initial: '16' },
                 ]}
-                onSubmit={({ client, file, bytes }) =>
-                  perform({ do: 'append', client, file, bytes: Number(bytes) })
-                }
+                onSubmit={({ client, file, bytes }) => perform({ do: 'append', client, file, bytes: Number(bytes) })}
               />
               <ActionForm
                 {...control('delete')}
@@ -113,9 +104,7 @@ export function HdfsActions({
             <ActionForm
               {...control('recover')}
               label="Recover a datanode"
-              fields={[
-                { name: 'node', label: 'Datanode', kind: 'choice', options: down, initial: initial(down) },
-              ]}
+              fields={[{ name: 'node', label: 'Datanode', kind: 'choice', options: down, initial: initial(down) }]}
               onSubmit={({ node }) => perform({ do: 'recover', node: node as string })}
             />
           )}

@@ -35,9 +35,7 @@ export function HdfsStage({ opened }: { opened: Opened }) {
   const picture = useMemo(() => hdfsPictureOf(frame, config), [frame, config])
   const blocks = useMemo(
     () => [
-      ...new Set(
-        picture.racks.flatMap(({ datanodes }) => datanodes.flatMap((one) => one.blocks.map(({ id }) => id))),
-      ),
+      ...new Set(picture.racks.flatMap(({ datanodes }) => datanodes.flatMap((one) => one.blocks.map(({ id }) => id)))),
     ],
     [picture],
   )

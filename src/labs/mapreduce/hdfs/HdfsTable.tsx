@@ -13,14 +13,7 @@ export function HdfsTable({ picture }: { picture: HdfsPicture }) {
     <TwinTables>
       <TwinTable
         caption={<>Namenode metadata</>}
-        titles={[
-          'Block',
-          'File',
-          'Live replicas',
-          'On dead datanodes',
-          'In transfer to',
-          'Re-replication queue',
-        ]}
+        titles={['Block', 'File', 'Live replicas', 'On dead datanodes', 'In transfer to', 'Re-replication queue']}
       >
         {blocks.slice(0, MOST_ROWS).map(({ block, file: { isOpen, leaseHolder } }) => {
           const place = lacking.findIndex((lack) => lack.block === block.id)
@@ -40,10 +33,7 @@ export function HdfsTable({ picture }: { picture: HdfsPicture }) {
           )
         })}
       </TwinTable>
-      <TwinTable
-        caption={<>Datanodes</>}
-        titles={['Datanode', 'Rack', 'Status', 'Blocks', 'Blocks to delete']}
-      >
+      <TwinTable caption={<>Datanodes</>} titles={['Datanode', 'Rack', 'Status', 'Blocks', 'Blocks to delete']}>
         {racks.flatMap(({ name: rack, datanodes }) =>
           datanodes.map(({ name, isUp, missed, silent_s, blocks: onDisk }) => {
             const some = (garbage: boolean) =>

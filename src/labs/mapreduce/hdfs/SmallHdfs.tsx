@@ -71,11 +71,7 @@ export function SmallHdfs({
         <rect key={name} className={styles.rack} {...box} rx={8} />
       ))}
       {ways.map(({ id, start, end }) => (
-        <path
-          key={id}
-          className={`${small.way} ${small.next}`}
-          d={`M${start.x} ${start.y}L${end.x} ${end.y}`}
-        />
+        <path key={id} className={`${small.way} ${small.next}`} d={`M${start.x} ${start.y}L${end.x} ${end.y}`} />
       ))}
       {[...boxes].map(([address, box]) => (
         <g

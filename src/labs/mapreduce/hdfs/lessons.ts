@@ -15,8 +15,7 @@ const LOSE_A_BLOCK = tryScenario(
 /** The fallback for a run that has no job or is based on an HDFS lesson. */
 export function hdfsFallback(opened: Opened): Lessons['fallback'] | undefined {
   const { lab, config } = opened.scenario
-  const isHdfs =
-    (config as MapReduceConfig).input === undefined || topicOf(lab, builtInNameOf(opened))?.id === 'hdfs'
+  const isHdfs = (config as MapReduceConfig).input === undefined || topicOf(lab, builtInNameOf(opened))?.id === 'hdfs'
   return isHdfs ? { suggestion: LOSE_A_BLOCK, next: OTHER_DHTS } : undefined
 }
 

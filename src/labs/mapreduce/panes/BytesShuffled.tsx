@@ -79,10 +79,7 @@ function Bar({
       <span>{name === 'with' ? 'With' : 'Without'}</span>
       <span className={styles.track}>
         {amount.bytes > 0 && (
-          <span
-            className={counted ? styles.counted : styles.supposed}
-            style={{ width: share(amount.bytes) }}
-          />
+          <span className={counted ? styles.counted : styles.supposed} style={{ width: share(amount.bytes) }} />
         )}
         {counted && bytes.fetched > 0 && (
           <span className={styles.fetched} style={{ width: share(Math.min(bytes.fetched, amount.bytes)) }} />

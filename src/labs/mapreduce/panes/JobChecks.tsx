@@ -2,12 +2,7 @@ import { useView } from '../../../store/view.ts'
 import { Checks } from '../../../ui/Checks.tsx'
 
 /** What is about HDFS alone. */
-const OF_HDFS = [
-  'BlocksReplicated',
-  'NoDataThroughNamenode',
-  'ReadsReturnWhatWasWritten',
-  'AppendedAtLeastOnce',
-]
+const OF_HDFS = ['BlocksReplicated', 'NoDataThroughNamenode', 'ReadsReturnWhatWasWritten', 'AppendedAtLeastOnce']
 
 /** What a job does not do. */
 const OF_HDFS_ALONE = ['AppendedAtLeastOnce']

@@ -34,11 +34,7 @@ export function WordPane() {
   const next = trail.find(({ step }) => step > cursor)?.step
   const goTo = (step: number | undefined) => step !== undefined && usePlayer.getState().seek(step)
   return (
-    <section
-      className={`${shared.pane} ${styles.pane}`}
-      data-following={word !== undefined}
-      aria-label="Follow a word"
-    >
+    <section className={`${shared.pane} ${styles.pane}`} data-following={word !== undefined} aria-label="Follow a word">
       <header className={styles.head}>
         <Finder key={word} />
         {word !== undefined && (
@@ -53,11 +49,7 @@ export function WordPane() {
             >
               <ChevronLeft size={18} aria-hidden="true" />
             </Button>
-            <Button
-              aria-label={`Next step with “${word}”`}
-              disabled={next === undefined}
-              onClick={() => goTo(next)}
-            >
+            <Button aria-label={`Next step with “${word}”`} disabled={next === undefined} onClick={() => goTo(next)}>
               <ChevronRight size={18} aria-hidden="true" />
             </Button>
           </div>

@@ -41,12 +41,8 @@ export interface TaskStanding {
 export function standingOf(attempts: readonly AttemptRecord[], counting: number | undefined): TaskStanding {
   const running = attempts.filter((attempt) => attempt.state === 'running')
   const main =
-    attempts.find(({ attempt }) => attempt === counting) ??
-    running.find((attempt) => !attempt.backup) ??
-    running[0]
-  const lost = attempts
-    .filter(({ state }) => state === 'lost' || state === 'failed')
-    .map(({ worker }) => worker)
+    attempts.find(({ attempt }) => attempt === counting) ?? running.find((attempt) => !attempt.backup) ?? running[0]
+  const lost = attempts.filter(({ state }) => state === 'lost' || state === 'failed').map(({ worker }) => worker)
   return {
     main,
     backup: running.find((attempt) => attempt.backup && attempt !== main),
@@ -56,21 +52,13 @@ export function standingOf(attempts: readonly AttemptRecord[], counting: number 
 }
 
 /** A map attempt as its worker knows it; undefined where it has not begun, or is forgotten. */
-export function mapAttempt(
-  world: World<MapReduceState>,
-  worker: string,
-  id: AttemptId,
-): MapAttempt | undefined {
+export function mapAttempt(world: World<MapReduceState>, worker: string, id: AttemptId): MapAttempt | undefined {
   const state = world.state(worker)
   return state?.role === 'worker' ? state.maps[id] : undefined
 }
 
 /** A reduce attempt as its worker knows it. */
-export function reduceAttempt(
-  world: World<MapReduceState>,
-  worker: string,
-  id: AttemptId,
-): ReduceAttempt | undefined {
+export function reduceAttempt(world: World<MapReduceState>, worker: string, id: AttemptId): ReduceAttempt | undefined {
   const state = world.state(worker)
   return state?.role === 'worker' ? state.reduces[id] : undefined
 }

@@ -14,22 +14,12 @@ export interface Stage {
 }
 
 /** The word's way in numbers: from its places in the text to its line in the output. */
-export function journeyOf(
-  word: string,
-  touches: readonly Touch[],
-  { own, map, combiner }: JobShape,
-): readonly Stage[] {
+export function journeyOf(word: string, touches: readonly Touch[], { own, map, combiner }: JobShape): readonly Stage[] {
   const emitted = latest(touches, 'map')
   const left = latest(touches, 'combine')
   const shuffled = latest(touches, 'shuffle')
   const [written] = latest(touches, 'output')
-  const stage = (
-    kind: Stage['kind'],
-    count: number,
-    one: string,
-    places: string,
-    many = `${one}s`,
-  ): Stage => ({
+  const stage = (kind: Stage['kind'], count: number, one: string, places: string, many = `${one}s`): Stage => ({
     kind,
     count: count === 0 ? undefined : count,
     words: count === 1 ? one : many,
@@ -49,8 +39,7 @@ export function journeyOf(
       : stage('text', times, 'time in the text', splits(inSplits), 'times in the text')
   // What the user's own map makes of a text need not be in it.
   const first = own === undefined ? [text] : []
-  const uncombined =
-    shuffled.length > 0 && shuffled.length === left.length ? uncombinedBytes(shuffled, times) : bytes
+  const uncombined = shuffled.length > 0 && shuffled.length === left.length ? uncombinedBytes(shuffled, times) : bytes
   return [
     ...first,
     stage('map', times, 'pair emitted', perMap, 'pairs emitted'),

@@ -136,10 +136,7 @@ function partitionPicture(partition: Partition, withPairs: boolean): PartitionPi
   if (!withPairs) return { records, bytes, pairs: [], data }
   let pairs = shownPairs.get(partition)
   if (pairs === undefined) {
-    pairs = pairsIn(firstLines(partition.data, SHOWN_PAIRS)).map(([key, value]) => [
-      toText(key),
-      shownValue(value),
-    ])
+    pairs = pairsIn(firstLines(partition.data, SHOWN_PAIRS)).map(([key, value]) => [toText(key), shownValue(value)])
     shownPairs.set(partition, pairs)
   }
   return { records, bytes, pairs, data }

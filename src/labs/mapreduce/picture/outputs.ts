@@ -1,12 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { parseOutputFile, reduceReportOf } from '../../../protocols/mapreduce/outputFile.ts'
-import {
-  type Bytes,
-  type MapReduceState,
-  NAMENODE,
-  type Pair,
-  partName,
-} from '../../../protocols/mapreduce/state.ts'
+import { type Bytes, type MapReduceState, NAMENODE, type Pair, partName } from '../../../protocols/mapreduce/state.ts'
 import { shownValue, toText } from '../../../protocols/mapreduce/text.ts'
 import { contentOf } from './splits.ts'
 

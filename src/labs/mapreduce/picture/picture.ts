@@ -2,13 +2,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { settingsOf } from '../../../protocols/mapreduce/settings.ts'
-import {
-  CLIENT,
-  type ClientState,
-  type Job,
-  MASTER,
-  type MapReduceState,
-} from '../../../protocols/mapreduce/state.ts'
+import { CLIENT, type ClientState, type Job, MASTER, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import type { JobShape } from '../../../protocols/mapreduce/wordCount.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import { type MapPicture, mapPictures } from './maps.ts'
@@ -35,12 +29,7 @@ export interface JobPicture {
  *
  * @param detailed whether texts and pairs are wanted, or only how things stand.
  */
-export function pictureOf(
-  frame: Frame<unknown>,
-  focus: Focus,
-  config: MapReduceConfig,
-  detailed: boolean,
-): JobPicture {
+export function pictureOf(frame: Frame<unknown>, focus: Focus, config: MapReduceConfig, detailed: boolean): JobPicture {
   const world = frame as World<MapReduceState>
   const job = jobOf(world)
   const client = clientOf(world)

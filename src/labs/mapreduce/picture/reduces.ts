@@ -72,9 +72,7 @@ export function reducePictures(
   withRows: boolean,
 ): ReducePicture[] {
   const tasks: readonly (ReduceTask | undefined)[] =
-    job !== null && job.reduces.length > 0
-      ? job.reduces
-      : Array.from({ length: config.reducers }, () => undefined)
+    job !== null && job.reduces.length > 0 ? job.reduces : Array.from({ length: config.reducers }, () => undefined)
   const client = world.state(CLIENT)
   const others = client?.role === 'client' && config.partitioner === 'firstLetter' && hasOthers(client)
   return tasks.map((task, index) => {
@@ -105,8 +103,7 @@ export function keysOf(
   if (partitioner === 'firstLetter') {
     const letters = lettersOf(reducer, reducers)
     // They go to the first reducer; the short form has room beside its name.
-    if (reducer === 0 && others)
-      return letters === '' ? 'others' : `${lettersOf(reducer, reducers, '–')}, others`
+    if (reducer === 0 && others) return letters === '' ? 'others' : `${lettersOf(reducer, reducers, '–')}, others`
     return letters || 'no keys'
   }
   return reducers === 1 ? 'all keys' : `hash mod ${reducers}`
@@ -171,11 +168,7 @@ function standingNow(begun: boolean, attempt: ReduceAttempt | undefined): Reduce
   }
 }
 
-function piecesOf(
-  attempt: ReduceAttempt | undefined,
-  maps: readonly MapPicture[],
-  reducer: number,
-): PieceStanding[] {
+function piecesOf(attempt: ReduceAttempt | undefined, maps: readonly MapPicture[], reducer: number): PieceStanding[] {
   const copied = new Set(attempt?.copied)
   return maps.map(({ index, partitions }) => {
     const records = partitions?.[reducer]?.records
@@ -218,11 +211,7 @@ function wordsToCome(maps: readonly MapPicture[], reducer: number): string[] {
 }
 
 /** Words with their values, in the order of their bytes. What is fresh comes last. */
-function rowsOf(
-  attempt: ReduceAttempt | undefined,
-  fresh: readonly Piece[],
-  toCome: readonly string[],
-): ReduceRow[] {
+function rowsOf(attempt: ReduceAttempt | undefined, fresh: readonly Piece[], toCome: readonly string[]): ReduceRow[] {
   if (attempt?.grouped != null) return sortedRows(attempt.grouped, attempt.output)
   const values = new Map<Bytes, Value[]>()
   const freshOf = new Map<Bytes, Value[]>()

@@ -1,11 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { bytesOfPair, pairsIn } from '../../../protocols/mapreduce/pairs.ts'
-import {
-  attemptId,
-  type Job,
-  type MapReduceState,
-  type Partition,
-} from '../../../protocols/mapreduce/state.ts'
+import { attemptId, type Job, type MapReduceState, type Partition } from '../../../protocols/mapreduce/state.ts'
 import { mapAttempt } from './attempts.ts'
 
 /** What the combiner makes of the pairs that the finished maps have to hand on. */
@@ -25,11 +20,7 @@ export interface Amount {
 }
 
 /** Adds up what the maps that are done have reported. */
-export function shuffledBytes(
-  world: World<MapReduceState>,
-  job: Job | null,
-  combiner: boolean,
-): ShuffledBytes {
+export function shuffledBytes(world: World<MapReduceState>, job: Job | null, combiner: boolean): ShuffledBytes {
   let combined: Amount = { bytes: 0, pairs: 0 }
   let emitted: Amount = { bytes: 0, pairs: 0 }
   job?.maps.forEach((task, index) => {
@@ -37,10 +28,7 @@ export function shuffledBytes(
     if (report === null) return
     emitted = sum(emitted, { bytes: report.pairBytes, pairs: report.outputRecords })
     if (combiner)
-      combined = report.partitions.reduce(
-        (all, { bytes, records }) => sum(all, { bytes, pairs: records }),
-        combined,
-      )
+      combined = report.partitions.reduce((all, { bytes, records }) => sum(all, { bytes, pairs: records }), combined)
     else if (output !== null) {
       const attempt = mapAttempt(world, output.worker, attemptId('map', index, output.attempt))
       combined = (attempt?.output ?? []).map(distinctKeys).reduce(sum, combined)
@@ -76,8 +64,7 @@ function fetchedBytes(world: World<MapReduceState>, job: Job | null): number {
     if (main === undefined) return
     const state = world.state(main.worker)
     if (state?.role !== 'worker') return
-    for (const piece of state.reduces[attemptId('reduce', task, main.attempt)]?.pieces ?? [])
-      bytes += piece.bytes
+    for (const piece of state.reduces[attemptId('reduce', task, main.attempt)]?.pieces ?? []) bytes += piece.bytes
   })
   return bytes
 }

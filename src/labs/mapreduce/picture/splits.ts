@@ -3,13 +3,7 @@ import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { splitLines } from '../../../protocols/mapreduce/lineEndings.ts'
 import { firstRecord, lineStart, rangeRead } from '../../../protocols/mapreduce/records.ts'
 import { splitRanges } from '../../../protocols/mapreduce/splits.ts'
-import type {
-  InputFile,
-  Job,
-  MapReduceState,
-  Split,
-  WorkerState,
-} from '../../../protocols/mapreduce/state.ts'
+import type { InputFile, Job, MapReduceState, Split, WorkerState } from '../../../protocols/mapreduce/state.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { toText } from '../../../protocols/mapreduce/text.ts'
 
@@ -41,9 +35,7 @@ export function plannedSplits(
   config: Pick<MapReduceConfig, 'split_bytes' | 'block_bytes'>,
 ): Range[] {
   const size = config.split_bytes ?? config.block_bytes
-  return input.flatMap(({ name, data }) =>
-    splitRanges(data.length, size).map((range) => ({ file: name, ...range })),
-  )
+  return input.flatMap(({ name, data }) => splitRanges(data.length, size).map((range) => ({ file: name, ...range })))
 }
 
 /** The splits of the job; before there is one, those that it will have. */

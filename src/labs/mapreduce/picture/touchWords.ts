@@ -10,9 +10,7 @@ export function sentenceOf(touch: Touch, word: string, trail: readonly Touch[], 
   const own = pairsInWords(word, values)
   const before = trail.filter(({ step }) => step <= touch.step)
   const parts = new Map(
-    before.flatMap((one) =>
-      one.kind === 'shuffle' ? [[one.map, `${few(one.values)} from map task ${one.map}`]] : [],
-    ),
+    before.flatMap((one) => (one.kind === 'shuffle' ? [[one.map, `${few(one.values)} from map task ${one.map}`]] : [])),
   )
   const sum = listed([...parts.values()], 4)
   switch (kind) {
@@ -24,8 +22,7 @@ export function sentenceOf(touch: Touch, word: string, trail: readonly Touch[], 
         : say`Map task ${map ?? ''} on worker ${node(address)} writes ${change(own)} to its local disk, for reducer ${reducer ?? ''}.`
     case 'shuffle': {
       const source = before.findLast((one) => one.kind === 'combine' && one.map === map)?.address
-      const from =
-        source === undefined || source === address ? say`the same worker` : say`worker ${node(source)}`
+      const from = source === undefined || source === address ? say`the same worker` : say`worker ${node(source)}`
       return say`Reducer ${reducer ?? ''} on worker ${node(address)} fetches ${change(own)} from map task ${map ?? ''} on ${from}.`
     }
     case 'reduce':
@@ -48,5 +45,4 @@ function pairsInWords(word: string, values: readonly Value[]): string {
   return listed(pairs, 4)
 }
 
-const timesInWords = (count: number) =>
-  count === 1 ? '' : count === 2 ? ' twice' : ` ${inWords(count)} times`
+const timesInWords = (count: number) => (count === 1 ? '' : count === 2 ? ' twice' : ` ${inWords(count)} times`)

@@ -40,9 +40,7 @@ export function Output({ name, pairs }: { name: string; pairs: readonly WrittenP
           />
         </label>
         <Segments label="Sort order" options={ORDERS} value={order} onChange={(to) => setOrder(to)} />
-        <Button
-          onClick={() => download(`${name}-result.csv`, 'text/csv', csvOf(['reducer', 'key', 'value'], rows))}
-        >
+        <Button onClick={() => download(`${name}-result.csv`, 'text/csv', csvOf(['reducer', 'key', 'value'], rows))}>
           <Download size={16} aria-hidden="true" />
           CSV
         </Button>
@@ -83,9 +81,7 @@ function Rows({ pairs }: { pairs: readonly WrittenPair[] }) {
           >
             <span>r{reducer}</span>
             <b title={key}>{key}</b>
-            <span title={String(value)}>
-              {typeof value === 'number' ? value.toLocaleString('en') : value}
-            </span>
+            <span title={String(value)}>{typeof value === 'number' ? value.toLocaleString('en') : value}</span>
           </li>
         ))}
       </ol>

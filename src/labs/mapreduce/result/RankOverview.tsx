@@ -63,9 +63,7 @@ export function RankOverview({
               {rank.toLocaleString('en')}
             </text>
           ))}
-          {chosen !== undefined && (
-            <path className={styles.chosen} d={`M0,${placeOf(chosen)}l7,-7l7,7l-7,7z`} />
-          )}
+          {chosen !== undefined && <path className={styles.chosen} d={`M0,${placeOf(chosen)}l7,-7l7,7l-7,7z`} />}
         </svg>
       )}
     </div>

@@ -40,16 +40,12 @@ export function Result({
   const ordered = useMemo(() => inOrder(words, order), [words, order])
   const rows = useMemo(() => having(ordered, search), [ordered, search])
   const chosen = useMemo(
-    () =>
-      words.find((one) => one.word === word) ??
-      words.find((one) => one.word === word?.toLowerCase()) ??
-      words[0],
+    () => words.find((one) => one.word === word) ?? words.find((one) => one.word === word?.toLowerCase()) ?? words[0],
     [words, word],
   )
   const { found, share } = useFound(counted, chosen?.word, mode)
   const [looked, setLooked] = useState<{ of: CountedWord; split: number; hit: number }>()
-  const most =
-    found?.splits.reduce((best, { count }, i, all) => (count > (all[best]?.count ?? 0) ? i : best), 0) ?? 0
+  const most = found?.splits.reduce((best, { count }, i, all) => (count > (all[best]?.count ?? 0) ? i : best), 0) ?? 0
   const { split, hit } = looked !== undefined && looked.of === chosen ? looked : { split: most, hit: 0 }
   const look = (place: { split: number; hit: number }) => chosen && setLooked({ of: chosen, ...place })
   const { job } = text
@@ -66,8 +62,7 @@ export function Result({
               <mark>{chosen.word}</mark> occurs {timesOf(chosen.count)} in the text.{' '}
               {found && (
                 <span>
-                  Reducer {reducer} sums the counts from{' '}
-                  {mapsOf(found.splits.filter(({ count }) => count > 0).length)}.
+                  Reducer {reducer} sums the counts from {mapsOf(found.splits.filter(({ count }) => count > 0).length)}.
                 </span>
               )}
             </>

@@ -54,12 +54,7 @@ export function SplitStrip({
         <h2>{word}</h2>
         <p>{having === undefined ? 'Searching…' : `in ${having} of ${splits.length} splits`}</p>
         <div>
-          <Button
-            className={styles.go}
-            aria-label="Previous line"
-            disabled={hit <= 0}
-            onClick={() => onHit(hit - 1)}
-          >
+          <Button className={styles.go} aria-label="Previous line" disabled={hit <= 0} onClick={() => onHit(hit - 1)}>
             <ChevronLeft size={18} aria-hidden="true" />
           </Button>
           <Button
@@ -89,10 +84,7 @@ export function SplitStrip({
               >
                 <span>m{i}</span>
                 <svg width={width} height={HEIGHT} aria-hidden="true">
-                  <path
-                    className={styles.box}
-                    d={`M1,1H${width - CORNER}L${width - 1},${CORNER}V${HEIGHT - 1}H1Z`}
-                  />
+                  <path className={styles.box} d={`M1,1H${width - CORNER}L${width - 1},${CORNER}V${HEIGHT - 1}H1Z`} />
                   <path
                     className={styles.ticks}
                     d={has?.places.map((place) => `M${placeIn(one, place * step)},12v28`).join('') ?? ''}

@@ -36,8 +36,7 @@ export function WordList({
   const shown = words.slice(first, last)
   const place = chosen === undefined ? -1 : words.indexOf(chosen)
   // Where there is room for it, the list is as high as without its place: it must not come and go with it.
-  const isPinned =
-    place >= 0 && (place * ROW < top - ROW / 2 || (place + 1) * ROW > top + height - PINNED + ROW / 2)
+  const isPinned = place >= 0 && (place * ROW < top - ROW / 2 || (place + 1) * ROW > top + height - PINNED + ROW / 2)
   const scale = scaleFor(shown.reduce((most, { count }) => Math.max(most, count), 1))
   const goTo = (index: number) => {
     const { current } = box

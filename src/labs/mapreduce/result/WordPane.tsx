@@ -77,18 +77,13 @@ export function WordPane({
                 </button>
               </li>
             ))}
-            {count > hits.length && hits.length > 0 && (
-              <li className={styles.more}>Only the first lines are shown.</li>
-            )}
+            {count > hits.length && hits.length > 0 && <li className={styles.more}>Only the first lines are shown.</li>}
           </ol>
         )}
       </section>
       <section className={styles.checks} aria-label="Invariants">
         <Check holds={found && found.count === word.count} label="Matches a sequential count" />
-        <Check
-          holds={found && found.words === total}
-          label={`All counts add up to ${total.toLocaleString('en')}`}
-        />
+        <Check holds={found && found.words === total} label={`All counts add up to ${total.toLocaleString('en')}`} />
       </section>
     </>
   )
@@ -103,12 +98,8 @@ function Forms({
   const { forms, all } = useMemo(() => {
     const [plain, ...more] = plainWords(word)
     const counted =
-      more.length === 0
-        ? words.plain.find((one) => one.word === (mode === 'plain' ? word : plain))
-        : undefined
-    const forms = (counted?.forms ?? []).map(
-      ([place, times]) => [words.asTheyStand[place]?.word, times] as const,
-    )
+      more.length === 0 ? words.plain.find((one) => one.word === (mode === 'plain' ? word : plain)) : undefined
+    const forms = (counted?.forms ?? []).map(([place, times]) => [words.asTheyStand[place]?.word, times] as const)
     if (mode === 'plain') return { forms, all: count }
     return { forms: forms.filter(([form]) => form !== word), all: (counted?.count ?? count) - count }
   }, [word, count, mode, words])

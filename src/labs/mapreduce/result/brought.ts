@@ -93,12 +93,7 @@ export function broughtAt(place: string): Brought | Written | string {
     return kept.get(place) ?? 'The link does not contain the text itself. Open the text file again.'
   }
   const unpacked = unpack(packed, 4 * MOST_PACKED)
-  const {
-    v: version,
-    name,
-    job,
-    pairs,
-  } = Object(unpacked.ok ? unpacked.value : {}) as Record<string, unknown>
+  const { v: version, name, job, pairs } = Object(unpacked.ok ? unpacked.value : {}) as Record<string, unknown>
   const written = v.safeParse(writtenPairs, pairs)
   if (version === 1 && typeof name === 'string' && written.success) {
     return { kind: 'written', name, pairs: written.output }

@@ -1,9 +1,4 @@
-import {
-  type CountTask,
-  type How,
-  PieceCounter,
-  type Task,
-} from '../../../protocols/mapreduce/countPieces.ts'
+import { type CountTask, type How, PieceCounter, type Task } from '../../../protocols/mapreduce/countPieces.ts'
 import { finder, type Wanted } from './find.ts'
 import { type Standing, tally } from './tally.ts'
 

@@ -89,8 +89,7 @@ export function finder({ word, mode, borders, size, countsAll }: Wanted): (piece
   }
   // How Σ is written small depends on what follows it.
   const isAnywhere = countsAll || /[σς]/.test(word)
-  const mayHave = (text: string) =>
-    isAnywhere || (mode === 'plain' ? text.toLowerCase() : text).includes(word)
+  const mayHave = (text: string) => isAnywhere || (mode === 'plain' ? text.toLowerCase() : text).includes(word)
   return ({ bytes, offset, line }) => {
     const splits = new Map<number, { count: number; hits: Hit[]; places: number[] }>()
     let [words, lineBreaks] = [0, 0]

@@ -54,9 +54,7 @@ async function openFile(file: File, asWhole: boolean): Promise<OpenedText> {
     const start = asWhole || file.size <= HEAD_BYTES ? undefined : utf8Start(head)
     if (start !== undefined) return await opened(name, file.slice(start), false, { encoding: 'UTF-8', job })
     if (file.size > MOST_HELD) {
-      throw new RangeError(
-        `${name} is not in UTF-8. Files larger than ${MOST_HELD / 1e6} MB must be in UTF-8.`,
-      )
+      throw new RangeError(`${name} is not in UTF-8. Files larger than ${MOST_HELD / 1e6} MB must be in UTF-8.`)
     }
     const decoded = decodeToUtf8(new Uint8Array(await file.arrayBuffer()))
     if (!decoded.ok) throw new RangeError(`${name} ${decoded.why}.`)

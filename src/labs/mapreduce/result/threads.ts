@@ -38,9 +38,7 @@ export class TextThreads {
       worker.addEventListener('message', ({ data }: MessageEvent<unknown>) => thread.hear(data))
       worker.addEventListener('error', (event) => {
         event.preventDefault()
-        thread.fail(
-          new Error(event.message || 'The word counter could not be loaded. Check your connection.'),
-        )
+        thread.fail(new Error(event.message || 'The word counter could not be loaded. Check your connection.'))
       })
       return thread
     })

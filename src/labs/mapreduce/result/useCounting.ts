@@ -36,9 +36,7 @@ export function useCounting(brought: Brought): Counting {
       threads.end()
       await count(true)
     }
-    count(false).catch(
-      (error: unknown) => isWanted && setCounting({ kind: 'failed', why: (error as Error).message }),
-    )
+    count(false).catch((error: unknown) => isWanted && setCounting({ kind: 'failed', why: (error as Error).message }))
     return () => {
       isWanted = false
       threads?.end()

@@ -20,21 +20,10 @@ export function ScanPage({ rest, keep }: PageProps) {
   const all = bytesText(records * bytes)
   return (
     <div className={styles.page} data-projected>
-      <form
-        data-aside
-        className={styles.setup}
-        aria-label="Parameters"
-        noValidate
-        onSubmit={(e) => e.preventDefault()}
-      >
+      <form data-aside className={styles.setup} aria-label="Parameters" noValidate onSubmit={(e) => e.preventDefault()}>
         <h1>Sequential vs. random access</h1>
         {VALUES.map((value) => (
-          <Field
-            key={value.name}
-            value={value}
-            now={update[value.name]}
-            onChange={(to) => set(value.name, to)}
-          />
+          <Field key={value.name} value={value} now={update[value.name]} onChange={(to) => set(value.name, to)} />
         ))}
         <p className={styles.note}>
           {countText(records)} records, {all} in total, on one disk.
@@ -53,8 +42,8 @@ export function ScanPage({ rest, keep }: PageProps) {
             <tr data-way="seek">
               <th scope="row">Random access</th>
               <td>
-                {countText(updated(update))} updates × ({SEEKS} seeks × {numberText(seek_ms)} ms + time to
-                read and write one record)
+                {countText(updated(update))} updates × ({SEEKS} seeks × {numberText(seek_ms)} ms + time to read and
+                write one record)
               </td>
               <td>{timeText(seeking_s(update))}</td>
             </tr>
@@ -68,8 +57,8 @@ export function ScanPage({ rest, keep }: PageProps) {
           </tbody>
         </table>
         <p className={styles.note} data-aside>
-          Disk seeks are slow, but sequential transfer is fast. MapReduce therefore reads and writes whole
-          blocks sequentially.
+          Disk seeks are slow, but sequential transfer is fast. MapReduce therefore reads and writes whole blocks
+          sequentially.
         </p>
       </div>
     </div>
@@ -77,15 +66,7 @@ export function ScanPage({ rest, keep }: PageProps) {
 }
 
 /** A number that the user types. What does not fit changes nothing and says what would. */
-function Field({
-  value,
-  now,
-  onChange,
-}: {
-  value: (typeof VALUES)[number]
-  now: number
-  onChange(to: number): void
-}) {
+function Field({ value, now, onChange }: { value: (typeof VALUES)[number]; now: number; onChange(to: number): void }) {
   const id = useId()
   const [typed, setTyped] = useState<string>()
   const isBad = typed !== undefined && readValue(value, typed) === undefined

@@ -21,8 +21,7 @@ export const scanBeats: PageBeats = {
     },
     {
       rest: at({ percent: 100 }),
-      claim:
-        'Sequential access avoids the seeks: a scan that rewrites the whole database takes only *5.6 hours*.',
+      claim: 'Sequential access avoids the seeks: a scan that rewrites the whole database takes only *5.6 hours*.',
       check: [{ path: 'scanning_hours', equals: 5.6 }],
     },
     {

@@ -6,8 +6,7 @@ import { scanning_s, seeking_s, turningPoint, type Update } from './times.ts'
 export function comparison(update: Update): readonly string[] {
   const [seeking, scanning] = [seeking_s(update), scanning_s(update)]
   const factor = roundedText(Math.max(seeking / scanning, scanning / seeking))
-  const wins =
-    factor === '1' ? 'about the same time' : `${factor} times as ${seeking > scanning ? 'fast' : 'slow'}`
+  const wins = factor === '1' ? 'about the same time' : `${factor} times as ${seeking > scanning ? 'fast' : 'slow'}`
   return [
     `Updating ${numberText(update.percent)}% of the records by random access takes ${timeText(seeking)}.`,
     `A sequential scan of all records takes ${timeText(scanning)}: ${wins}.`,

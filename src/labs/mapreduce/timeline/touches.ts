@@ -18,9 +18,7 @@ export function touches(
   const trail = trailOf(recording, length, word, settingsOf(config as MapReduceConfig).shape)
   return trail.map(({ step, address, kind, map, values }) => {
     if (kind !== 'shuffle') return { step, address }
-    const source = trail.findLast(
-      (touch) => touch.kind === 'combine' && touch.map === map && touch.step < step,
-    )
+    const source = trail.findLast((touch) => touch.kind === 'combine' && touch.map === map && touch.step < step)
     const width = Math.min(WIDEST, 0.5 + 1.5 * countOf(values))
     return { step, address, ...(source && { source: { step: source.step, address: source.address, width } }) }
   })

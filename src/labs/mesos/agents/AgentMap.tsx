@@ -26,10 +26,7 @@ export function AgentMap({
   onChoose: (name: string | undefined) => void
 }) {
   const { width, height } = size
-  const grid = useMemo(
-    () => gridOf(cells.length, { x: 0, y: 0, width, height }),
-    [cells.length, width, height],
-  )
+  const grid = useMemo(() => gridOf(cells.length, { x: 0, y: 0, width, height }), [cells.length, width, height])
   const chosen = cells.findIndex(({ name }) => name === selected)
   const cell = cells[chosen]
   const choose = (event: MouseEvent<HTMLElement>) => {

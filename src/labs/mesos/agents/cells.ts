@@ -23,11 +23,9 @@ export function agentCells(world: World<MesosState>, names: readonly string[]): 
   return names.map((name) => {
     const entry = master.agents[name]
     const standing = world.status(name) !== 'up' ? 'down' : entry?.state === 'active' ? 'member' : 'joining'
-    if (entry?.state !== 'active')
-      return { name, standing, held: [], offered: 0, offeredTo: [], declinedBy: [] }
+    if (entry?.state !== 'active') return { name, standing, held: [], offered: 0, offeredTo: [], declinedBy: [] }
     const declined = filters.filter(
-      ([, framework]) =>
-        usable(entry.free) && framework.filters[name]?.some((filter) => fits(entry.free, filter)),
+      ([, framework]) => usable(entry.free) && framework.filters[name]?.some((filter) => fits(entry.free, filter)),
     )
     const kind = fullest(entry)
     return {

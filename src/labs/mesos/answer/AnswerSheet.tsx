@@ -25,15 +25,7 @@ const LEAST = { width: 700, height: 370 } as const
  * The user is the framework: the offer is laid out with room for tasks, which are dragged or clicked onto agents. It
  * takes the place of the figure, so that nothing covers what one chooses from.
  */
-export function AnswerSheet({
-  world,
-  answer,
-  draft,
-}: {
-  world: World<MesosState>
-  answer: OpenAnswer
-  draft: Draft
-}) {
+export function AnswerSheet({ world, answer, draft }: { world: World<MesosState>; answer: OpenAnswer; draft: Draft }) {
   const { framework, waiting } = answer
   const identity = useMemo(() => identitiesOf(world).get(framework) as Identity, [world, framework])
   const zoom = useFigureZoom()
@@ -117,9 +109,7 @@ export function AnswerSheet({
         {stub}
       </div>
       <div ref={hand} className={styles.hand} aria-hidden="true">
-        {carried && (
-          <TaskPicture name={carried[0]} task={carried[1]} identity={identity} scale={scale} zoom={zoom} />
-        )}
+        {carried && <TaskPicture name={carried[0]} task={carried[1]} identity={identity} scale={scale} zoom={zoom} />}
       </div>
     </section>
   )
@@ -131,12 +121,7 @@ const labelIn = ({ waiting }: OpenAnswer, identity: Identity, task: string) =>
   taskLabel(identity, task, waiting.find(([name]) => name === task)?.[1].job)
 
 /** The narration speaks of the answer for as long as the sheet is open. */
-function useSentence(
-  answer: OpenAnswer,
-  draft: Draft,
-  identity: Identity,
-  feedback: string | undefined,
-): void {
+function useSentence(answer: OpenAnswer, draft: Draft, identity: Identity, feedback: string | undefined): void {
   const say = useView((view) => view.say)
   useEffect(() => {
     say(sentenceOf(answer, draft, (task) => labelIn(answer, identity, task), feedback))

@@ -9,15 +9,7 @@ import { actionOf, changeDraft, type Draft, effectOf, leaveAnswer, leftOf } from
 const MOST_ROWS = 4
 
 /** The part of the ticket that goes back: what runs where, what is left, and for how long it is refused. */
-export function Stub({
-  answer,
-  draft,
-  labelOf,
-}: {
-  answer: OpenAnswer
-  draft: Draft
-  labelOf(task: string): string
-}) {
+export function Stub({ answer, draft, labelOf }: { answer: OpenAnswer; draft: Draft; labelOf(task: string): string }) {
   const { places, held, over, refuse_s } = draft
   const launches = Object.entries(places)
   const left = [...leftOf(answer, places)]

@@ -32,9 +32,7 @@ export function TaskList({
             agent,
             isPossible: effectOf(answer, places, task, agent).isPossible,
           }))
-          const shown = choices
-            .sort((a, b) => Number(b.isPossible) - Number(a.isPossible))
-            .slice(0, MOST_AGENTS)
+          const shown = choices.sort((a, b) => Number(b.isPossible) - Number(a.isPossible)).slice(0, MOST_AGENTS)
           return (
             <li key={task}>
               <span>

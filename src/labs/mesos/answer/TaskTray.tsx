@@ -39,9 +39,7 @@ export function TaskTray({
   const shown = answer.waiting.slice(0, MOST_TASKS + placed)
   const more = answer.waiting.length - shown.length
   const left = leftOf(answer, places)
-  const isLeft = answer.waiting.some(
-    ([name, task]) => places[name] === undefined && agentsFor(task, left).length > 0,
-  )
+  const isLeft = answer.waiting.some(([name, task]) => places[name] === undefined && agentsFor(task, left).length > 0)
   return (
     <div className={styles.tray}>
       <div className={styles.trayHead}>

@@ -26,8 +26,7 @@ export function agentPictures(
   zoom: number,
 ): AgentMark[] {
   const { held, over } = draft
-  const tries =
-    held !== undefined && over !== undefined && effectOf(answer, draft.places, held, over).isPossible
+  const tries = held !== undefined && over !== undefined && effectOf(answer, draft.places, held, over).isPossible
   const placed = tries ? { ...draft.places, [held]: over } : draft.places
   const left = leftOf(answer, placed)
   const files = filesOf(world)
@@ -94,9 +93,7 @@ export function taskSegments(
   bar: { readonly width: number; readonly most: number },
 ): { readonly segments: readonly Segment[]; readonly width: number; readonly height: number } {
   const kinds = kindsOf(task).filter((kind) => amountOf(task, kind) > 0)
-  const heights = kinds.map((kind) =>
-    Math.max(4, Math.min(bar.most, amountOf(task, kind) * (scale[kind] ?? 0))),
-  )
+  const heights = kinds.map((kind) => Math.max(4, Math.min(bar.most, amountOf(task, kind) * (scale[kind] ?? 0))))
   const height = Math.max(18, ...heights)
   return {
     segments: kinds.map((kind, i) => {

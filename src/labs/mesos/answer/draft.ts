@@ -48,9 +48,7 @@ export function leaveAnswer(): void {
 /** The offers that a draft answers, where they are open. */
 export function answeredBy(draft: Draft | undefined, world: World<MesosState>): OpenAnswer | undefined {
   if (draft === undefined) return undefined
-  return openAnswers(world).find(
-    ({ framework, offers }) => framework === draft.framework && offers === draft.offers,
-  )
+  return openAnswers(world).find(({ framework, offers }) => framework === draft.framework && offers === draft.offers)
 }
 
 /** What the placed tasks leave of each agent: it goes back to the master. */
@@ -88,9 +86,7 @@ export function effectOf(answer: OpenAnswer, places: Draft['places'], name: stri
   return {
     isPossible,
     left,
-    spent: isPossible
-      ? kindsOf(task).filter((kind) => amountOf(task, kind) > 0 && amountOf(left, kind) === 0)
-      : [],
+    spent: isPossible ? kindsOf(task).filter((kind) => amountOf(task, kind) > 0 && amountOf(left, kind) === 0) : [],
     stranded: open
       .filter(([, one]) => agentsFor(one, before).length > 0 && agentsFor(one, after).length === 0)
       .map(([one]) => one),
@@ -107,11 +103,7 @@ export function agentsFor(task: Resources, left: ReadonlyMap<string, Resources>)
 }
 
 /** Places what fits beside what the user has placed, as a greedy scheduler does. */
-export function placeTheRest(
-  answer: OpenAnswer,
-  places: Draft['places'],
-  state: FrameworkState,
-): Draft['places'] {
+export function placeTheRest(answer: OpenAnswer, places: Draft['places'], state: FrameworkState): Draft['places'] {
   const parts = [...leftOf(answer, places)].map(([agent, room]) => ({ agent, ...room }))
   const queue = state.queue.filter((name) => places[name] === undefined)
   const { launches } = plan({ ...state, queue, policy: 'greedy', tasksPerOffer: null }, parts)

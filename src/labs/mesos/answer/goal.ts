@@ -24,8 +24,7 @@ interface PlacedTask {
   readonly isDrafted: boolean
 }
 
-const tasksOf = (world: World<MesosState>, framework: string) =>
-  (world.state(framework) as FrameworkState).tasks
+const tasksOf = (world: World<MesosState>, framework: string) => (world.state(framework) as FrameworkState).tasks
 
 /**
  * Checks the tasks that a framework has launched together with those in the user's draft. A condition that does not
@@ -55,8 +54,7 @@ export function formatFeedback(parts: readonly GoalPart[]): string | undefined {
 }
 
 const countPlaced = (tasks: readonly PlacedTask[]) => tasks.filter(({ agent }) => agent !== undefined).length
-const statusOfProgress = (tasks: readonly PlacedTask[]) =>
-  countPlaced(tasks) === tasks.length ? 'holds' : 'pending'
+const statusOfProgress = (tasks: readonly PlacedTask[]) => (countPlaced(tasks) === tasks.length ? 'holds' : 'pending')
 
 function checkLaunches(tasks: readonly PlacedTask[]): GoalPart {
   return {
@@ -83,11 +81,7 @@ function checkLocality(tasks: readonly PlacedTask[]): GoalPart | undefined {
 }
 
 /** Whether the next waiting task of another framework still fits on an agent. */
-function checkRoom(
-  world: World<MesosState>,
-  framework: string,
-  tasks: readonly PlacedTask[],
-): GoalPart | undefined {
+function checkRoom(world: World<MesosState>, framework: string, tasks: readonly PlacedTask[]): GoalPart | undefined {
   const { agents, frameworks } = castOf(world)
   const [rival] = frameworks.flatMap((name) => {
     const next = Object.values(tasksOf(world, name)).find(

@@ -83,15 +83,11 @@ export function agentMarks(
       before[name]?.tasks.some((one) => sameAttempt(one, task) && one.state === task.state) !== true
     const isUp = world.status(name) === 'up'
     const earlierExecutors = changeOf(focus, name, 'executors')?.before ?? state.executors
-    const executors = isUp
-      ? executorMarks(state, earlierExecutors as AgentState['executors'], identities)
-      : []
+    const executors = isUp ? executorMarks(state, earlierExecutors as AgentState['executors'], identities) : []
     return {
       name,
       place,
-      bars: place.bars.map(({ kind, box }) =>
-        barOf(kind, box, state.total, entry, identities, layout, isFresh),
-      ),
+      bars: place.bars.map(({ kind, box }) => barOf(kind, box, state.total, entry, identities, layout, isFresh)),
       standing: !isUp ? 'down' : entry === undefined ? 'joining' : 'member',
       active: inFocus.has(name),
       selected: name === selected,
@@ -178,7 +174,5 @@ export function filesOf(world: World<MesosState>): Map<string, string> {
       }
     }
   }
-  return new Map(
-    [...jobs].map(([agent, names]) => [agent, names.size === 0 ? 'input' : shortList([...names])]),
-  )
+  return new Map([...jobs].map(([agent, names]) => [agent, names.size === 0 ? 'input' : shortList([...names])]))
 }

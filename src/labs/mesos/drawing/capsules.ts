@@ -79,9 +79,7 @@ export function capsules(
     const leg = isHidden ? undefined : legOf(record.from, record.to, layout)
     if (leg === undefined) return []
     const label = cut(shortLabel(record.message as MesosMessage), LONGEST[layout.narrow ? 'narrow' : 'wide'])
-    return [
-      { record, look, leg, label, width: (label.length * CAPSULE.character + CAPSULE.padding) * layout.zoom },
-    ]
+    return [{ record, look, leg, label, width: (label.length * CAPSULE.character + CAPSULE.padding) * layout.zoom }]
   })
   const taken: Box[] = []
   const places = new Map<MessageId, Place>()
@@ -90,9 +88,7 @@ export function capsules(
   for (const { record, look, leg, width } of all) {
     // A framework that is still registering must not distract from an offer.
     const isMinor =
-      tickets.size > 0 &&
-      look.tone !== 'told' &&
-      (record.message as MesosMessage).kind === 'registerFramework'
+      tickets.size > 0 && look.tone !== 'told' && (record.message as MesosMessage).kind === 'registerFramework'
     const size = { width, height: CAPSULE.height * layout.zoom }
     const isShort = Math.abs(leg.to.y - leg.from.y) < size.height + 4
     const place =
@@ -191,8 +187,7 @@ function endsOf(
   aside: number,
 ): { master: Point; other: Point } | undefined {
   const box = frameworks.get(name)
-  const inside = (x: number) =>
-    Math.max(master.x + 36 * zoom, Math.min(master.x + master.width - 36 * zoom, x))
+  const inside = (x: number) => Math.max(master.x + 36 * zoom, Math.min(master.x + master.width - 36 * zoom, x))
   if (box !== undefined) {
     // On the side of the master, beside the way of the tickets.
     const middle = box.x + box.width / 2

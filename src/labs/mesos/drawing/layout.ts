@@ -132,19 +132,12 @@ const SHARE_TABLE = {
   minRow: 26,
 } as const
 
-function shareTableBox(
-  { agents, frameworks }: Cast,
-  kinds: number,
-  area: Box,
-  zoom: number,
-): Box | undefined {
+function shareTableBox({ agents, frameworks }: Cast, kinds: number, area: Box, zoom: number): Box | undefined {
   const { agent, wideAgent, minWidth, maxWidth, header, minRow } = SHARE_TABLE
   const offset = (kinds > 2 ? wideAgent : agent) * zoom
   const width = Math.min(maxWidth * zoom, area.width - offset)
   const hasRoom = width >= minWidth * zoom && area.height >= (header + minRow * frameworks.length) * zoom
-  return agents.length === 1 && frameworks.length > 1 && hasRoom
-    ? { ...area, x: area.x + offset, width }
-    : undefined
+  return agents.length === 1 && frameworks.length > 1 && hasRoom ? { ...area, x: area.x + offset, width } : undefined
 }
 
 interface Shelf {
@@ -232,9 +225,7 @@ export function largeAgents(
       frame: { x, y: top, width, height: floor - top },
       door: { x: middle, y: top - 8 * zoom },
       wordsWidth: beside ? column - width - (isTight ? 16 : 24) * zoom : Math.max(column, width) - 6,
-      words: beside
-        ? { x: x + width + (isTight ? 10 : 14) * zoom, y: wordsY, height: wordsHeight }
-        : undefined,
+      words: beside ? { x: x + width + (isTight ? 10 : 14) * zoom, y: wordsY, height: wordsHeight } : undefined,
       nameAt: hasNameBelow ? { x: middle, y: floor + caption + 12 * zoom } : undefined,
       tagsAt: hasTags ? { x: middle, y: floor + caption + 19 * zoom } : undefined,
     }

@@ -134,8 +134,6 @@ function shareRows(master: MasterState, focus: Focus, identities: ReadonlyMap<st
     const was = old.get(name)
     const before = was === undefined ? undefined : module.words(was.figure)
     const now = module.words(standing.figure)
-    return [
-      { identity, share, words: now, before: before === now ? undefined : before, picked: name === picked },
-    ]
+    return [{ identity, share, words: now, before: before === now ? undefined : before, picked: name === picked }]
   })
 }

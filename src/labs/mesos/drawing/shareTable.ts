@@ -24,10 +24,7 @@ export interface ShareTable {
 }
 
 /** Undefined until an agent has registered. A framework that has not registered holds nothing. */
-export function shareTable(
-  master: MasterState,
-  identities: ReadonlyMap<string, Identity>,
-): ShareTable | undefined {
+export function shareTable(master: MasterState, identities: ReadonlyMap<string, Identity>): ShareTable | undefined {
   const total = clusterTotal(master)
   if (total.cpus === 0) return undefined
   const kinds = kindsOf(total).filter((kind) => amountOf(total, kind) > 0)
@@ -43,7 +40,6 @@ export function shareTable(
     return { identity, shares, dominant }
   })
   const first = rows[0]?.dominant ?? 0
-  const isEqual =
-    rows.length > 1 && first > 0 && rows.every(({ dominant }) => Math.abs(dominant - first) < 1e-9)
+  const isEqual = rows.length > 1 && first > 0 && rows.every(({ dominant }) => Math.abs(dominant - first) < 1e-9)
   return { kinds, rows, isEqual }
 }

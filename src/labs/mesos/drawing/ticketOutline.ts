@@ -1,12 +1,7 @@
 import type { Box } from '../../../scene/geometry.ts'
 
 /** The outline of a ticket, as the `d` of a path: a rounded rectangle with a round notch at each end of its fold. */
-export function ticketOutline(
-  { x, y, width, height }: Box,
-  fold: number,
-  notch: number,
-  radius: number,
-): string {
+export function ticketOutline({ x, y, width, height }: Box, fold: number, notch: number, radius: number): string {
   const side = fold - radius - notch
   const rest = height - fold - radius - notch
   return [

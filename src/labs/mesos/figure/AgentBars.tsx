@@ -33,13 +33,7 @@ export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: Agent
       ))}
       {large &&
         bars.map(({ kind, box }) => (
-          <text
-            key={kind}
-            className={styles.unit}
-            x={box.x + box.width / 2}
-            y={floor + 16 * zoom}
-            fontSize={13 * zoom}
-          >
+          <text key={kind} className={styles.unit} x={box.x + box.width / 2} y={floor + 16 * zoom} fontSize={13 * zoom}>
             {UNITS[kind]}
           </text>
         ))}
@@ -76,13 +70,7 @@ function targetOf({ frame, door, words, wordsWidth }: AgentMark['place']): Box {
   }
 }
 
-function Bar({
-  bar: { box, segments, free, kind },
-  layout: { zoom, large },
-}: {
-  bar: BarMark
-  layout: Look
-}) {
+function Bar({ bar: { box, segments, free, kind }, layout: { zoom, large } }: { bar: BarMark; layout: Look }) {
   const text = 15 * zoom
   return (
     <g data-bar={kind}>
@@ -172,13 +160,7 @@ function Words({ mark, area, zoom }: { mark: AgentMark; area: Box; zoom: number 
         {fitText(mark.name, mark.file === undefined ? width : 31 * zoom, 19 * zoom)}
       </text>
       {mark.lines.map((line, i) => (
-        <text
-          key={line}
-          className={styles.words}
-          x={x}
-          y={first + (i + 1) * step - 6 * zoom}
-          fontSize={14 * zoom}
-        >
+        <text key={line} className={styles.words} x={x} y={first + (i + 1) * step - 6 * zoom} fontSize={14 * zoom}>
           {fitText(line, width, 14 * zoom)}
         </text>
       ))}

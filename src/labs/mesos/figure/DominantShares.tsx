@@ -72,17 +72,7 @@ export function DominantShares({ table, box, zoom }: { table: ShareTable; box: B
   )
 }
 
-function ShareBar({
-  share,
-  fill,
-  box,
-  zoom,
-}: {
-  share: ResourceShare
-  fill: string
-  box: Box
-  zoom: number
-}) {
+function ShareBar({ share, fill, box, zoom }: { share: ResourceShare; fill: string; box: Box; zoom: number }) {
   const { held, total, isDominant } = share
   const height = Math.min(14 * zoom, box.height - 22 * zoom)
   const track = { x: box.x, y: box.y + (box.height - height) / 2 + 8 * zoom, width: box.width, height, rx: 2 }

@@ -8,13 +8,7 @@ import { Halo } from './Halo.tsx'
 import styles from './MesosFigure.module.css'
 
 /** The master with its allocation module: how much each framework has, and whom it has made an offer to. */
-export const MasterBox = memo(function MasterBox({
-  marks,
-  layout,
-}: {
-  marks: MesosMarks
-  layout: StageLayout
-}) {
+export const MasterBox = memo(function MasterBox({ marks, layout }: { marks: MesosMarks; layout: StageLayout }) {
   const { master: box, zoom, narrow } = layout
   const { name, active, selected, down } = marks.master
   const pad = (narrow ? 10 : 18) * zoom
@@ -22,20 +16,13 @@ export const MasterBox = memo(function MasterBox({
   const step = (box.height - (narrow ? 32 : 46) * zoom) / Math.max(1, layout.rows)
   const title = `M${name.slice(1)}`
   const captionRoom = box.width - 2 * pad - textWidth(title, 14.5 * zoom)
-  const isShortCaptionShown =
-    marks.moreRows === 0 && textWidth(marks.shortScheduling, 13.5 * zoom) < captionRoom
+  const isShortCaptionShown = marks.moreRows === 0 && textWidth(marks.shortScheduling, 13.5 * zoom) < captionRoom
   const caption = box.width > 330 * zoom ? marks.scheduling : isShortCaptionShown && marks.shortScheduling
   return (
     <g className={styles.box} data-node={name} data-standing={down ? 'down' : 'member'}>
       <rect className={frameClass(down ? 'down' : 'member', active, selected)} {...box} rx={8 * zoom} />
       {selected && <Halo box={box} zoom={zoom} />}
-      <text
-        className={styles.title}
-        x={box.x + pad}
-        y={head}
-        dy="0.34em"
-        fontSize={(narrow ? 14.5 : 16) * zoom}
-      >
+      <text className={styles.title} x={box.x + pad} y={head} dy="0.34em" fontSize={(narrow ? 14.5 : 16) * zoom}>
         {title}
       </text>
       {caption && (
@@ -55,13 +42,7 @@ export const MasterBox = memo(function MasterBox({
         />
       ))}
       {marks.rows.length === 0 && (
-        <text
-          className={styles.words}
-          x={box.x + pad}
-          y={head + 30 * zoom}
-          dy="0.34em"
-          fontSize={14.5 * zoom}
-        >
+        <text className={styles.words} x={box.x + pad} y={head + 30 * zoom} dy="0.34em" fontSize={14.5 * zoom}>
           No frameworks have registered.
         </text>
       )}
@@ -130,13 +111,7 @@ function Share({
       {track.width > 20 && (
         <>
           <rect className={styles.track} {...track} y={y - track.height / 2} rx={2} />
-          <rect
-            {...track}
-            width={track.width * share}
-            y={y - track.height / 2}
-            rx={2}
-            fill={fillOf(identity)}
-          />
+          <rect {...track} width={track.width * share} y={y - track.height / 2} rx={2} fill={fillOf(identity)} />
         </>
       )}
       <ShareFigure x={x + width} y={y} words={words} before={before} size={text} roomy={roomy} />

@@ -11,13 +11,7 @@ import { MasterBox } from './MasterBox.tsx'
 import styles from './MesosFigure.module.css'
 
 /** The cluster without what moves: frameworks, master, agents, and the lines between them. */
-export const MesosFigure = memo(function MesosFigure({
-  marks,
-  layout,
-}: {
-  marks: MesosMarks
-  layout: StageLayout
-}) {
+export const MesosFigure = memo(function MesosFigure({ marks, layout }: { marks: MesosMarks; layout: StageLayout }) {
   return (
     <>
       <Lines layout={layout} />
@@ -98,13 +92,7 @@ const Framework = memo(function Framework({ mark, layout }: { mark: FrameworkMar
         </text>
       )}
       {wordy && (
-        <text
-          className={styles.words}
-          x={box.x + pad}
-          y={box.y + 56 * zoom}
-          dy="0.34em"
-          fontSize={14.5 * zoom}
-        >
+        <text className={styles.words} x={box.x + pad} y={box.y + 56 * zoom} dy="0.34em" fontSize={14.5 * zoom}>
           {fitText(mark.words, box.width - 2 * pad, 14.5 * zoom)}
         </text>
       )}

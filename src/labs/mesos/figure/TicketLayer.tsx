@@ -137,17 +137,7 @@ function Ways({ mark: { box, start, end, tone }, zoom }: { mark: TicketMark; zoo
 }
 
 /** The sheet itself: notched at both sides of its dotted line. */
-function Sheet({
-  mark,
-  zoom,
-  title,
-  at: { x, y },
-}: {
-  mark: TicketMark
-  zoom: number
-  title: string
-  at: Point
-}) {
+function Sheet({ mark, zoom, title, at: { x, y } }: { mark: TicketMark; zoom: number; title: string; at: Point }) {
   const { width, height } = mark.box
   const [notch, fold] = [8 * zoom, Math.min(34 * zoom, height * 0.32)]
   const kinds = kindsOf(sum(mark.rows))
@@ -166,8 +156,7 @@ function Sheet({
     return group.map((kind, place) => ({ kind, line, end: ends[place] as number }))
   })
   const characters = Math.max(0, ...mark.rows.map((row) => formatAmounts(row).length))
-  const rowText =
-    kinds.length > 2 && !isWrapped ? Math.max(12.5, Math.min(text, (1.1 * width) / characters)) : text
+  const rowText = kinds.length > 2 && !isWrapped ? Math.max(12.5, Math.min(text, (1.1 * width) / characters)) : text
   return (
     <>
       <path
@@ -175,13 +164,7 @@ function Sheet({
         strokeWidth={2.5 * zoom}
         d={ticketOutline({ x, y, width, height }, fold, notch, 6 * zoom)}
       />
-      <line
-        className={styles.fold}
-        x1={x + notch + 4}
-        x2={x + width - notch - 4}
-        y1={y + fold}
-        y2={y + fold}
-      />
+      <line className={styles.fold} x1={x + notch + 4} x2={x + width - notch - 4} y1={y + fold} y2={y + fold} />
       <text className={styles.title} x={x + width / 2} y={y + fold / 2} dy="0.36em" fontSize={15 * zoom}>
         {fitText(mark.tone === 'lost' ? `✕ ${title}` : title, width - 12 * zoom, 15 * zoom)}
       </text>
@@ -191,26 +174,14 @@ function Sheet({
             {fitText(agent, width * 0.5 - 3.6 * text, text)}
           </text>
           {cells.map(({ kind, line, end }) => (
-            <text
-              key={kind}
-              className={styles.amount}
-              x={column(0.28 + 0.64 * end)}
-              y={lineY(i, line)}
-              dy="0.35em"
-            >
+            <text key={kind} className={styles.amount} x={column(0.28 + 0.64 * end)} y={lineY(i, line)} dy="0.35em">
               <tspan className={styles.number}>{amountOf(part, kind)}</tspan> {UNITS[kind]}
             </text>
           ))}
         </g>
       ))}
       {mark.more > 0 && (
-        <text
-          className={styles.agent}
-          x={column(0.1)}
-          y={first + mark.rows.length * step}
-          dy="0.35em"
-          fontSize={text}
-        >
+        <text className={styles.agent} x={column(0.1)} y={first + mark.rows.length * step} dy="0.35em" fontSize={text}>
           +{mark.more} agents
         </text>
       )}

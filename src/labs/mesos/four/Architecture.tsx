@@ -47,12 +47,7 @@ export function Architecture({
       </div>
       <div className={styles.result} data-first={isFirst || undefined}>
         <dl>
-          <Figure
-            id="utilization"
-            label="utilization"
-            value={Math.round(figures.utilization * 100)}
-            unit="%"
-          />
+          <Figure id="utilization" label="utilization" value={Math.round(figures.utilization * 100)} unit="%" />
           <Figure id="meanWait" label="mean wait" value={figures.meanWait_s.toFixed(1)} unit="s" />
           <Figure id="makespan" label="makespan" value={figures.makespan_s} unit="s" />
         </dl>
@@ -62,17 +57,7 @@ export function Architecture({
   )
 }
 
-function Figure({
-  id,
-  label,
-  value,
-  unit,
-}: {
-  id: string
-  label: string
-  value: number | string
-  unit?: string
-}) {
+function Figure({ id, label, value, unit }: { id: string; label: string; value: number | string; unit?: string }) {
   return (
     <div data-figure={id}>
       <dt>{label}</dt>

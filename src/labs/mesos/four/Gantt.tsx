@@ -19,16 +19,13 @@ const TOP = 8
 const GAP = 1.5
 
 /** The look of a framework; the same as in the lab. */
-export const fillOfFramework = (name: string) =>
-  fillOf({ look: (FRAMEWORKS as readonly string[]).indexOf(name) })
+export const fillOfFramework = (name: string) => fillOf({ look: (FRAMEWORKS as readonly string[]).indexOf(name) })
 
 /** The same scale for all runs: what is longer or deeper is so. */
 export function scaleOf(outcomes: readonly Outcome[], { width, height }: Size): Scale {
   const last_us = Math.max(...outcomes.map(({ figures }) => figures.makespan_s * 1e6))
   const machines = outcomes[0]?.machines.length ?? 1
-  const deepest = Math.max(
-    ...outcomes.flatMap((one) => stopsOf([one]).map((at_us) => momentOf(one, at_us).waits)),
-  )
+  const deepest = Math.max(...outcomes.flatMap((one) => stopsOf([one]).map((at_us) => momentOf(one, at_us).waits)))
   const room = height - TOP - 6
   return {
     x: (at_us) => (at_us / last_us) * width,
@@ -53,13 +50,7 @@ export function Gantt({
   return (
     <svg className={styles.gantt} width={size.width} height={size.height} aria-hidden="true">
       <Bars outcome={outcome} scale={scale} />
-      <rect
-        className={styles.future}
-        x={x}
-        y={0}
-        width={Math.max(0, size.width - x) + 2}
-        height={size.height}
-      />
+      <rect className={styles.future} x={x} y={0} width={Math.max(0, size.width - x) + 2} height={size.height} />
       <path className={styles.playhead} d={`M${x} 0V${size.height}`} />
     </svg>
   )
@@ -97,11 +88,7 @@ const Bars = memo(({ outcome, scale }: { outcome: Outcome; scale: Scale }) => {
         />
       ))}
       {holes.map(({ row, rows, from_us, to_us }) => (
-        <rect
-          key={`${row} ${from_us}`}
-          className={styles.hole}
-          {...box(from_us, to_us, TOP + row * high, rows)}
-        />
+        <rect key={`${row} ${from_us}`} className={styles.hole} {...box(from_us, to_us, TOP + row * high, rows)} />
       ))}
       {scheduler === 'static' && (
         <path className={styles.border} d={`M0 ${TOP + (machines.length / 2) * high}H${end}`} />

@@ -11,8 +11,7 @@ interface Words {
 }
 
 /** What the runs of a page are told apart by: the architecture, or how the work is cut. */
-export const wordsOf = ({ load, scheduler }: Outcome): Words =>
-  WORDS[load in GRAINS ? (load as Grain) : scheduler]
+export const wordsOf = ({ load, scheduler }: Outcome): Words => WORDS[load in GRAINS ? (load as Grain) : scheduler]
 
 /** What the architectures and the grains are called on their pages. */
 export const WORDS: Readonly<Record<Outcome['scheduler'] | Grain, Words>> = {

@@ -78,8 +78,7 @@ function merged(holes: readonly Hole[]): Hole[] {
   const found: Hole[] = []
   for (const hole of holes) {
     const i = found.findIndex(
-      ({ row, rows, from_us, to_us }) =>
-        row + rows === hole.row && from_us === hole.from_us && to_us === hole.to_us,
+      ({ row, rows, from_us, to_us }) => row + rows === hole.row && from_us === hole.from_us && to_us === hole.to_us,
     )
     const above = found[i]
     if (above === undefined) found.push(hole)

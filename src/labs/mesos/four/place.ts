@@ -17,9 +17,7 @@ export function readPlace(rest: string): { readonly place: Place; readonly fault
   return {
     place: { load: load ?? 'bursts', now_us: now_us ?? 0 },
     faults: [
-      ...(load === undefined && word !== ''
-        ? [`“${word.slice(0, 30)}” is not a workload on this page.`]
-        : []),
+      ...(load === undefined && word !== '' ? [`“${word.slice(0, 30)}” is not a workload on this page.`] : []),
       ...(now_us !== undefined ? [] : [`“${time.slice(0, 30)}” is not a valid time.`]),
     ],
   }

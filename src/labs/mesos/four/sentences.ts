@@ -12,12 +12,7 @@ const many = (count: number, one: string, more = `${one}s`) => `${count} ${count
 export function sentenceAt(outcomes: readonly Outcome[], now_us: number): string {
   if (outcomes.every(({ figures }) => now_us >= figures.makespan_s * 1e6)) return ending(outcomes)
   const at = new Map(outcomes.map((outcome) => [outcome.scheduler, momentOf(outcome, now_us)]))
-  return (
-    wasteOf(outcomes, now_us, at) ??
-    lockedWords(at) ??
-    grainWords(outcomes, now_us) ??
-    atWork(outcomes, now_us)
-  )
+  return wasteOf(outcomes, now_us, at) ?? lockedWords(at) ?? grainWords(outcomes, now_us) ?? atWork(outcomes, now_us)
 }
 
 function ending(outcomes: readonly Outcome[]): string {
@@ -27,11 +22,7 @@ function ending(outcomes: readonly Outcome[]): string {
 }
 
 /** In the partition, one framework's tasks wait while the other's machines stand idle. */
-function wasteOf(
-  outcomes: readonly Outcome[],
-  now_us: number,
-  at: ReadonlyMap<Scheduler, Moment>,
-): string | undefined {
+function wasteOf(outcomes: readonly Outcome[], now_us: number, at: ReadonlyMap<Scheduler, Moment>): string | undefined {
   const partition = outcomes.find(({ scheduler }) => scheduler === 'static')
   if (partition === undefined) return undefined
   const { machines, tasks } = partition

@@ -41,9 +41,7 @@ export function FrameworkControls({ name }: { name: string }) {
           <select
             aria-label="Time before declined resources are offered again"
             value={refuse_s}
-            onChange={({ target }) =>
-              changeFramework(name, 'the filter time', { refuse_s: Number(target.value) })
-            }
+            onChange={({ target }) => changeFramework(name, 'the filter time', { refuse_s: Number(target.value) })}
           >
             {refusals.map((seconds) => (
               <option key={seconds} value={seconds}>

@@ -26,9 +26,7 @@ export function GoalPane() {
     answer?.framework ??
     castOf(world).frameworks.find((name) => (world.state(name) as FrameworkState).policy === 'manual')
   if (framework === undefined) return null
-  const canPlaceTasks = openAnswers(world).some(
-    (open) => open.framework === framework && open.waiting.length > 0,
-  )
+  const canPlaceTasks = openAnswers(world).some((open) => open.framework === framework && open.waiting.length > 0)
   // Checked at the step of the answer: later, finished tasks free the resources that the answer took from others.
   const answerStep = canPlaceTasks ? undefined : lastAnswerStep(opened, framework)
   const judged = answerStep === undefined ? world : (opened.recording.frame(answerStep) as World<MesosState>)
@@ -67,9 +65,6 @@ export function GoalPane() {
 function lastAnswerStep({ recording, cursor }: Opened, framework: string): number | undefined {
   return recording.steps.findLast(
     ({ index, kind, node, input }) =>
-      index <= cursor &&
-      kind === 'command' &&
-      node === framework &&
-      ['accept', 'decline'].includes(wordOf(input)),
+      index <= cursor && kind === 'command' && node === framework && ['accept', 'decline'].includes(wordOf(input)),
   )?.index
 }

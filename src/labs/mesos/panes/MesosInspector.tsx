@@ -17,12 +17,7 @@ export function MesosInspector() {
   const world = opened.frame as World<MesosState>
   const state = name === undefined ? undefined : world.state(name)
   if (name === undefined || state === undefined) {
-    return (
-      <EmptyInspector
-        hint="Click the master, a framework or an agent to see its state."
-        narrow={<ActionBar />}
-      />
-    )
+    return <EmptyInspector hint="Click the master, a framework or an agent to see its state." narrow={<ActionBar />} />
   }
   const focus = focusOf(opened.frame)
   return (

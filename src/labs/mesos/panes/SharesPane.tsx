@@ -30,10 +30,7 @@ export function SharesPane() {
   const recording = opened?.recording
   const length = opened?.length ?? 0
   // Once a recording grows, not at every step.
-  const points = useMemo(
-    () => (recording === undefined ? [] : usageOf(recording, length)),
-    [recording, length],
-  )
+  const points = useMemo(() => (recording === undefined ? [] : usageOf(recording, length)), [recording, length])
   // Those of its end are all that there ever were.
   const identities = useMemo(
     () => recording && allIdentities(recording.frame(length) as World<MesosState>),
@@ -62,11 +59,7 @@ export function SharesPane() {
       </Button>
       {showsCharts && (
         <div className={styles.charts}>
-          <UsageChart
-            {...chart}
-            kind="cpus"
-            title={total.cpus === 0 ? 'CPU in use' : `CPU use (% of ${total.cpus})`}
-          />
+          <UsageChart {...chart} kind="cpus" title={total.cpus === 0 ? 'CPU in use' : `CPU use (% of ${total.cpus})`} />
           <UsageChart
             {...chart}
             kind="mem_gb"

@@ -52,13 +52,7 @@ export function UsageChart({
       >
         {[0, 0.5, 1].map((share) => (
           <g key={share}>
-            <line
-              className={styles.grid}
-              x1={SIZE.left}
-              x2={SIZE.width - SIZE.right}
-              y1={y(share)}
-              y2={y(share)}
-            />
+            <line className={styles.grid} x1={SIZE.left} x2={SIZE.width - SIZE.right} y1={y(share)} y2={y(share)} />
             <text className={styles.tick} x={SIZE.left - 5} y={y(share)} dy="0.34em">
               {percent(share)}
             </text>

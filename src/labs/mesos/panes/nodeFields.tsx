@@ -39,15 +39,7 @@ const POLICIES = {
 } as const
 
 /** How the tasks of a framework stand, and how it answers offers. */
-export function FrameworkFields({
-  name,
-  state,
-  focus,
-}: {
-  name: Address
-  state: FrameworkState
-  focus: Focus
-}) {
+export function FrameworkFields({ name, state, focus }: { name: Address; state: FrameworkState; focus: Focus }) {
   const change = changeOf(focus, name, 'tasks')
   const words = (tasks: unknown) => taskCounts(tasks as FrameworkState['tasks'])
   return (
@@ -64,13 +56,7 @@ export function FrameworkFields({
 }
 
 /** The master's ledger: why the last offer went where it went. */
-export function MasterFields({
-  state,
-  identities,
-}: {
-  state: MasterState
-  identities: ReadonlyMap<string, Identity>
-}) {
+export function MasterFields({ state, identities }: { state: MasterState; identities: ReadonlyMap<string, Identity> }) {
   const [open, setOpen] = useState(false)
   const [last, ...earlier] = state.ledger.toReversed()
   return (

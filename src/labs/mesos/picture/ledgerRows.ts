@@ -11,10 +11,7 @@ export function withRoles(standings: readonly Standing[]): LedgerRow[] {
   const rows = standings.flatMap((one): LedgerRow[] => {
     const first = one.roles.filter((role) => !roles.has(role.name))
     for (const role of first) roles.add(role.name)
-    return [
-      ...first.map((role) => ({ ...role, isRole: true })),
-      { ...one, name: one.framework, isRole: false },
-    ]
+    return [...first.map((role) => ({ ...role, isRole: true })), { ...one, name: one.framework, isRole: false }]
   })
   return roles.size > 1 ? rows : rows.filter(({ isRole }) => !isRole)
 }

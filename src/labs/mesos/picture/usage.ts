@@ -45,9 +45,7 @@ function sharesOf(master: MasterState | undefined): UsagePoint['shares'] {
     Object.fromEntries(
       Object.entries(master?.frameworks ?? {}).map(([name, { allocated }]) => [
         name,
-        total === undefined || amountOf(total, kind) === 0
-          ? 0
-          : amountOf(allocated, kind) / amountOf(total, kind),
+        total === undefined || amountOf(total, kind) === 0 ? 0 : amountOf(allocated, kind) / amountOf(total, kind),
       ]),
     )
   return { cpus: of('cpus'), mem_gb: of('mem_gb'), gpus: of('gpus'), net_mbps: of('net_mbps') }
@@ -57,8 +55,7 @@ function isSame(a: UsagePoint['shares'], b: UsagePoint['shares'] | undefined): b
   return KINDS.every((kind) => {
     const names = Object.keys(a[kind])
     return (
-      names.length === Object.keys(b?.[kind] ?? {}).length &&
-      names.every((name) => a[kind][name] === b?.[kind][name])
+      names.length === Object.keys(b?.[kind] ?? {}).length && names.every((name) => a[kind][name] === b?.[kind][name])
     )
   })
 }

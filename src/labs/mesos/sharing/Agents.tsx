@@ -18,9 +18,7 @@ export function Agents({ moment, now_s }: { moment: Moment; now_s: number }) {
       <h2 id="agents">
         The {AGENTS} agents at {now_s} s
       </h2>
-      <p data-chosen={selected}>
-        {cell ? cellWords(cell) : 'Select an agent to see which framework uses it.'}
-      </p>
+      <p data-chosen={selected}>{cell ? cellWords(cell) : 'Select an agent to see which framework uses it.'}</p>
       <div ref={box} className={styles.map}>
         {size && (
           <AgentMap

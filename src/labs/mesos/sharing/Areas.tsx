@@ -35,9 +35,7 @@ export function Areas({
       <div
         ref={box}
         className={styles.plot}
-        onClick={(event) =>
-          onGo(Math.min(END_s, Math.max(0, Math.round((pointIn(event).x / width) * END_s))))
-        }
+        onClick={(event) => onGo(Math.min(END_s, Math.max(0, Math.round((pointIn(event).x / width) * END_s))))}
       >
         {size && (
           <svg width={width} height={height} aria-hidden="true">

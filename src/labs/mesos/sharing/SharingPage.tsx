@@ -46,12 +46,7 @@ export function SharingPage({ rest, keep }: PageProps) {
   const counts = moment?.counts
   const done = tried === undefined || futures[tried] !== undefined || !canTry
   return (
-    <div
-      className={styles.page}
-      data-projected
-      data-computed={(history && done) || undefined}
-      data-seconds={now_s}
-    >
+    <div className={styles.page} data-projected data-computed={(history && done) || undefined} data-seconds={now_s}>
       <h1 className="visually-hidden">Sharing 100 nodes</h1>
       <div className={styles.voice}>
         <PageNarration

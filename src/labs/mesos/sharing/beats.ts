@@ -12,8 +12,7 @@ export const sharingBeats: PageBeats = {
     },
     {
       rest: '50/nothing',
-      claim:
-        'Dynamic resource sharing: as Hadoop’s short tasks end, MPI takes *24 agents*. Hadoop keeps the other 76.',
+      claim: 'Dynamic resource sharing: as Hadoop’s short tasks end, MPI takes *24 agents*. Hadoop keeps the other 76.',
       check: [
         { path: 'MPI', equals: 24 },
         { path: 'Hadoop', equals: 76 },

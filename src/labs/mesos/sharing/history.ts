@@ -55,8 +55,7 @@ interface Row {
   readonly offers: Map<string, string>
 }
 
-const emptyRows = (): Row[] =>
-  Array.from({ length: END_s + 1 }, () => ({ tasks: new Map(), offers: new Map() }))
+const emptyRows = (): Row[] => Array.from({ length: END_s + 1 }, () => ({ tasks: new Map(), offers: new Map() }))
 
 const NAMES = Array.from({ length: AGENTS }, (_, i) => `S${i + 1}`)
 

@@ -12,5 +12,4 @@ export const IDENTITIES: ReadonlyMap<string, Identity> = new Map([
 ])
 
 /** What a use is drawn with, in the areas and in the legend. */
-export const fillOfUse = (use: Use): string =>
-  use === 'offered' ? 'var(--msg-tint)' : fillOf({ look: LOOKS[use] })
+export const fillOfUse = (use: Use): string => (use === 'offered' ? 'var(--msg-tint)' : fillOf({ look: LOOKS[use] }))

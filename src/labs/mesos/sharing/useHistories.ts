@@ -11,10 +11,7 @@ const known = new Map<string, History>()
 const STANDS_ms = 350
 
 /** Runs that are being computed, each with those who wait for it. */
-const underWay = new Map<
-  string,
-  { readonly found: Promise<History | undefined>; readonly wanted: (() => boolean)[] }
->()
+const underWay = new Map<string, { readonly found: Promise<History | undefined>; readonly wanted: (() => boolean)[] }>()
 
 function compute(applied: readonly Applied[], isWanted: () => boolean): Promise<History | undefined> {
   const key = formatApplied(applied)
@@ -37,10 +34,7 @@ function compute(applied: readonly Applied[], isWanted: () => boolean): Promise<
 }
 
 /** The run with these remedies; undefined where nobody wants it any more. */
-export async function recall(
-  applied: readonly Applied[],
-  isWanted: () => boolean,
-): Promise<History | undefined> {
+export async function recall(applied: readonly Applied[], isWanted: () => boolean): Promise<History | undefined> {
   const key = formatApplied(applied)
   const history = known.get(key) ?? (await compute(applied, isWanted))
   if (history === undefined) return undefined

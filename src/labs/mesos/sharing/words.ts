@@ -38,7 +38,5 @@ export function sentenceOf({ counts, waiting }: Moment, applied: readonly Applie
     const when = done.at_s === now_s ? `From ${now_s} s on` : `Since ${done.at_s} s`
     return `${when}: ${REMEDY_WORDS[done.remedy]}. ${shares}`
   }
-  return starves
-    ? `${shares} Another ${offered} agents were offered to Spark notebooks, which declined them.`
-    : shares
+  return starves ? `${shares} Another ${offered} agents were offered to Spark notebooks, which declined them.` : shares
 }

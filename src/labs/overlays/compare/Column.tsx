@@ -70,11 +70,7 @@ export const Column = memo(function Column({
         </thead>
         <tbody>
           {countsOf(trip, means).map(({ id, label, own, mean }) => (
-            <tr
-              key={id}
-              data-count={id}
-              data-aside={(fail > 0 && ['messages', 'entries'].includes(id)) || undefined}
-            >
+            <tr key={id} data-count={id} data-aside={(fail > 0 && ['messages', 'entries'].includes(id)) || undefined}>
               <th scope="row">{label}</th>
               <td>
                 <b>{own}</b>

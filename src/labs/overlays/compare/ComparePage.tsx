@@ -44,9 +44,7 @@ export function ComparePage({ rest, keep }: PageProps) {
       </h1>
       {!isBuilt && <progress value={share} aria-label="Building the routing tables" />}
       <div className={styles.voice}>
-        <PageNarration
-          sentence={race ? sentenceAt(race, step) : ['The routing tables are being computed.']}
-        />
+        <PageNarration sentence={race ? sentenceAt(race, step) : ['The routing tables are being computed.']} />
       </div>
       {asTable && race ? (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard

@@ -23,11 +23,7 @@ export function HopBar({
 }) {
   const stops = Array.from({ length: race.end + 1 }, (_, i) => i)
   const milestones = stops.filter((stop) => race.trips.some(({ end }) => end === stop))
-  const { moves, playing, goTo } = usePlayback(
-    { stops, milestones, now: step, last: race.end },
-    REST_ms,
-    onGo,
-  )
+  const { moves, playing, goTo } = usePlayback({ stops, milestones, now: step, last: race.end }, REST_ms, onGo)
   return (
     <section className={styles.bar} aria-label="Timeline" data-aside>
       <div className={styles.moves}>

@@ -83,9 +83,7 @@ function LegMark({ arrow: { leg, curves }, step }: { arrow: Arrow; step: number 
   const length = curves.reduce((sum, curve) => sum + 2 * distance(curve.from, pointAt(curve, 0.5)), 0)
   const head = (name: string) => (length > 24 && !leg.isSilent ? `url(#head-${name})` : undefined)
   if (leg.step > step)
-    return leg.isSilent ? null : (
-      <path d={d} stroke="var(--line-2)" strokeWidth={1.25} markerEnd={head('pale')} />
-    )
+    return leg.isSilent ? null : <path d={d} stroke="var(--line-2)" strokeWidth={1.25} markerEnd={head('pale')} />
   if (leg.step < step)
     return leg.isSilent ? (
       <path d={d} stroke="var(--fail)" strokeDasharray="3 3" />
@@ -94,12 +92,7 @@ function LegMark({ arrow: { leg, curves }, step }: { arrow: Arrow; step: number 
     )
   const behind = curvePath(section(curves[0] as Curve, 0, curves.length > 1 ? 1 : 0.45))
   return (
-    <g
-      stroke={leg.isSilent ? 'var(--fail)' : 'var(--msg)'}
-      strokeWidth={2.25}
-      strokeLinecap="round"
-      data-to={leg.to}
-    >
+    <g stroke={leg.isSilent ? 'var(--fail)' : 'var(--msg)'} strokeWidth={2.25} strokeLinecap="round" data-to={leg.to}>
       <path d={d} strokeDasharray="1 5" markerEnd={head('message')} />
       <path d={behind} pathLength={1} strokeDasharray="1 2" data-travels="tail" />
       {/* A dash without length is a dot, and can be moved along its path. */}

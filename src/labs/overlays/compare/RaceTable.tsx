@@ -32,10 +32,7 @@ export function RaceTable({
           </tr>
         ))}
       </TwinTable>
-      <TwinTable
-        caption="Nodes contacted at each step so far (× marks a crashed node)"
-        titles={['Step', ...titles]}
-      >
+      <TwinTable caption="Nodes contacted at each step so far (× marks a crashed node)" titles={['Step', ...titles]}>
         {Array.from({ length: step + 1 }, (_, at) => (
           <tr key={at}>
             <th scope="row">{at}</th>

@@ -26,15 +26,13 @@ export const compareBeats: PageBeats = {
   beats: [
     {
       rest: at({}),
-      claim:
-        'Five DHTs have the same 16 nodes and look up key 40. Each DHT *arranges the IDs in its own way*.',
+      claim: 'Five DHTs have the same 16 nodes and look up key 40. Each DHT *arranges the IDs in its own way*.',
       check: all({ 'chord.key': '40', 'pastry.key': '220', 'kademlia.key': '101000' }),
       notes: 'Key 40 is the hash of “tulip”. In all five DHTs, a node knows only some of the other nodes.',
     },
     {
       rest: at({ step: 1 }),
-      claim:
-        'Each lookup moves to a node that is closer to the key, but *each DHT measures distance differently*.',
+      claim: 'Each lookup moves to a node that is closer to the key, but *each DHT measures distance differently*.',
       check: all({ 'chord.distance': 15, 'can.distance': 13, 'pastry.distance': 1, 'kademlia.distance': 6 }),
       question: 'Will all five lookups end at the same node?',
     },

@@ -23,8 +23,6 @@ export function choiceOf(trip: Trip, { from, to, step }: Leg): Choice {
   }
   const { row } = placeOf(from, to, workload)
   const own = digitAt(from, row, workload)
-  const cells = (n.table[row] ?? []).map((entry, digit) =>
-    digit === own ? from : entry.includes(to) ? to : entry[0],
-  )
+  const cells = (n.table[row] ?? []).map((entry, digit) => (digit === own ? from : entry.includes(to) ? to : entry[0]))
   return { title: `row ${row}`, cells }
 }

@@ -42,5 +42,4 @@ export function countsOf(trip: Trip, means: Means | undefined): Count[] {
 }
 
 /** 100 only where all are. */
-export const percentRight = ({ right }: Means): number =>
-  right === 1 ? 100 : Math.min(99, Math.round(100 * right))
+export const percentRight = ({ right }: Means): number => (right === 1 ? 100 : Math.min(99, Math.round(100 * right)))

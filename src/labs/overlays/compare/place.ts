@@ -17,8 +17,7 @@ export interface Place {
 export const FIRST: Place = { nodes: 16, fail: 0, key: 'tulip', from: 'node 2', step: 0 }
 export const LONGEST_NAME = 40
 
-export const idOfText = (text: string, bits: number): Id =>
-  isNumeral(text) ? Number(text) : idOfName(text, bits)
+export const idOfText = (text: string, bits: number): Id => (isNumeral(text) ? Number(text) : idOfName(text, bits))
 
 /** What a key or an origin must be, where it is not. */
 export function needOf(text: string, nodes: number): string | undefined {
@@ -30,8 +29,7 @@ export function needOf(text: string, nodes: number): string | undefined {
 
 /** Numbers that the smaller circle does not have go round it. */
 export function withNodes(place: Place, nodes: number): Place {
-  const fitted = (text: string) =>
-    isNumeral(text) ? String(Number(text) % 2 ** workloadFor(nodes).bits) : text
+  const fitted = (text: string) => (isNumeral(text) ? String(Number(text) % 2 ** workloadFor(nodes).bits) : text)
   return { ...place, nodes, key: fitted(place.key), from: fitted(place.from), step: 0 }
 }
 
@@ -60,7 +58,4 @@ export function readPlace(rest: string): { readonly place: Place; readonly fault
 
 /** Escapes begin with ~: those with % are undone before a page gets its address, and a name with & would be cut. */
 export const formatPlace = ({ nodes, fail, key, from, step }: Place): string =>
-  String(new URLSearchParams({ nodes: `${nodes}`, fail: `${fail}`, key, from, step: `${step}` })).replaceAll(
-    '%',
-    '~',
-  )
+  String(new URLSearchParams({ nodes: `${nodes}`, fail: `${fail}`, key, from, step: `${step}` })).replaceAll('%', '~')

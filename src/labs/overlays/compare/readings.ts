@@ -33,8 +33,7 @@ export const READINGS: Readonly<Record<Name, Reading>> = {
     introduction: 'Chord puts the nodes on a ring and jumps along it toward the key.',
     lessonPath: '/chord/chord-lookup-37',
     measure: 'Ring distance',
-    rule: ({ successors }) =>
-      `Go to the closest node before the key: a finger or one of ${successors} successors.`,
+    rule: ({ successors }) => `Go to the closest node before the key: a finger or one of ${successors} successors.`,
     keyText: String,
     distance(trip, step) {
       const size = 2 ** trip.workload.bits

@@ -3,10 +3,7 @@ import { Cancelled, rests } from '../../../experiments/experiment.ts'
 import { type Field, fieldOf, type Means, meansOf } from './field.ts'
 
 /** The overlays, then their means, computed in slices; another choice ends the work. `share` of the building is done. */
-export function useField(
-  nodes: number,
-  fail: number,
-): { field?: Field; means?: readonly Means[]; share: number } {
+export function useField(nodes: number, fail: number): { field?: Field; means?: readonly Means[]; share: number } {
   const [done, setDone] = useState<{ field: Field; means?: readonly Means[] }>()
   const [share, setShare] = useState(0)
   useEffect(() => {

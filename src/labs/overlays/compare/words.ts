@@ -51,8 +51,7 @@ function closing({ trips, key: sought }: Race): Sentence {
     'does',
     'do',
   )
-  if (missing !== undefined)
-    return say`Without repair, ${missing} not find the correct node for ${key(sought)}.`
+  if (missing !== undefined) return say`Without repair, ${missing} not find the correct node for ${key(sought)}.`
   const owners = new Set(trips.map(({ owner }) => owner)).size
   const who =
     owners === 1

@@ -35,11 +35,7 @@ export function keySpots(
 }
 
 /** Where the numbers of keys stand, for those that have room within their zones. */
-export function keyNames(
-  spots: readonly KeySpot[],
-  zones: readonly Box[],
-  covered: readonly Patch[],
-): KeySpot[] {
+export function keyNames(spots: readonly KeySpot[], zones: readonly Box[], covered: readonly Patch[]): KeySpot[] {
   const taken = [...covered, ...spots.map(({ at }) => ({ at, width: 12, height: 12 }))]
   return (spots.length > MOST_NAMED ? [] : spots).flatMap(({ key, at: { x, y } }) => {
     const width = textWidth(String(key), SMALL)

@@ -38,8 +38,7 @@ const BOWS = [0, 36, -36, 50, -50] as const
 const STRIP_BOWS = [26, 36, 46, -36] as const
 const SAMPLES = 24
 
-export const zonesOf = (state: Peer | undefined): readonly Zone[] =>
-  (state as CanState | undefined)?.zones ?? []
+export const zonesOf = (state: Peer | undefined): readonly Zone[] => (state as CanState | undefined)?.zones ?? []
 
 export const isInSlice = ({ low, high }: Zone, slice: readonly number[]): boolean =>
   slice.every((at, i) => at >= (low[i + 2] as number) && at < (high[i + 2] as number))
@@ -124,8 +123,7 @@ function seatOf(frame: Frame<Peer>, id: Id, slice: readonly number[]): Zone | un
   const at = (cursor: number) => zonesOf(frame.recording.stateAt(id, cursor))
   const now = at(frame.cursor)
   const ever = [...at(0), ...(frame.foretells ? at(Number.POSITIVE_INFINITY) : []), ...now].filter(
-    (zone) =>
-      isInSlice(zone, slice) && (now.length === 0 || now.some(({ code }) => zone.code.startsWith(code))),
+    (zone) => isInSlice(zone, slice) && (now.length === 0 || now.some(({ code }) => zone.code.startsWith(code))),
   )
   return ever.reduce(
     (seat: Zone | undefined, zone) => (zone.code.startsWith(seat?.code ?? '') ? zone : seat),
@@ -138,9 +136,7 @@ function linedUp(ids: readonly Id[], margin: Box): PeerMark[] {
   const { width } = peerMark(Math.max(0, ...ids), margin, 24)
   const step = margin.height < 80 ? { x: width + 16, y: 0 } : { x: 0, y: 52 }
   return ids
-    .map((id, i) =>
-      peerMark(id, { x: margin.x + width / 2 + i * step.x, y: margin.y + LINE + 16 + i * step.y }, 24),
-    )
+    .map((id, i) => peerMark(id, { x: margin.x + width / 2 + i * step.x, y: margin.y + LINE + 16 + i * step.y }, 24))
     .filter(({ at }) => isInBox(margin, { x: at.x + width / 2, y: at.y + 12 }))
 }
 
@@ -148,10 +144,7 @@ function linedUp(ids: readonly Id[], margin: Box): PeerMark[] {
 export const RIM = 21
 
 /** Where the square, the distances and the margin are. */
-export function canRooms(
-  room: Box,
-  dimensions: number,
-): { square: Box; panel: Box | undefined; margin: Box } {
+export function canRooms(room: Box, dimensions: number): { square: Box; panel: Box | undefined; margin: Box } {
   const { x, y, width, height } = room
   const around = RIM + 22
   const top = y + RIM + (dimensions > 2 ? LINE + 4 : 2)
@@ -164,9 +157,7 @@ export function canRooms(
         : { x: x + (width - side + around - RIM) / 2, y: top, width: side, height: side }
     const under = top + square.height + around
     const panel =
-      bottom - under > 130
-        ? { x, y: under, width: Math.min(260, width / 2), height: bottom - under }
-        : undefined
+      bottom - under > 130 ? { x, y: under, width: Math.min(260, width / 2), height: bottom - under } : undefined
     const left = panel ? panel.width + 24 : 0
     return { square, panel, margin: { x: x + left, y: under, width: width - left, height: 48 } }
   }

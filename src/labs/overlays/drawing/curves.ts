@@ -30,9 +30,7 @@ type Extent = Pick<Box, 'width' | 'height'>
 export function trimmed(curve: Curve, first: Extent, last: Extent): Curve {
   const isClear = (t: number, centre: Point, { width, height }: Extent) => {
     const { x, y } = pointAt(curve, t)
-    return (
-      Math.hypot(Math.max(0, Math.abs(x - centre.x) - (width - height) / 2), y - centre.y) > height / 2 + 3
-    )
+    return Math.hypot(Math.max(0, Math.abs(x - centre.x) - (width - height) / 2), y - centre.y) > height / 2 + 3
   }
   const start = 0.45 * firstWhere((t) => isClear(0.45 * t, curve.from, first))
   return section(curve, start, 1 - 0.45 * firstWhere((t) => isClear(1 - 0.45 * t, curve.to, last)))

@@ -19,7 +19,5 @@ export function digitBoxes(id: Id, key: Id, digits: Digits, most: number): Digit
     isPrefix: i < shared,
     differs: digit !== wanted[i],
   }))
-  return boxes.length <= most
-    ? boxes
-    : [...boxes.slice(0, most - 1), { digit: '…', isPrefix: false, differs: false }]
+  return boxes.length <= most ? boxes : [...boxes.slice(0, most - 1), { digit: '…', isPrefix: false, differs: false }]
 }

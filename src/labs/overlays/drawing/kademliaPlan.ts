@@ -79,8 +79,7 @@ export function kademliaPlan(
       const x = a.x + (end - a.x) * (0.5 + 0.16 * bend)
       return { from: a, control: { x, y: a.y }, control2: { x, y: b.y }, to: b }
     },
-    nodeAt: (point) =>
-      Math.abs(point.x - leaf) < 30 ? rows[Math.floor((point.y - room.y) / tree.pitch)] : undefined,
+    nodeAt: (point) => (Math.abs(point.x - leaf) < 30 ? rows[Math.floor((point.y - room.y) / tree.pitch)] : undefined),
   }
 }
 
@@ -102,7 +101,5 @@ function rowsOf({ cast, featured, after, frame }: Picture, most: number): readon
 /** From left to right: the names of the bands, the tree, the messages, the bits. */
 export function kademliaColumns({ x, width }: Box): readonly [root: number, leaf: number, end: number] {
   if (width < NARROW) return [x + 78, x + width * 0.46, x + width - 48]
-  return width < 780
-    ? [x + 84, x + width * 0.39, x + width * 0.66]
-    : [x + 170, x + width * 0.43, x + width * 0.665]
+  return width < 780 ? [x + 84, x + width * 0.39, x + width * 0.66] : [x + 170, x + width * 0.43, x + width * 0.665]
 }

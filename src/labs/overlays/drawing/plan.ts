@@ -70,8 +70,7 @@ export function keptApart(wanted: readonly PeerMark[]): Map<Id, PeerMark> {
 /** The node that somebody points at. */
 export function pointedAt(plan: Plan, point: Point): Id | undefined {
   const hit = [...plan.marks.values()].find(
-    ({ at, width, height }) =>
-      Math.abs(at.x - point.x) <= width / 2 && Math.abs(at.y - point.y) <= height / 2,
+    ({ at, width, height }) => Math.abs(at.x - point.x) <= width / 2 && Math.abs(at.y - point.y) <= height / 2,
   )
   return hit?.id ?? plan.nodeAt?.(point)
 }

@@ -75,8 +75,7 @@ const ROUNDS = 120
 /** Pushes neighbours on a circle apart until `gap` is between them. */
 function spreading(sorted: readonly Id[], gap: number, size: number): (id: number) => number {
   const { length } = sorted
-  const around = (list: readonly number[], i: number) =>
-    (list.at(i % length) as number) + Math.floor(i / length) * size
+  const around = (list: readonly number[], i: number) => (list.at(i % length) as number) + Math.floor(i / length) * size
   let places = sorted
   for (let turn = 0; turn < ROUNDS; turn++) {
     const old = places

@@ -11,10 +11,7 @@ export function spotIn(box: Box, [x = 0, y = SIDE / 2]: readonly number[]): Poin
 }
 
 /** The first two axes of a zone. With one dimension it has the whole height. */
-export function zoneBox(
-  box: Box,
-  { low: [left = 0, bottom = 0], high: [right = SIDE, top = SIDE] }: Zone,
-): Box {
+export function zoneBox(box: Box, { low: [left = 0, bottom = 0], high: [right = SIDE, top = SIDE] }: Zone): Box {
   return {
     ...spotIn(box, [left, top]),
     width: ((right - left) / SIDE) * box.width,

@@ -87,8 +87,7 @@ export function capsuleMarks(
   // Of many that say the same, one says it.
   const labelled = worded
     .filter(
-      ({ mark }, i) =>
-        worded.length <= MOST_LABELLED || worded.findIndex((one) => one.mark.label === mark.label) === i,
+      ({ mark }, i) => worded.length <= MOST_LABELLED || worded.findIndex((one) => one.mark.label === mark.label) === i,
     )
     .slice(0, MOST_LABELLED)
   const half = Math.max(0, ...labelled.map(({ width }) => width / 2))
@@ -126,11 +125,7 @@ function dotOn<W extends Way>(curve: W, hops: readonly HopMark[]): CapsulePlace<
 }
 
 /** What the numbers of hops and the resting capsules cover, before zoom. */
-export function coveredBy(
-  hops: readonly HopMark[],
-  messages: readonly DrawnMessage<Way>[],
-  zoom: number,
-): Patch[] {
+export function coveredBy(hops: readonly HopMark[], messages: readonly DrawnMessage<Way>[], zoom: number): Patch[] {
   const disc = { width: 2 * HOP_RADIUS, height: 2 * HOP_RADIUS }
   return [
     ...hops.flatMap(({ at }) => (at ? { at, ...disc } : [])),

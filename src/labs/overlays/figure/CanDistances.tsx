@@ -12,15 +12,7 @@ import { firstFitting, Words } from './Words.tsx'
 const PITCH = 28
 
 /** How far each node on the way is from the point. */
-export function CanDistances({
-  quest,
-  rules,
-  box: { x, y, width, height },
-}: {
-  quest: Quest
-  rules: Rules
-  box: Box
-}) {
+export function CanDistances({ quest, rules, box: { x, y, width, height } }: { quest: Quest; rules: Rules; box: Box }) {
   const { errand, stations } = quest
   const top = y + 3 * LINE + 22
   const { shown, earlier } = lastThatFit(stations, (y + height - top + 16) / PITCH)

@@ -24,10 +24,7 @@ export function CanKeys({
   const keys = plan.spots.filter((spot) => (quest && spot === sought ? seeksKey(quest) : stored))
   return (
     <>
-      <path
-        className={styles.stored}
-        d={keys.map(({ at }) => diamondPath(at, keys.length > 80 ? 3 : 6)).join('')}
-      />
+      <path className={styles.stored} d={keys.map(({ at }) => diamondPath(at, keys.length > 80 ? 3 : 6)).join('')} />
       {quest && sought && <Sought quest={quest} at={sought.at} />}
       {keyNames(
         keys,

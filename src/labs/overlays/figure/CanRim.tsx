@@ -10,13 +10,7 @@ import styles from './figure.module.css'
 import { Words } from './Words.tsx'
 
 /** Around the square: who lies beyond each edge, the coordinates, and which slice of a larger space it is. */
-export function CanRim({
-  plan: { square, tiles, slice },
-  dimensions,
-}: {
-  plan: CanPlan
-  dimensions: number
-}) {
+export function CanRim({ plan: { square, tiles, slice }, dimensions }: { plan: CanPlan; dimensions: number }) {
   const { x, y, width, height } = square
   const isStrip = dimensions === 1
   const beyond = tiles.flatMap(({ id, zone: { low, high }, box, isDead }) =>

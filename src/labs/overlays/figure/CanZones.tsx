@@ -13,8 +13,7 @@ import type { Picture } from '../picture/picture.ts'
 import styles from './figure.module.css'
 import { Words } from './Words.tsx'
 
-const outlines = (tiles: readonly Pick<Tile, 'box'>[]): string =>
-  tiles.map(({ box }) => boxPath(box)).join('')
+const outlines = (tiles: readonly Pick<Tile, 'box'>[]): string => tiles.map(({ box }) => boxPath(box)).join('')
 
 /** CAN's zones: the subject's and its neighbours', those without a live holder, and those that change hands. */
 export function CanZones({

@@ -14,14 +14,8 @@ export function DigitRow({
   return boxes.map(({ digit, isPrefix, differs }, i) => {
     const isMarked = marks === 'prefix' ? isPrefix : differs
     return (
-      <g
-        key={i}
-        className={`${styles.digit} ${isMarked ? styles[marks] : ''}`}
-        data-marked={isMarked || undefined}
-      >
-        {digit !== '…' && (
-          <rect x={x + i * pitch} y={y - height / 2} width={pitch - 2} height={height} rx={3} />
-        )}
+      <g key={i} className={`${styles.digit} ${isMarked ? styles[marks] : ''}`} data-marked={isMarked || undefined}>
+        {digit !== '…' && <rect x={x + i * pitch} y={y - height / 2} width={pitch - 2} height={height} rx={3} />}
         <text x={x + (i + 0.5) * pitch - 1} y={y} dy="0.35em">
           {digit}
         </text>

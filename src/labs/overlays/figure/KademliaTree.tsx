@@ -6,13 +6,7 @@ import { Sought } from './Sought.tsx'
 import { firstFitting, Words } from './Words.tsx'
 
 /** The tree of identifiers with the way of the key. */
-export function KademliaTree({
-  tree: { edges, key, level },
-  quest,
-}: {
-  tree: Tree
-  quest: Quest | undefined
-}) {
+export function KademliaTree({ tree: { edges, key, level }, quest }: { tree: Tree; quest: Quest | undefined }) {
   return (
     <>
       <path className={styles.branches} d={edges.map(({ path }) => path).join('')} />
@@ -42,11 +36,7 @@ export function KademliaBands({ bands, bits, room }: { bands: readonly Band[]; b
       <g key={bucket} data-bucket={bucket}>
         <rect className={isChanged ? styles.changed : styles.band} {...box} rx={5} />
         <Words {...at} tone="strong">
-          {firstFitting(
-            room,
-            isHigh ? `${name}: 1/${2 ** (bits - bucket)} of IDs` : `${name}: ${count}`,
-            name,
-          )}
+          {firstFitting(room, isHigh ? `${name}: 1/${2 ** (bits - bucket)} of IDs` : `${name}: ${count}`, name)}
         </Words>
         {isHigh && (
           <Words x={at.x} y={at.y + 17}>

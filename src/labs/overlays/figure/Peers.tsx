@@ -72,11 +72,7 @@ function PeerShape({
         </text>
       )}
       {badge && (
-        <path
-          className={styles[badge]}
-          d={diamondPath({ x: -width / 2 - 2, y: -height / 4 }, 6)}
-          data-badge={badge}
-        />
+        <path className={styles[badge]} d={diamondPath({ x: -width / 2 - 2, y: -height / 4 }, 6)} data-badge={badge} />
       )}
     </g>
   )

@@ -51,12 +51,7 @@ export function PrefixGrid({ picture, box: { x, y, width, height } }: { picture:
         </Words>
       ))}
       {shown.map((row, i) => (
-        <Row
-          key={row.id}
-          row={row}
-          box={{ x, y: top + i * pitch, width, height: pitch - 3 }}
-          columns={base}
-        />
+        <Row key={row.id} row={row} box={{ x, y: top + i * pitch, width, height: pitch - 3 }} columns={base} />
       ))}
       <Row
         row={more}
@@ -67,15 +62,7 @@ export function PrefixGrid({ picture, box: { x, y, width, height } }: { picture:
   )
 }
 
-function Row({
-  row: { id, label, cells, isUsed },
-  box,
-  columns,
-}: {
-  row: GridRow
-  box: Box
-  columns: number
-}) {
+function Row({ row: { id, label, cells, isUsed }, box, columns }: { row: GridRow; box: Box; columns: number }) {
   const pitch = (box.width - NAMES) / columns
   const { y } = centreOf(box)
   return (

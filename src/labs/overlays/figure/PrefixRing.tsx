@@ -40,10 +40,7 @@ export function PrefixRing({
           />
         ))}
         {range && (
-          <path
-            className={styles.leafArc}
-            d={arcPath({ ...ring, zoom: 0.3 }, spread(range[0]), spread(range[1]))}
-          />
+          <path className={styles.leafArc} d={arcPath({ ...ring, zoom: 0.3 }, spread(range[0]), spread(range[1]))} />
         )}
       </g>
       <path className={styles.crowd} d={ticks(true)} strokeWidth={crowd.length > 200 ? 0.4 : 2} />
@@ -54,9 +51,7 @@ export function PrefixRing({
           (sought === undefined || distance(at, sought) > 20) &&
           [...marks.values()].every((one) => one.width < 34 || distance(one.at, at) > one.width / 2 + 14)
         return (
-          isFree && (
-            <Words key={first} {...at} anchor="middle" tone="faint">{`${inDigits(first, rules)[0]}…`}</Words>
-          )
+          isFree && <Words key={first} {...at} anchor="middle" tone="faint">{`${inDigits(first, rules)[0]}…`}</Words>
         )
       })}
       {quest && sought && <Sought quest={quest} at={sought} />}

@@ -13,15 +13,7 @@ import styles from './figure.module.css'
 import { firstFitting, Words } from './Words.tsx'
 
 /** The key's digits, and under them those of each node on the way, with where it found the next one. */
-export function PrefixWay({
-  quest,
-  rules,
-  box: { x, y, width, height },
-}: {
-  quest: Quest
-  rules: Rules
-  box: Box
-}) {
+export function PrefixWay({ quest, rules, box: { x, y, width, height } }: { quest: Quest; rules: Rules; box: Box }) {
   const { errand, stations } = quest
   const line = Math.max(24, Math.min(36, height / 5.2))
   const { shown, earlier } = lastThatFit(stations, height / line - 1)
@@ -50,11 +42,7 @@ export function PrefixWay({
       <Words x={reasons} y={yOf(0)} tone="faint">{`in base ${baseOf(rules)}`}</Words>
       <path className={styles.rule} d={`M${x} ${y + line}h${width}`} />
       {earlier > 0 && (
-        <Words
-          x={x}
-          y={yOf(1)}
-          tone="faint"
-        >{`${earlier} earlier ${earlier === 1 ? 'node' : 'nodes'}`}</Words>
+        <Words x={x} y={yOf(1)} tone="faint">{`${earlier} earlier ${earlier === 1 ? 'node' : 'nodes'}`}</Words>
       )}
       {shown.map((station, i) => {
         const row = i + 1 + Math.sign(earlier)

@@ -42,9 +42,7 @@ const square: Composer = (picture, room, layers) => {
         <CanZones picture={picture} plan={plan} neighbours={layers.contacts} />
         <FurtherZones plan={plan} />
         <CanMargin plan={plan} box={rooms.margin} />
-        {quest && rooms.panel && layers.route && (
-          <CanDistances quest={quest} rules={rules} box={rooms.panel} />
-        )}
+        {quest && rooms.panel && layers.route && <CanDistances quest={quest} rules={rules} box={rooms.panel} />}
       </>
     ),
     above: (covered) => <CanKeys covered={covered} picture={picture} plan={plan} stored={layers.keys} />,

@@ -45,8 +45,7 @@ export function leavesInOrder(leaves: readonly Id[]): Id[] {
 /** Where a node is by its overlay's own measure: its zones, digits or bits. */
 export function whereabouts(id: Id, state: Peer): { readonly label: string; readonly text: string } {
   const { overlay, bits } = state.rules
-  if (overlay === 'can')
-    return { label: 'zone', text: (state as CanState).zones.map(zoneText).join('; ') || 'none' }
+  if (overlay === 'can') return { label: 'zone', text: (state as CanState).zones.map(zoneText).join('; ') || 'none' }
   if (overlay === 'kademlia') return { label: 'binary ID', text: inDigits(id, { bits, digitBits: 1 }) }
   return { label: `base-${2 ** state.rules.digitBits} ID`, text: inDigits(id, state.rules) }
 }

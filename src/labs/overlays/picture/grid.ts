@@ -33,12 +33,7 @@ export function gridOf({ frame, rules, subject, before, after, quest, focus }: P
   const isDeciding = station === quest?.stations.at(-1) || focus.done?.node !== subject
   const source = quest && station && isDeciding ? reasonOf(station, quest.errand).source : undefined
   const next = station?.passed?.to as Id
-  const cell = (
-    from: Reason['source'],
-    now: readonly Id[],
-    old: readonly Id[],
-    word: (id: Id) => string[],
-  ): Cell => {
+  const cell = (from: Reason['source'], now: readonly Id[], old: readonly Id[], word: (id: Id) => string[]): Cell => {
     const isUsed = from !== undefined && from === source && now.includes(next)
     const id = isUsed ? next : now[0]
     return {
@@ -53,8 +48,7 @@ export function gridOf({ frame, rules, subject, before, after, quest, focus }: P
     label: `row ${row}`,
     isUsed: row === source,
     cells: Array.from({ length: baseOf(rules) }, (_, digit): Cell => {
-      if (digit === digitAt(subject, row, rules))
-        return { wordings: ['itself', ''], look: 'itself', isDead: false }
+      if (digit === digitAt(subject, row, rules)) return { wordings: ['itself', ''], look: 'itself', isDead: false }
       const entry = entryAt(table, row, digit)
       return cell(row, entry, entryAt((before as PrefixPeer).table, row, digit), (id) => {
         const digits = inDigits(id, rules)

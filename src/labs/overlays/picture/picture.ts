@@ -59,11 +59,7 @@ export function pictureOf(frame: Frame<Peer>, selected?: Address): Picture {
 }
 
 /** Who searches, who has just chosen the next hop, or else whose state changes. */
-function actorOf(
-  { done, changes }: Focus,
-  quest: Quest | undefined,
-  { overlay }: Rules,
-): Address | null | undefined {
+function actorOf({ done, changes }: Focus, quest: Quest | undefined, { overlay }: Rules): Address | null | undefined {
   if (overlay === 'kademlia' && quest) return quest.origin
   const last = quest?.stations.at(-1)
   if (overlay !== 'can' && last?.passed && last.id === done?.node) return last.id
@@ -75,8 +71,6 @@ export function inspected(picture: Picture): Picture {
   const { frame, focus, chosen, rules } = picture
   if (chosen !== undefined || rules.overlay !== 'kademlia') return picture
   const count = (buckets: unknown) => (buckets as KademliaState['buckets'] | null)?.flat().length
-  const news = focus.changes.find(
-    ({ field, before, after }) => field !== 'buckets' || count(before) !== count(after),
-  )
+  const news = focus.changes.find(({ field, before, after }) => field !== 'buckets' || count(before) !== count(after))
   return news === undefined ? picture : pictureOf(frame, news.node)
 }

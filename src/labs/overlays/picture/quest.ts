@@ -54,8 +54,7 @@ function passedIn({ recording }: Frame<Peer>, { sent }: Step<Peer>, origin?: Que
   for (const id of sent) {
     const record = recording.message(id)
     const query = queryIn(record?.message)
-    if (query && (origin === undefined || origin.request === query.request))
-      return { query, to: record?.to as Id }
+    if (query && (origin === undefined || origin.request === query.request)) return { query, to: record?.to as Id }
   }
   return undefined
 }
@@ -112,9 +111,7 @@ function searchAt({ recording, cursor }: Frame<Peer>): Quest | undefined {
     )
     const candidates = search.candidates.map(
       (one): Candidate =>
-        running || one.id !== ended?.to
-          ? one
-          : { ...one, status: step.kind === 'timer' ? 'silent' : 'answered' },
+        running || one.id !== ended?.to ? one : { ...one, status: step.kind === 'timer' ? 'silent' : 'answered' },
     )
     return { errand: search.errand, origin: step.node as Id, stations: [], candidates }
   }

@@ -70,11 +70,7 @@ export function boxMark(name: Name, place: BoxPlace, scene: Scene): BoxMark {
     outcome,
     label,
     outside: cast.top.includes(name) ? 'above' : 'below',
-    tone: isDown
-      ? 'down'
-      : isStale || last?.status === 'failed' || last?.status === 'unavailable'
-        ? 'failed'
-        : 'plain',
+    tone: isDown ? 'down' : isStale || last?.status === 'failed' || last?.status === 'unavailable' ? 'failed' : 'plain',
     changed: last !== undefined && frame.last?.node === name && hasReturned(frame.last, last.id),
     active: focus.nodes.includes(name),
     selected: name === selected,

@@ -67,11 +67,7 @@ const MOST_APART = 80
  * Messages that would cover each other, or the size of a set, move along their ways to where each is seen: as capsules,
  * else as dots. The most important one chooses first.
  */
-function apart(
-  drawn: readonly DrawnMessage[],
-  { zoom }: StageLayout,
-  labels: readonly Room[],
-): DrawnMessage[] {
+function apart(drawn: readonly DrawnMessage[], { zoom }: StageLayout, labels: readonly Room[]): DrawnMessage[] {
   if (drawn.length > MOST_APART) return [...drawn]
   const taken = [...labels]
   const roomOf = (one: DrawnMessage, rest: number) => roomAt(one, rest, zoom)
@@ -122,9 +118,7 @@ function restOf(layout: StageLayout, record: MessageRecord, curve: Curve, before
   const isSent = layout.boxes.has(record.from as Name)
   const part = isSent ? REST : 1 - REST
   // Rows of small circles have no outlines to keep clear of.
-  const clearOfLabel = layout.dense
-    ? part
-    : clearPart(curve, part, replicaOf(record, layout), layout, HEIGHT / 2 - 1)
+  const clearOfLabel = layout.dense ? part : clearPart(curve, part, replicaOf(record, layout), layout, HEIGHT / 2 - 1)
   const off = offBox(curve, layout.zoom)
   const rest = isSent ? Math.max(off, clearOfLabel) : Math.min(1 - off, clearOfLabel)
   return isSent ? Math.max(LEAST, rest - back) : Math.min(1 - LEAST, rest + back)

@@ -18,10 +18,7 @@ const TOOTH = { height: 11, width: 4 } as const
 const CLEAR = 16
 
 /** The lines between the sides of a cut that stand beside each other. */
-export function cutMarks(
-  sides: readonly Side[],
-  { cuts, height, boxes, row, places, zoom }: StageLayout,
-): CutMark[] {
+export function cutMarks(sides: readonly Side[], { cuts, height, boxes, row, places, zoom }: StageLayout): CutMark[] {
   const middle = places.get(row[0] ?? '')?.y ?? height / 2
   const tops = [...boxes.values()].flatMap(({ at, height: box }) => (at.y > middle ? [at.y - box / 2] : []))
   const y = Math.min(height - 2 * zoom, ...tops) - CLEAR * zoom

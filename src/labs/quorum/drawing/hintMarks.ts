@@ -18,10 +18,7 @@ const PADDING = 22
 const LEAST = 60
 
 /** The ticket of a replica's hints; undefined where it has none. */
-export function hintMark(
-  hints: readonly Hint[],
-  { spacing, dense, zoom }: StageLayout,
-): HintMark | undefined {
+export function hintMark(hints: readonly Hint[], { spacing, dense, zoom }: StageLayout): HintMark | undefined {
   const [first] = hints
   if (first === undefined) return undefined
   const all = hints.map(({ home, copy }) => `${valueText(copy)} for ${home}`)

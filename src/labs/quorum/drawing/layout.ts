@@ -68,13 +68,7 @@ const TIGHT = 310
  * Lays out clients above and below the replicas of a key. `height` is that of the drawing without its foot.
  * @param isProjected names stay in the middle under their circles, whatever word there is about a replica.
  */
-export function layOut(
-  cast: Cast,
-  width: number,
-  height: number,
-  zoom: number,
-  isProjected = false,
-): StageLayout {
+export function layOut(cast: Cast, width: number, height: number, zoom: number, isProjected = false): StageLayout {
   const margin = (width < 560 ? 10 : 28) * zoom
   const usable = width - 2 * margin
   const row = rowOf(cast)
@@ -92,10 +86,7 @@ export function layOut(
     ? gridOf(names.length, usable, room - 2 * HALO * zoom, CLOSEST * zoom)
     : { columns: names.length, rows: 1, spacing: oneRow, pitch: room }
   const radius = dense
-    ? Math.max(
-        SMALL.least,
-        Math.min(SMALL.most * zoom, grid.spacing * 0.36, (grid.pitch - label - RINGS) / 2),
-      )
+    ? Math.max(SMALL.least, Math.min(SMALL.most * zoom, grid.spacing * 0.36, (grid.pitch - label - RINGS) / 2))
     : Math.max(LEAST, Math.min(RADIUS * zoom, grid.spacing * 0.36, low ? lowRadius(room, zoom) : room * 0.16))
   const words = dense ? 'none' : !isProjected && oneRow >= besideFrom(names) * zoom ? 'beside' : 'under'
   const name = ((words === 'under' ? LABEL.two : LABEL.one) + (cast.noted ? LABEL.note : 0)) * zoom
@@ -164,11 +155,7 @@ function gridOf(count: number, usable: number, room: number, closest: number): G
   return { columns, rows, spacing, pitch: Math.min(room / rows, spacing * 1.25) }
 }
 
-function gridPlaces(
-  names: readonly Name[],
-  { columns, rows, spacing, pitch }: Grid,
-  middle: Point,
-): Map<Name, Point> {
+function gridPlaces(names: readonly Name[], { columns, rows, spacing, pitch }: Grid, middle: Point): Map<Name, Point> {
   return new Map(
     names.map((name, i) => {
       const row = Math.floor(i / columns)

@@ -47,10 +47,7 @@ export function quorumMarks(scene: Scene, layers: Layers): QuorumMarks {
   const notes = schemeNotes(frame, scheme, cast.replicas, shown.key)
   const ringsOf = (name: Name): ReplicaMark['rings'] => {
     if (!layers.sets || !layout.dense) return []
-    return [
-      ...(inWrite.has(name) ? (['write'] as const) : []),
-      ...(inRead.has(name) ? (['read'] as const) : []),
-    ]
+    return [...(inWrite.has(name) ? (['write'] as const) : []), ...(inRead.has(name) ? (['read'] as const) : [])]
   }
   const replicas = [...cast.replicas, ...cast.others].map((name) => ({
     ...replicaMark(name, scene, latest, missed, notes.get(name)),
@@ -65,9 +62,7 @@ export function quorumMarks(scene: Scene, layers: Layers): QuorumMarks {
     boxes: [...layout.boxes].map(([name, place]) => boxMark(name, place, scene)),
     sets,
     overlaps: overlapMarks(sets, inWrite, met, layout),
-    ways: layers.ways
-      ? wayMarks(frame, shown, layout, read, [...taken, ...roomsOf(messages, layout.zoom)])
-      : [],
+    ways: layers.ways ? wayMarks(frame, shown, layout, read, [...taken, ...roomsOf(messages, layout.zoom)]) : [],
     messages,
     cuts: cutMarks(cast.sides, layout),
     layout,

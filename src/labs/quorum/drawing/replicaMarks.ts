@@ -92,8 +92,7 @@ export function replicaMark(
   const change = isOther ? undefined : changeOf(focus, name, 'copies')
   const old = key === undefined ? undefined : (change?.before as Record<string, Copy> | undefined)?.[key]
   const hint = hintMark(state?.hints ?? [], layout)
-  const fitted = (value: string) =>
-    fitText(value, VALUE_WIDTH * layout.radius, SMALLEST * Math.max(1, layout.zoom))
+  const fitted = (value: string) => fitText(value, VALUE_WIDTH * layout.radius, SMALLEST * Math.max(1, layout.zoom))
   const noteLetters = Math.max(6, Math.floor(layout.spacing / (NOTE_LETTER * layout.zoom)))
   return {
     name,

@@ -24,13 +24,7 @@ export function outlineOf(
   kind: 'write' | 'read',
   row: readonly Point[],
   isMember: (index: number) => boolean,
-  {
-    radius,
-    spacing,
-    below: name,
-    zoom,
-    low,
-  }: Pick<StageLayout, 'radius' | 'spacing' | 'below' | 'zoom' | 'low'>,
+  { radius, spacing, below: name, zoom, low }: Pick<StageLayout, 'radius' | 'spacing' | 'below' | 'zoom' | 'low'>,
 ): SetOutline | undefined {
   const runs = runsOf(row.length, isMember)
   const first = row[0]

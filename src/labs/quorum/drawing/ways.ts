@@ -61,8 +61,7 @@ export function wayMarks(
   for (const record of records) {
     const name = `${record.from} ${record.to} ${(record.message as QuorumMessage).kind}`
     const curve = wayBetween(record.from as Name, record.to as Name, layout)
-    if (curve === undefined || marks.has(name) || busy.has(endsOf(record)) || !isAsked(record, layout))
-      continue
+    if (curve === undefined || marks.has(name) || busy.has(endsOf(record)) || !isAsked(record, layout)) continue
     // What went over before the cut would look as if it went through it.
     if (record.lost !== 'partition' && cutOn(curve, layout) !== undefined) continue
     const mark = isLost(record, frame)
@@ -126,10 +125,7 @@ export const isAsked = ({ from, to }: MessageRecord, { boxes }: StageLayout): bo
 export const endsOf = ({ from, to }: MessageRecord): string => [from, to].map(String).sort().join(' ')
 
 /** Whether each replica has acked or refused, as far as its client has heard. */
-function repliesTo(
-  records: readonly MessageRecord[],
-  frame: Frame<unknown>,
-): Map<string, 'acked' | 'refused'> {
+function repliesTo(records: readonly MessageRecord[], frame: Frame<unknown>): Map<string, 'acked' | 'refused'> {
   return new Map(
     records.flatMap((record) => {
       const { kind } = record.message as QuorumMessage
@@ -140,8 +136,7 @@ function repliesTo(
 }
 
 /** Names the reply of a replica to an operation. */
-const replyName = ({ message }: MessageRecord, replica: Address) =>
-  `${(message as QuorumMessage).operation} ${replica}`
+const replyName = ({ message }: MessageRecord, replica: Address) => `${(message as QuorumMessage).operation} ${replica}`
 
 type Mark = Omit<WayMark, 'name' | 'message' | 'curve'>
 
@@ -186,9 +181,7 @@ export function clearPart(
   const { y } = places.get(replica) as Point
   const outline = outermost(low)
   const isBelow = Math.max(from.y, to.y) > y + radius
-  const edge = isBelow
-    ? y + radius + below + (outline.below + half) * zoom
-    : y - radius - (outline.above + half) * zoom
+  const edge = isBelow ? y + radius + below + (outline.below + half) * zoom : y - radius - (outline.above + half) * zoom
   const limit = (edge - from.y) / (to.y - from.y || 1)
   const isFromReplica = isBelow === from.y < to.y
   return isFromReplica ? Math.min(0.9, Math.max(part, limit)) : Math.max(0.1, Math.min(part, limit))
@@ -237,5 +230,4 @@ const hasArrived = ({ endStep, lost }: MessageRecord, { cursor }: Frame<unknown>
   endStep <= cursor && lost === undefined
 
 /** Lost for some time: what the last step lost is still drawn as a message. */
-const isLost = ({ endStep, lost }: MessageRecord, { cursor }: Frame<unknown>) =>
-  lost !== undefined && endStep < cursor
+const isLost = ({ endStep, lost }: MessageRecord, { cursor }: Frame<unknown>) => lost !== undefined && endStep < cursor

@@ -23,13 +23,7 @@ export function ChoiceTable({
   }
   return (
     <div className={styles.table}>
-      <SizesGrid
-        name={figure.name}
-        sizes={choice}
-        maxSize={MAX_WIDE_COLUMNS}
-        cellOf={cellOf}
-        onChoose={onChoose}
-      />
+      <SizesGrid name={figure.name} sizes={choice} maxSize={MAX_WIDE_COLUMNS} cellOf={cellOf} onChoose={onChoose} />
     </div>
   )
 }

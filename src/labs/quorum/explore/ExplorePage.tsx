@@ -24,9 +24,7 @@ export function ExplorePage({ rest, keep }: PageProps) {
   useEffect(() => {
     const { faults } = readChoice(rest)
     if (faults.length === 0) return
-    useNotices
-      .getState()
-      .show({ kind: 'error', ofPlace: true, title: 'This link has invalid settings', lines: faults })
+    useNotices.getState().show({ kind: 'error', ofPlace: true, title: 'This link has invalid settings', lines: faults })
   }, [rest])
   const set = (sizes: Partial<System>) => change((old) => withSizes(old, sizes))
   const { n, w, r, lost } = choice
@@ -84,9 +82,7 @@ function Pairs({ choice, sets }: { choice: Choice; sets: ReturnType<typeof setMa
   const { n, lost } = choice
   // The least overlap: the first write set beside the last read set.
   const [at, setAt] = useState<Cell>({ row: 0, column: (sets?.readSets.length ?? 1) - 1 })
-  const pair = sets
-    ? pairOf(sets.writeSets[at.row] ?? 0, sets.readSets[at.column] ?? 0, lost)
-    : leastOverlap(choice)
+  const pair = sets ? pairOf(sets.writeSets[at.row] ?? 0, sets.readSets[at.column] ?? 0, lost) : leastOverlap(choice)
   const link = useMemo(() => stepThroughLink(n, pair), [n, pair])
   const pairs = sets && sets.writeSets.length * sets.readSets.length
   return (
@@ -108,8 +104,8 @@ function Pairs({ choice, sets }: { choice: Choice; sets: ReturnType<typeof setMa
           </p>
           <Matrix n={n} lost={lost} sets={sets} at={at} onChoose={setAt} />
           <p className={styles.note}>
-            Each row is a write quorum, and each column is a read quorum. A cell shows how many replicas
-            belong to both quorums and have the new value. A cell with ✕ means a stale read.
+            Each row is a write quorum, and each column is a read quorum. A cell shows how many replicas belong to both
+            quorums and have the new value. A cell with ✕ means a stale read.
           </p>
         </>
       ) : (

@@ -25,11 +25,7 @@ export function SetsFigure({ n, pair, label }: { n: number; pair: SetPair; label
   return (
     <div ref={box} className={styles.box} style={{ height: HEIGHT_px }}>
       <svg width={width} height={HEIGHT_px} role="img" aria-label={description} className={styles.figure}>
-        {isMany ? (
-          <ManyReplicas n={n} pair={pair} width={width} />
-        ) : (
-          <FewReplicas n={n} pair={pair} width={width} />
-        )}
+        {isMany ? <ManyReplicas n={n} pair={pair} width={width} /> : <FewReplicas n={n} pair={pair} width={width} />}
       </svg>
     </div>
   )
@@ -163,22 +159,10 @@ function ManyReplicas({ n, pair, width }: Drawn) {
   return (
     <>
       {spans(both).map(({ from, to }) => (
-        <rect
-          key={from}
-          className={styles.overlap}
-          x={from}
-          width={to - from}
-          y={y - reach}
-          height={2 * reach}
-        />
+        <rect key={from} className={styles.overlap} x={from} width={to - from} y={y - reach} height={2 * reach} />
       ))}
       {spans(pair.write).map(({ from, to }) => (
-        <path
-          key={from}
-          className={styles.write}
-          d={`M${from + 1} ${y}V${y - reach}H${to - 1}V${y}`}
-          fill="none"
-        />
+        <path key={from} className={styles.write} d={`M${from + 1} ${y}V${y - reach}H${to - 1}V${y}`} fill="none" />
       ))}
       {spans(pair.read).map(({ from, to }) => (
         <path key={from} className={styles.read} d={`M${from + 1} ${y}V${y + reach}H${to - 1}V${y}`} />

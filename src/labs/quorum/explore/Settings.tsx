@@ -27,14 +27,7 @@ export function Settings({ choice, onChange }: { choice: Choice; onChange(choice
         />
         <Slider letter="W" words="write quorum" max={n} value={w} onChange={(to) => set({ w: to })} />
         <Slider letter="R" words="read quorum" max={n} value={r} onChange={(to) => set({ r: to })} />
-        <Slider
-          letter="k"
-          words="lost disks"
-          min={0}
-          max={w}
-          value={lost}
-          onChange={(to) => set({ lost: to })}
-        />
+        <Slider letter="k" words="lost disks" min={0} max={w} value={lost} onChange={(to) => set({ lost: to })} />
         <Slider
           letter="p"
           words="failure chance"
@@ -48,9 +41,7 @@ export function Settings({ choice, onChange }: { choice: Choice; onChange(choice
           <b>
             {w} + {r} {w + r > n ? '>' : '≤'} {n}
           </b>
-          <span>
-            {w + r > n ? 'W + R > N: the quorums always overlap.' : 'W + R ≤ N: overlap is not guaranteed.'}
-          </span>
+          <span>{w + r > n ? 'W + R > N: the quorums always overlap.' : 'W + R ≤ N: overlap is not guaranteed.'}</span>
         </p>
       </section>
       <fieldset className={styles.figures}>

@@ -15,11 +15,7 @@ export function Staleness({ system, sets }: { system: System; sets: SetMatrix | 
   const pairs = sets === undefined ? 0 : sets.writeSets.length * sets.readSets.length
   const losses = lost === 0 ? 'N − W' : 'N − W + k'
   return (
-    <section
-      data-aside
-      className={styles.section}
-      aria-label="Chance of a stale read, by formula and by simulation"
-    >
+    <section data-aside className={styles.section} aria-label="Chance of a stale read, by formula and by simulation">
       <h2>Chance of a stale read: formula and simulation</h2>
       <table className={styles.table}>
         <tbody>
@@ -45,8 +41,7 @@ export function Staleness({ system, sets }: { system: System; sets: SetMatrix | 
               {PAIRS} random quorum pairs
               {summary && (
                 <small>
-                  95% interval: {numberText(summary.simulatedLow ?? 0)} to{' '}
-                  {numberText(summary.simulatedHigh ?? 0)}
+                  95% interval: {numberText(summary.simulatedLow ?? 0)} to {numberText(summary.simulatedHigh ?? 0)}
                 </small>
               )}
             </td>
@@ -64,8 +59,8 @@ export function Staleness({ system, sets }: { system: System; sets: SetMatrix | 
             <tr data-way="mean">
               <th scope="row">Average</th>
               <td>
-                Disks are lost at random, on {lost} of the {n} replicas. The rows above assume the worst case,
-                in which every lost disk is in the write quorum.
+                Disks are lost at random, on {lost} of the {n} replicas. The rows above assume the worst case, in which
+                every lost disk is in the write quorum.
               </td>
               <td>{numberText(meanMissAfterLosses(n, w, r, lost))}</td>
             </tr>

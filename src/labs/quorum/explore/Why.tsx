@@ -8,11 +8,10 @@ export function Why({ onTry }: { onTry(sizes: Partial<System>): void }) {
       <section aria-labelledby="why-more">
         <h2 id="why-more">Why use W + R &gt; N + 1?</h2>
         <p>
-          With W + R = N + 1, a read quorum and a write quorum may share only one replica. If that replica
-          loses its data, for example in a disk failure, the read is stale even though the quorums overlap.
-          Each extra replica in the overlap tolerates one more lost disk: with k lost disks, no read is stale
-          as long as k &lt; W + R − N. The cost is that operations wait for more replicas and tolerate fewer
-          crashes.
+          With W + R = N + 1, a read quorum and a write quorum may share only one replica. If that replica loses its
+          data, for example in a disk failure, the read is stale even though the quorums overlap. Each extra replica in
+          the overlap tolerates one more lost disk: with k lost disks, no read is stale as long as k &lt; W + R − N. The
+          cost is that operations wait for more replicas and tolerate fewer crashes.
         </p>
         <ul>
           <li>
@@ -40,12 +39,11 @@ export function Why({ onTry }: { onTry(sizes: Partial<System>): void }) {
       <section aria-labelledby="why-cut">
         <h2 id="why-cut">What happens during a network partition? (CAP)</h2>
         <p>
-          During a partition, a client reaches only the replicas on its own side. If they are too few for a
-          quorum, the system must choose between consistency and availability. Rejecting the operation keeps
-          the data consistent, so a unit in stock is never sold twice. Responding anyway keeps the service
-          available, but a view count may be stale. With W + R &gt; N, one side cannot have a write quorum
-          while the other has a read quorum. With W + R ≤ N this can happen, and the reads then miss the
-          writes.
+          During a partition, a client reaches only the replicas on its own side. If they are too few for a quorum, the
+          system must choose between consistency and availability. Rejecting the operation keeps the data consistent, so
+          a unit in stock is never sold twice. Responding anyway keeps the service available, but a view count may be
+          stale. With W + R &gt; N, one side cannot have a write quorum while the other has a read quorum. With W + R ≤
+          N this can happen, and the reads then miss the writes.
         </p>
         <ul>
           <li>

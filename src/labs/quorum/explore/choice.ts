@@ -39,13 +39,7 @@ export function readChoice(rest: string): ReadChoice {
   const faults = [...query.keys()]
     .filter((name) => !Object.hasOwn(NAMES, name) && name !== 'show')
     .map((name) => `This page has no setting named “${name.slice(0, 30)}”. Remove it from the link.`)
-  const number = (
-    name: keyof typeof NAMES,
-    standard: number,
-    least: number,
-    most: number,
-    isWhole = true,
-  ) => {
+  const number = (name: keyof typeof NAMES, standard: number, least: number, most: number, isWhole = true) => {
     const text = query.get(name)
     if (text === null) return standard
     const value = text.trim() === '' ? Number.NaN : Number(text)

@@ -47,12 +47,10 @@ export function pairText(pair: SetPair): string {
 
   if (both.length === 0) return 'The quorums do not overlap, so the read is stale.'
   if (left.length === 0) {
-    const holds =
-      both.length === 1 ? 'that replica has lost its disk' : 'those replicas have lost their disks'
+    const holds = both.length === 1 ? 'that replica has lost its disk' : 'those replicas have lost their disks'
     return `The quorums overlap in ${namesText(both)}, but ${holds}, so the read is stale.`
   }
-  if (left.length === both.length)
-    return `The quorums overlap in ${namesText(both)}, so the read sees the write.`
+  if (left.length === both.length) return `The quorums overlap in ${namesText(both)}, so the read sees the write.`
   return `The quorums overlap in ${namesText(both)}. The value survives on ${namesText(left)}, so the read sees the write.`
 }
 

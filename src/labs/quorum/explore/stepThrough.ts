@@ -14,8 +14,7 @@ export function scenarioOf(n: number, pair: SetPair): Scenario {
   const nodes = Array.from({ length: n }, (_, i) => replicaName(i))
   const [w, r] = [write.length, read.length]
   const both = shared(pair)
-  const overlap =
-    both.length === 0 ? 'The quorums do not overlap.' : `The quorums overlap in ${namesText(both)}.`
+  const overlap = both.length === 0 ? 'The quorums do not overlap.' : `The quorums overlap in ${namesText(both)}.`
   const loss =
     lost.length === 0
       ? ''

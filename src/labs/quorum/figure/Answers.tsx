@@ -30,15 +30,7 @@ export function Answers({
   return put === undefined ? null : <OfPut frame={frame} put={put} replicas={replicas} />
 }
 
-function OfGet({
-  frame,
-  get,
-  replicas,
-}: {
-  frame: Frame<unknown>
-  get: ShownGet
-  replicas: readonly Name[]
-}) {
+function OfGet({ frame, get, replicas }: { frame: Frame<unknown>; get: ShownGet; replicas: readonly Name[] }) {
   const copies = get.answers.map(({ copy }) => copy)
   const best = valueText(newest(copies))
   const before = valueText(newest(copies.slice(0, -1)))
@@ -69,21 +61,12 @@ function OfGet({
   )
 }
 
-function OfPut({
-  frame,
-  put,
-  replicas,
-}: {
-  frame: Frame<unknown>
-  put: ShownPut
-  replicas: readonly Name[]
-}) {
+function OfPut({ frame, put, replicas }: { frame: Frame<unknown>; put: ShownPut; replicas: readonly Name[] }) {
   const replies = [
     ...put.acks.map((from) => ({ from, text: '✓' })),
     ...put.refused.map((from) => ({ from, text: 'refused' })),
   ]
-  const isNews =
-    put.status !== 'pending' && arrivedNow(frame, put.id) && put.acks.length + put.refused.length > 0
+  const isNews = put.status !== 'pending' && arrivedNow(frame, put.id) && put.acks.length + put.refused.length > 0
   const text = put.status === 'pending' ? progress(put.acks.length, put.need, 'ack') : outcomeText(put.status)
   return (
     <Replies
@@ -121,10 +104,7 @@ function Replies({
   outcome: ReactNode
 }) {
   const others = replies.filter(({ from }) => !replicas.includes(from))
-  const all = [
-    ...replicas.map((from) => replies.find((reply) => reply.from === from) ?? { from, text: '' }),
-    ...others,
-  ]
+  const all = [...replicas.map((from) => replies.find((reply) => reply.from === from) ?? { from, text: '' }), ...others]
   const listed = all.slice(0, MOST)
   return (
     <table

@@ -123,13 +123,7 @@ function Way({ way, zoom }: { way: WayMark; zoom: number }) {
   const { labelAt, curve } = way
   const arm = 5.5 * zoom
   return (
-    <g
-      className={styles.lostWay}
-      strokeWidth={1.75 * zoom}
-      data-way={way.name}
-      data-lost="true"
-      data-marked={marked}
-    >
+    <g className={styles.lostWay} strokeWidth={1.75 * zoom} data-way={way.name} data-lost="true" data-marked={marked}>
       <path className={styles.lostLine} d={`M${pair(curve.from)}L${pair(labelAt)}`} />
       <path
         className={styles.lostCross}
@@ -204,14 +198,7 @@ function Label({ label, box, zoom }: { label: OutcomeLabel; box: BoxMark; zoom: 
       className={`${styles.label} ${styles[label]}`}
       transform={`translate(${box.width / 2 - width / 2 - 10 * zoom} ${y})`}
     >
-      <rect
-        x={-width / 2}
-        y={-height / 2}
-        width={width}
-        height={height}
-        rx={height / 2}
-        strokeWidth={1.5 * zoom}
-      />
+      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} strokeWidth={1.5 * zoom} />
       <text fontSize={size} dy="0.35em">
         {text}
       </text>

@@ -9,10 +9,7 @@ export function Replica({ replica, zoom }: { replica: ReplicaMark; zoom: number 
   const isLarge = radius >= 26 * zoom
   const least = Math.max(13, 13 * zoom)
   // A long value is smaller, so that it stays in the circle.
-  const size = Math.max(
-    least,
-    Math.min(22 * zoom, radius * 0.55, (VALUE_WIDTH * radius) / textWidth(replica.value, 1)),
-  )
+  const size = Math.max(least, Math.min(22 * zoom, radius * 0.55, (VALUE_WIDTH * radius) / textWidth(replica.value, 1)))
   const labelSize = isLarge ? Math.max(14, 16 * zoom) : least
   const isTiny = radius < 11
   const { note } = replica
@@ -95,11 +92,7 @@ export function Replica({ replica, zoom }: { replica: ReplicaMark; zoom: number 
         </text>
       )}
       {hint && (
-        <Ticket
-          hint={hint}
-          zoom={zoom}
-          y={look === 'other' ? -radius - 24 * zoom : radius + labelSize * 2.75}
-        />
+        <Ticket hint={hint} zoom={zoom} y={look === 'other' ? -radius - 24 * zoom : radius + labelSize * 2.75} />
       )}
       {replica.refuses && (
         <text className={styles.refuses} y={-radius * 0.62} fontSize={least} dy="0.34em">
@@ -113,10 +106,7 @@ export function Replica({ replica, zoom }: { replica: ReplicaMark; zoom: number 
 /** Versions that do not know of each other stand under each other, with a line between them. */
 function Siblings({ replica: { lines, radius, changed }, zoom }: { replica: ReplicaMark; zoom: number }) {
   const longest = Math.max(...lines.map((line) => line.length))
-  const size = Math.max(
-    zoom > 1 ? 13 * zoom : 11,
-    Math.min(17 * zoom, radius * 0.42, (2.5 * radius) / longest),
-  )
+  const size = Math.max(zoom > 1 ? 13 * zoom : 11, Math.min(17 * zoom, radius * 0.42, (2.5 * radius) / longest))
   const width = longest * size * 0.62 + 10 * zoom
   return (
     <>

@@ -13,8 +13,7 @@ import { setBeside, setPulled } from './readSets.ts'
 /** More replicas than these are counted, not named. */
 const MOST_NAMED = 5
 const LIST = new Intl.ListFormat('en-GB')
-const listed = (names: readonly Name[]) =>
-  names.length > MOST_NAMED ? `${names.length} replicas` : LIST.format(names)
+const listed = (names: readonly Name[]) => (names.length > MOST_NAMED ? `${names.length} replicas` : LIST.format(names))
 
 /** The way to the read set by the menu of its client. */
 export const MOVE_READ_SET: MenuItem = {

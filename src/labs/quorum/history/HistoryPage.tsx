@@ -50,8 +50,8 @@ export function HistoryPage({ lab, rest }: PageProps) {
         )}
         {found === undefined && (
           <p className={styles.voice}>
-            Paste a history to check whether it is linearizable: could each operation have taken effect at one
-            instant between its call and its return?
+            Paste a history to check whether it is linearizable: could each operation have taken effect at one instant
+            between its call and its return?
           </p>
         )}
         {own && <JudgedHistory key={rest} own={own} />}
@@ -114,9 +114,7 @@ function Setup({ own, onShow }: { own: OwnHistory | undefined; onShow: (history:
         <Button type="submit" weight="solid">
           Check
         </Button>
-        <Button onClick={() => onShow({ name: 'JSON example', text: EXAMPLE, initial: '' })}>
-          JSON example
-        </Button>
+        <Button onClick={() => onShow({ name: 'JSON example', text: EXAMPLE, initial: '' })}>JSON example</Button>
         <Button onClick={() => onShow({ name: 'Jepsen example', text: JEPSEN_EXAMPLE, initial: '' })}>
           Jepsen example
         </Button>

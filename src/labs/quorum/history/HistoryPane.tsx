@@ -92,9 +92,7 @@ function OfKey({ opened, historyKey: key }: { opened: Opened; historyKey: string
     () => historyLayout(drawn, available, (words) => textWidth(words, FONT, fontsReady) + AROUND),
     [drawn, available, fontsReady],
   )
-  const marks = historyMarks(drawn, layout, verdict, cursor, (one, standing) =>
-    intervalText(one, standing, recording),
-  )
+  const marks = historyMarks(drawn, layout, verdict, cursor, (one, standing) => intervalText(one, standing, recording))
   const one = all.find(({ id }) => id === selected)
   return (
     <>
@@ -146,11 +144,7 @@ function Verdict({ verdict, operations }: { verdict: KeyVerdict; operations: rea
     <div className={styles.verdict} data-linearizable={String(verdict.linearizable)}>
       <h2>
         <PropertyIcon state={stateOf(verdict)} />
-        {verdict.linearizable === null
-          ? 'Undecided'
-          : verdict.linearizable
-            ? 'Linearizable'
-            : 'Not linearizable'}{' '}
+        {verdict.linearizable === null ? 'Undecided' : verdict.linearizable ? 'Linearizable' : 'Not linearizable'}{' '}
         {verdict.linearizable === false && (
           <span>
             since step <ToStep step={verdict.since} what="where linearizability is first violated" />

@@ -64,11 +64,7 @@ export function JudgedHistory({ own }: { own: OwnHistory }) {
             {histories.map(({ key, verdict }, i) => (
               <option key={key} value={i}>
                 {cut(key, 40)}
-                {verdict.linearizable === false
-                  ? ': not linearizable'
-                  : verdict.linearizable
-                    ? ''
-                    : ': undecided'}
+                {verdict.linearizable === false ? ': not linearizable' : verdict.linearizable ? '' : ': undecided'}
               </option>
             ))}
           </select>
@@ -79,15 +75,7 @@ export function JudgedHistory({ own }: { own: OwnHistory }) {
   )
 }
 
-function Verdict({
-  name,
-  count,
-  histories,
-}: {
-  name: string
-  count: number
-  histories: readonly KeyHistory[]
-}) {
+function Verdict({ name, count, histories }: { name: string; count: number; histories: readonly KeyHistory[] }) {
   const first = (histories[0] as KeyHistory).verdict.linearizable
   const broken = histories.filter(({ verdict }) => verdict.linearizable === false).length
   const keys = histories.length === 1 ? '' : ` on ${histories.length.toLocaleString('en')} keys`
@@ -100,9 +88,7 @@ function Verdict({
       <p>
         {name}: {count.toLocaleString('en')} {count === 1 ? 'operation' : 'operations'}
         {keys}
-        {broken > 0 &&
-          histories.length > 1 &&
-          `. Keys that are not linearizable: ${broken.toLocaleString('en')}`}
+        {broken > 0 && histories.length > 1 && `. Keys that are not linearizable: ${broken.toLocaleString('en')}`}
       </p>
     </section>
   )
@@ -117,8 +103,7 @@ const PAGE = 40
 
 function OfKey({ history }: { history: KeyHistory }) {
   const { key, operations, verdict } = history
-  const broken =
-    verdict.linearizable === false ? operations.findLastIndex(({ call }) => call <= verdict.since) : 0
+  const broken = verdict.linearizable === false ? operations.findLastIndex(({ call }) => call <= verdict.since) : 0
   const [at, goTo] = useState(broken)
   const [selected, select] = useState<number>()
   const box = useRef<HTMLDivElement>(null)

@@ -60,10 +60,7 @@ function End({ record: { endStep, lost } }: { record: MessageRecord }) {
   if (!Number.isFinite(endStep)) return <span className={styles.none}>in flight</span>
   return (
     <>
-      <ToStep
-        step={endStep}
-        what={lost === undefined ? 'where the message arrives' : 'where the message is lost'}
-      />
+      <ToStep step={endStep} what={lost === undefined ? 'where the message arrives' : 'where the message is lost'} />
       {lost !== undefined && <span className={styles.lost}> ✕ lost</span>}
     </>
   )

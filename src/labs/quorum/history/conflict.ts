@@ -61,8 +61,7 @@ export function conflictOf(operations: readonly ConflictOperation[]): Conflict |
   // NIL is there before everything else, so whatever has returned before a get of it contradicts.
   if (nil !== undefined) {
     const before = earliest(others.map(({ first }) => first))
-    if (before !== undefined && before.end < nil.last.call)
-      return { kind: 'nil', done: before, get: nil.last }
+    if (before !== undefined && before.end < nil.last.call) return { kind: 'nil', done: before, get: nil.last }
   }
   for (const [i, one] of others.entries()) {
     for (const other of others.slice(0, i)) {

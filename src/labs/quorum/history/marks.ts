@@ -143,7 +143,5 @@ function pointsOf(
       return: one.ok ? layout.placeOf(one.end) : null,
     })),
   )
-  return new Map(
-    order.map(({ one, number }, i) => [one.id, { x: layout.xOfPlace(places[i] as number), number }]),
-  )
+  return new Map(order.map(({ one, number }, i) => [one.id, { x: layout.xOfPlace(places[i] as number), number }]))
 }

@@ -74,11 +74,7 @@ function ownOperation(source: PlacedOperation, id: number, initial: Scalar | nul
   const { given, call, return: end, isVoid } = source
   const value = shown(given.value)
   const asked =
-    given.do === 'get'
-      ? 'get'
-      : given.do === 'put'
-        ? `put ${value}`
-        : `cas ${shown(given.expect ?? null)}→${value}`
+    given.do === 'get' ? 'get' : given.do === 'put' ? `put ${value}` : `cas ${shown(given.expect ?? null)}→${value}`
   const failed = given.ok === false && end !== null ? `${asked} failed` : asked
   return {
     source,
@@ -113,9 +109,7 @@ export function reasonOf({ operations, verdict }: KeyHistory): string {
   if (verdict.linearizable !== false) return ''
   const reason = whyText(verdict.violation, operations)
   const ids = new Set(verdict.violation)
-  const seen = new Set(
-    operations.flatMap((one) => (ids.has(one.id) && one.verb === 'get' ? [one.value] : [])),
-  )
+  const seen = new Set(operations.flatMap((one) => (ids.has(one.id) && one.verb === 'get' ? [one.value] : [])))
   const failed = operations.find((one) => one.source.isVoid && one.verb === 'put' && seen.has(one.value))
   return failed === undefined
     ? reason
@@ -134,11 +128,7 @@ export const timeText = (time: number | Pick<LongNumber, 'text'>) =>
   typeof time === 'number' ? String(time) : time.text
 
 /** What is drawn of a key's history; the cursor's line stands where the answers became impossible. */
-export function ownMarks(
-  drawn: readonly OwnOperation[],
-  layout: IntervalLayout,
-  verdict: KeyVerdict,
-): HistoryMarks {
+export function ownMarks(drawn: readonly OwnOperation[], layout: IntervalLayout, verdict: KeyVerdict): HistoryMarks {
   const byId = new Map(drawn.map((one) => [one.id, one]))
   const marks = historyMarks(drawn, layout, verdict, END, (one) => operationText(one as OwnOperation))
   return {

@@ -64,9 +64,7 @@ function judgeAt(recording: Recording<unknown>, key: string, step: number): KeyV
 }
 
 function judge(recording: Recording<unknown>, key: string, step: number): KeyVerdict {
-  const operations = recording
-    .operationsAt(step)
-    .filter(({ description }) => (description as Asked).key === key)
+  const operations = recording.operationsAt(step).filter(({ description }) => (description as Asked).key === key)
   const { verdict, witness } = historyOf(operations, LIVE_BOUND)
   const ids = witness.map(({ operation }) => operation.id)
   if (verdict === null) return { linearizable: null, bound: LIVE_BOUND }

@@ -35,11 +35,7 @@ export function Trees({
         {trees.map(({ nodes, edges }, side) => (
           <g key={side}>
             {edges.map(({ from, to, seen }) => (
-              <path
-                key={`${pair(to)}`}
-                className={seen ? styles.seen : styles.edge}
-                d={`M${pair(from)}L${pair(to)}`}
-              />
+              <path key={`${pair(to)}`} className={seen ? styles.seen : styles.edge} d={`M${pair(from)}L${pair(to)}`} />
             ))}
             {nodes.map((node) => (
               <Node key={node.path} node={node} radius={radius} />
@@ -47,13 +43,7 @@ export function Trees({
           </g>
         ))}
         {keys.map(({ path, at, text, differs }) => (
-          <text
-            key={path}
-            className={`${styles.key} ${differs ? styles.differs : ''}`}
-            x={at.x}
-            y={at.y}
-            dy="0.34em"
-          >
+          <text key={path} className={`${styles.key} ${differs ? styles.differs : ''}`} x={at.x} y={at.y} dy="0.34em">
             {text}
           </text>
         ))}

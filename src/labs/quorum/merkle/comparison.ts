@@ -62,12 +62,7 @@ function comparisonsOf(state: unknown): readonly Comparison[] {
   return (state as Partial<ReplicaState> | undefined)?.comparisons ?? []
 }
 
-function shown(
-  frame: Frame<unknown>,
-  name: Name,
-  mine: Comparison,
-  storeBoth: StoredByBoth,
-): ShownComparison {
+function shown(frame: Frame<unknown>, name: Name, mine: Comparison, storeBoth: StoredByBoth): ShownComparison {
   const theirs = comparisonsOf(frame.state(mine.with)).find(
     (one) => one.by === mine.by && one.round === mine.round && one.with === name,
   )
@@ -77,9 +72,7 @@ function shown(
   const other = mine.by === name ? mine.with : name
   const copies = (of: Name) => (frame.state(of) as QuorumState as ReplicaState).copies
   const [left, right] = [copies(by), copies(other)]
-  const keys = [...new Set([...Object.keys(left), ...Object.keys(right)])].filter((key) =>
-    storeBoth(key, by, other),
-  )
+  const keys = [...new Set([...Object.keys(left), ...Object.keys(right)])].filter((key) => storeBoth(key, by, other))
   const done = sides.every((side) => side.done)
   const leaves = new Map<string, string[]>()
   for (const key of keys.sort()) {

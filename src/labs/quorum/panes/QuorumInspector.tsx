@@ -128,9 +128,7 @@ function Replica({ name, state, focus }: { name: Name; state: ReplicaState; focu
           <b>
             {cut(key, 8)}: {cut(valueText(copy), 10)}
           </b>
-          <small className={pane.none}>
-            {tries === 0 ? 'not sent yet' : `sent ${counted(tries, 'time')}`}
-          </small>
+          <small className={pane.none}>{tries === 0 ? 'not sent yet' : `sent ${counted(tries, 'time')}`}</small>
         </Field>
       ))}
       {state.refusing > 0 && (

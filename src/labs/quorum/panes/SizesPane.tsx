@@ -84,9 +84,7 @@ function Followers({ config }: { config: QuorumConfig }) {
       min={0}
       value={followersFirst(config)}
       max={config.n - 1}
-      onChange={(to) =>
-        editScenario('the number of follower acks', (old) => withQuorums(old, { ackAfter: to }))
-      }
+      onChange={(to) => editScenario('the number of follower acks', (old) => withQuorums(old, { ackAfter: to }))}
     />
   )
 }

@@ -40,10 +40,7 @@ function updatesOf(frame: Frame<unknown>): readonly Update[] {
 }
 
 /** The values that each replica's copy of a key has had by a frame, in the order in which it applied them. */
-export function appliedBy(
-  frame: Frame<unknown>,
-  key: string | undefined,
-): ReadonlyMap<Name, readonly string[]> {
+export function appliedBy(frame: Frame<unknown>, key: string | undefined): ReadonlyMap<Name, readonly string[]> {
   const applied = new Map<Name, string[]>()
   for (const update of updatesOf(frame)) {
     if (update.step > frame.cursor) break

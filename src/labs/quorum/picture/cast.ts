@@ -47,9 +47,7 @@ export function castOf(
 function replicasAt(frame: Frame<unknown>, config: QuorumConfig, key: string): readonly Name[] {
   const last = frame.operations.findLast(({ description }) => (description as Asked).key === key)
   if (last === undefined) return placementOf(config)(key)
-  const holders = config.nodes.filter((name) =>
-    Object.hasOwn((frame.state(name) as ReplicaState).copies, key),
-  )
+  const holders = config.nodes.filter((name) => Object.hasOwn((frame.state(name) as ReplicaState).copies, key))
   return [...new Set([...(last.description as Asked).replicas, ...holders])]
 }
 
@@ -58,9 +56,7 @@ const plannedCut = (actions: readonly Action[]) =>
 
 /** The clients that put: in the plan, or by hand so far. */
 export function writersOf(frame: Frame<unknown>, actions: readonly Action[]): ReadonlySet<Name> {
-  const byHand = frame.operations.flatMap(({ node, description }) =>
-    isPut(description) ? [node as Name] : [],
-  )
+  const byHand = frame.operations.flatMap(({ node, description }) => (isPut(description) ? [node as Name] : []))
   return new Set([...clientsOf(actions).writers, ...byHand])
 }
 

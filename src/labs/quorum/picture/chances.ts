@@ -21,8 +21,7 @@ export function conditionsOf({ config, actions }: Pick<Scenario, 'config' | 'act
 /** What the sizes promise, in words; `conditions`: as long as what holds. */
 export function verdictText(n: number, w: number, r: number, conditions: readonly string[] = []): string {
   const shared = w + r - n
-  if (shared > 0 && conditions.length > 0)
-    return `W + R > N: reads see the latest write if ${LIST.format(conditions)}.`
+  if (shared > 0 && conditions.length > 0) return `W + R > N: reads see the latest write if ${LIST.format(conditions)}.`
   if (shared > 0) return `W + R > N: the quorums overlap in at least ${counted(shared, 'replica')}.`
   return 'W + R ≤ N: overlap is not guaranteed, so a read can be stale.'
 }

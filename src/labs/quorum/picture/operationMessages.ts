@@ -32,7 +32,5 @@ export function messagesOf(frame: Frame<unknown>, operation: OperationId): reado
     else known.push(index.sorted)
   }
   const places = index.byOperation.get(operation) ?? []
-  return places
-    .map((place) => messages[place] as MessageRecord)
-    .filter(({ sentStep }) => sentStep <= frame.cursor)
+  return places.map((place) => messages[place] as MessageRecord).filter(({ sentStep }) => sentStep <= frame.cursor)
 }

@@ -20,8 +20,7 @@ export interface SizesPromise {
 }
 
 /** Followers that store a put before the leader answers; no more than there are. */
-export const followersFirst = ({ n, ackAfter }: Pick<Sizes, 'n' | 'ackAfter'>): number =>
-  Math.min(ackAfter, n - 1)
+export const followersFirst = ({ n, ackAfter }: Pick<Sizes, 'n' | 'ackAfter'>): number => Math.min(ackAfter, n - 1)
 
 /** The promise of the sizes, in the words of who orders the puts; `conditions`: as long as what holds. */
 export function promiseOf(sizes: Sizes, conditions: readonly string[] = []): SizesPromise {

@@ -22,10 +22,7 @@ export function leaderAt(
     return order?.leads ? [{ name, term: order.term }] : []
   })
   const [first] = replicas
-  return (
-    orders.toSorted((a, b) => b.term - a.term)[0] ??
-    (first === undefined ? undefined : { name: first, term: 1 })
-  )
+  return orders.toSorted((a, b) => b.term - a.term)[0] ?? (first === undefined ? undefined : { name: first, term: 1 })
 }
 
 /** The notes under the replicas of a key; none with quorums, where versions say it all. */

@@ -65,8 +65,7 @@ export function shownOf(frame: Frame<unknown>): Shown {
   if (about === undefined) return { key: undefined, put: undefined, get: undefined, current: undefined }
   const { key } = about.description as Asked
   const ofKey = operations.filter(({ description }) => (description as Asked).key === key)
-  const last = (verb: 'put' | 'get') =>
-    ofKey.findLast(({ description }) => (description as Asked).do === verb)
+  const last = (verb: 'put' | 'get') => ofKey.findLast(({ description }) => (description as Asked).do === verb)
   const isA = (verb: 'put' | 'get') => (about.description as Asked).do === verb
   const put = isA('put') ? about : last('put')
   const get = isA('get') ? about : last('get')
@@ -88,8 +87,7 @@ function eventOperation(frame: Frame<unknown>): Operation | undefined {
   const id = operationOfStep(step)
   if (id !== undefined) return operationIn(frame.operations, id)
   const handed = step.kind === 'command' ? gainedKey(step as Step<QuorumState>) : undefined
-  if (handed !== undefined)
-    return frame.operations.find(({ description }) => (description as Asked).key === handed)
+  if (handed !== undefined) return frame.operations.find(({ description }) => (description as Asked).key === handed)
   const begun = step.kind === 'command' ? frame.operations.at(-1) : undefined
   return begun?.node === step.node && begun?.invoked_us === step.time_us ? begun : undefined
 }
@@ -201,11 +199,7 @@ export function latestVersions(frame: Frame<unknown>, key: string | undefined): 
 }
 
 /** What a client asked last about a key, as far as the figure can show it. */
-export function lastOf(
-  frame: Frame<unknown>,
-  client: Name,
-  key: string | undefined,
-): ShownPut | ShownGet | undefined {
+export function lastOf(frame: Frame<unknown>, client: Name, key: string | undefined): ShownPut | ShownGet | undefined {
   const last = frame.operations.findLast(
     ({ node, description }) => node === client && (description as Asked).key === key,
   )

@@ -21,9 +21,7 @@ export function sidesOf({
   const names = addresses as readonly Name[]
   const named = new Set(networkPartition.flat())
   const alone = names.filter((name) => !named.has(name)).map((name) => [name])
-  const groups = connectedComponents(networkPartition).map((group) =>
-    names.filter((name) => group.includes(name)),
-  )
+  const groups = connectedComponents(networkPartition).map((group) => names.filter((name) => group.includes(name)))
   return [...groups, ...alone]
     .filter((members) => members.length > 0)
     .map((members, i) => ({ letter: letterOf(i), members }))

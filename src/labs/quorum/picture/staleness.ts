@@ -37,10 +37,7 @@ const REPLIES: ReadonlySet<QuorumMessage['kind']> = new Set(['ack', 'reply'])
  * What a stale get has missed; undefined where it is fresh, or has not returned ok. The clients cannot know it:
  * each sees only its own messages.
  */
-export function missedBy(
-  frame: Frame<unknown>,
-  get: Pick<ShownGet, 'id' | 'key'> | undefined,
-): MissedPut | undefined {
+export function missedBy(frame: Frame<unknown>, get: Pick<ShownGet, 'id' | 'key'> | undefined): MissedPut | undefined {
   const operation = get && operationIn(frame.operations, get.id)
   const judgement = (operation?.judgement as Judgement | undefined)?.get
   if (get === undefined || operation === undefined) return undefined

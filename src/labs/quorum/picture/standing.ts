@@ -35,14 +35,12 @@ export function standingOf(
   if (get?.status !== 'ok' || copy === undefined) return undefined
   const counted = get.answers.find(({ from }) => from === name)
   if (counted !== undefined) return isNewer(copy, counted.copy) ? UPDATED_SINCE : undefined
-  if (missed === undefined || missed.isDropped || compareVersions(copy.version, missed.version) < 0)
-    return undefined
+  if (missed === undefined || missed.isDropped || compareVersions(copy.version, missed.version) < 0) return undefined
   const records = messagesOf(frame, get.id)
   const answer = records.find(({ from, message }) => from === name && kindOf(message) === 'answer')
   const said = answer && (answer.message as Extract<QuorumMessage, { kind: 'answer' }>).copy
   if (said !== undefined && isNewer(copy, said)) return UPDATED_SINCE
-  if (!missed.acks.includes(name) && !hadItBy(returnStep(frame, get), frame, missed, name))
-    return UPDATED_SINCE
+  if (!missed.acks.includes(name) && !hadItBy(returnStep(frame, get), frame, missed, name)) return UPDATED_SINCE
   if (!get.asked.includes(name)) return { kind: 'notAsked', isMissed: true }
   const isLost = records.some(({ from, to, lost }) => (from === name || to === name) && lost !== undefined)
   return { kind: isLost ? 'messageLost' : 'answeredLate', isMissed: true }
@@ -50,8 +48,7 @@ export function standingOf(
 
 const kindOf = (message: unknown) => (message as QuorumMessage).kind
 
-const isNewer = (copy: Copy, than: Copy | null) =>
-  than === null || compareVersions(copy.version, than.version) > 0
+const isNewer = (copy: Copy, than: Copy | null) => than === null || compareVersions(copy.version, than.version) > 0
 
 /** Whether the write of a put had reached a replica by a step. */
 function hadItBy(step: number, frame: Frame<unknown>, { id }: MissedPut, name: Name): boolean {

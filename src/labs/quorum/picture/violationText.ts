@@ -12,11 +12,7 @@ const KEY = 6
  *
  * @param where the nodes or keys that the verdict names.
  */
-export function violationText(
-  property: string,
-  frame: Frame<unknown>,
-  where: readonly unknown[],
-): string | undefined {
+export function violationText(property: string, frame: Frame<unknown>, where: readonly unknown[]): string | undefined {
   switch (property) {
     case 'FreshReads':
       return staleReadsText(violatingGets(property, frame))
@@ -38,10 +34,7 @@ export function violationText(
 const CHECKED_FIELDS = { FreshReads: 'fresh', SetsOverlap: 'overlaps', NoInventedValues: 'known' } as const
 
 /** The positions of the gets that violate a property, counted from 1 among all gets of the run. */
-export function violatingGets(
-  property: keyof typeof CHECKED_FIELDS,
-  { operations }: Frame<unknown>,
-): number[] {
+export function violatingGets(property: keyof typeof CHECKED_FIELDS, { operations }: Frame<unknown>): number[] {
   const gets = operations.filter(({ description }) => (description as Asked).do === 'get')
   return gets.flatMap(({ judgement }, i) => {
     const checked = (judgement as Judgement | undefined)?.get

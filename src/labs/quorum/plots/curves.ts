@@ -88,8 +88,7 @@ function pointsOf(sample: Sample, end_ms: number): CurvePoints {
   const upright = points.flatMap((point, i): Point[] => {
     const before = points[i - 1]
     const next = points[i + 1]
-    const begins =
-      before !== undefined && next !== undefined && next[0] === point[0] && before[0] !== point[0]
+    const begins = before !== undefined && next !== undefined && next[0] === point[0] && before[0] !== point[0]
     return begins ? [[point[0], before[1]], point] : [point]
   })
   return [...upright, [end_ms, sample.share(end_ms)]]

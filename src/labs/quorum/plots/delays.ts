@@ -43,10 +43,7 @@ export interface MeasuredElsewhere {
 }
 
 /** The experiment on staleness with the sizes and delays of a scenario. */
-export function measuredElsewhere(
-  { n, w, r }: Pick<QuorumConfig, 'n' | 'w' | 'r'>,
-  legs: Legs,
-): MeasuredElsewhere {
+export function measuredElsewhere({ n, w, r }: Pick<QuorumConfig, 'n' | 'w' | 'r'>, legs: Legs): MeasuredElsewhere {
   const names = ['W', 'A', 'R', 'S'] as const
   const fit = FITS.find((name) => name !== 'exponential' && name !== 'WAN' && isFit(name, legs))
   const rates = names.map((leg) => {
@@ -60,13 +57,9 @@ export function measuredElsewhere(
       if (typeof latency === 'number' || latency.kind !== 'exponential') return false
       return Math.abs((rates[i]?.[1] ?? 0) * latency.mean - 1) < 1e-4
     })
-  const values = [
-    ['n', n],
-    ['w', w],
-    ['r', r],
-    ['fit', fit ?? 'exponential'],
-    ...(fit === undefined ? rates : []),
-  ].map(([name, value]) => [String(name), String(value)])
+  const values = [['n', n], ['w', w], ['r', r], ['fit', fit ?? 'exponential'], ...(fit === undefined ? rates : [])].map(
+    ([name, value]) => [String(name), String(value)],
+  )
   return { href: `#/quorum/experiments/pbs/${new URLSearchParams(values)}`, exact }
 }
 
@@ -78,9 +71,7 @@ function isFit(fit: (typeof FITS)[number], legs: Legs): boolean {
 
 const numbersOf = ({ W, A, R, S }: Legs) =>
   [W, A, R, S].map((latency) =>
-    typeof latency === 'number' || latency.kind !== 'mixture'
-      ? sortedFields(latency)
-      : latency.parts.map(sortedFields),
+    typeof latency === 'number' || latency.kind !== 'mixture' ? sortedFields(latency) : latency.parts.map(sortedFields),
   )
 
 /** The fields in the order of their names, numbers as they are read off; as files may write them either way. */

@@ -28,10 +28,7 @@ export function LargeSlider({
     <label className={styles.slider}>
       <b>{letter}</b>
       <span className={styles.meaning}>{meaning}</span>
-      <span
-        className={styles.scale}
-        style={{ '--max': position(max), '--value': position(value) } as CSSProperties}
-      >
+      <span className={styles.scale} style={{ '--max': position(max), '--value': position(value) } as CSSProperties}>
         <input
           type="range"
           min={1}

@@ -37,13 +37,7 @@ export function SliderScreen({ topicLine }: { topicLine: ReactNode }) {
           </div>
           <WorstCaseFigure sizes={sizes} />
           <div className={styles.controls}>
-            <div
-              className={styles.sliders}
-              role="group"
-              aria-label="Quorum sizes"
-              data-key-object
-              data-control
-            >
+            <div className={styles.sliders} role="group" aria-label="Quorum sizes" data-key-object data-control>
               <LargeSlider
                 letter="N"
                 meaning="replicas of each key"

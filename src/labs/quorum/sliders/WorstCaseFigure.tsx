@@ -28,21 +28,8 @@ function Drawing({ sizes, size }: { sizes: QuorumSizes; size: Size }) {
   const unshared = Math.min(writeEnd, readQuorum.x) - writeQuorum.x
   const writeLabelSpan = unshared >= MIN_LABEL_SPAN ? { ...writeQuorum, width: unshared } : writeQuorum
   return (
-    <svg
-      {...size}
-      role="img"
-      aria-label={formatFigureLabel(sizes)}
-      data-worst-case={isStale ? 'stale' : 'fresh'}
-    >
-      <marker
-        id={marker}
-        viewBox="0 0 10 10"
-        refX="8"
-        refY="5"
-        markerWidth="6"
-        markerHeight="6"
-        orient="auto"
-      >
+    <svg {...size} role="img" aria-label={formatFigureLabel(sizes)} data-worst-case={isStale ? 'stale' : 'fresh'}>
+      <marker id={marker} viewBox="0 0 10 10" refX="8" refY="5" markerWidth="6" markerHeight="6" orient="auto">
         <path d="M1 1 9 5 1 9z" className={styles.arrowhead} />
       </marker>
       {!isStale && (
@@ -66,11 +53,7 @@ function Drawing({ sizes, size }: { sizes: QuorumSizes; size: Size }) {
         ))}
       </g>
       <QuorumLabel outline={writeLabelSpan} names={['Write quorum']} size={`W = ${sizes.w}`} />
-      <QuorumLabel
-        outline={readQuorum}
-        names={['Worst-case read quorum', 'Read quorum']}
-        size={`R = ${sizes.r}`}
-      />
+      <QuorumLabel outline={readQuorum} names={['Worst-case read quorum', 'Read quorum']} size={`R = ${sizes.r}`} />
       {isStale && (
         <text
           className={styles.noOverlap}
@@ -81,14 +64,7 @@ function Drawing({ sizes, size }: { sizes: QuorumSizes; size: Size }) {
         </text>
       )}
       {layout.centers.map((x, i) => (
-        <Replica
-          key={i}
-          index={i}
-          x={x}
-          layout={layout}
-          isNew={write.includes(i)}
-          isShared={overlap.includes(i)}
-        />
+        <Replica key={i} index={i} x={x} layout={layout} isNew={write.includes(i)} isShared={overlap.includes(i)} />
       ))}
       <Client box={writer} name="1. Writer" call={`put(${KEY}, ${NEW_VALUE})`} hasTwoLines={hasTwoLines}>
         → ok
@@ -103,12 +79,7 @@ function Drawing({ sizes, size }: { sizes: QuorumSizes; size: Size }) {
 }
 
 /** The two ends of an arrow as "x,y": first at the client, then at the edge of the replica. */
-function arrowEnds(
-  layout: WorstCaseLayout,
-  client: Rect,
-  quorum: readonly number[],
-  replica: number,
-): string[] {
+function arrowEnds(layout: WorstCaseLayout, client: Rect, quorum: readonly number[], replica: number): string[] {
   const { centers, centerY, radius } = layout
   const spacing = Math.min(72, (client.width - 40) / quorum.length)
   const x = centerOf(client) + (quorum.indexOf(replica) - (quorum.length - 1) / 2) * spacing

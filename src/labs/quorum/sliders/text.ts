@@ -12,8 +12,7 @@ export function formatHeadline(sizes: QuorumSizes): Sentence {
     const asked = r < others ? `${r} of the other ${others}` : `the other ${others === 1 ? 'one' : others}`
     return say`${wrong('A read can be stale')}, because the quorums need not overlap. The write reaches ${w} of the ${n} replicas, and the read may ask only ${asked}.`
   }
-  const asked =
-    overlap.length === 1 ? `${namesText(overlap)}, which has` : `${overlap.length} replicas that have`
+  const asked = overlap.length === 1 ? `${namesText(overlap)}, which has` : `${overlap.length} replicas that have`
   return say`${change('A read cannot be stale')}, because the quorums always overlap. Even in the worst case, the read asks ${asked} the new value.`
 }
 

@@ -1,10 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import {
-  groupsByNode,
-  hasOverlap,
-  type NetworkPartition,
-  separates,
-} from '../../../engine/network/partition.ts'
+import { groupsByNode, hasOverlap, type NetworkPartition, separates } from '../../../engine/network/partition.ts'
 import type { Plan, Seat } from './plan.ts'
 
 /** The heights at which a cut runs between rows; where these lines alone would mislead, the number of each node's side. */

@@ -26,8 +26,7 @@ function wayOf({ seats, x: { heads } }: Plan, sender: Address, receiver: Address
     const control = { x: middle.x - (bow * (b.y - a.y)) / length, y: middle.y + (bow * (b.x - a.x)) / length }
     return { from: shortOf(control, a, a.radius + 5), control, to: shortOf(control, b, b.radius + 7) }
   })
-  const isFree = (at: Point) =>
-    at.x > 0 && at.x < heads && others.every((seat) => distance(seat, at) > seat.radius + 8)
+  const isFree = (at: Point) => at.x > 0 && at.x < heads && others.every((seat) => distance(seat, at) > seat.radius + 8)
   return ways.find((way) => PROBES.every((t) => isFree(pointAt(way, t)))) ?? (ways[0] as Curve)
 }
 
@@ -52,9 +51,7 @@ export function trafficOf({ frame }: Picture, plan: Plan, hasBeats: boolean): Dr
         label: words,
         width: words.length * CAPSULE.character + CAPSULE.padding,
         curve: upTo(
-          look.tone === 'lost' && !look.lostAtReceiver && separates(frame.networkPartition, from, to)
-            ? lines
-            : [],
+          look.tone === 'lost' && !look.lostAtReceiver && separates(frame.networkPartition, from, to) ? lines : [],
           wayOf(plan, from, to),
         ),
       }
@@ -79,9 +76,7 @@ export function trafficOf({ frame }: Picture, plan: Plan, hasBeats: boolean): Dr
     return small || at.x - width / 2 < -8 || at.x + width / 2 > plan.x.heads ? [] : [{ id, width, rest, at }]
   })
   const isOpen = ({ x, y }: Point) =>
-    capsules.every(
-      ({ at, width }) => Math.abs(x - at.x) > width / 2 + 8 || Math.abs(y - at.y) > CAPSULE.height / 2 + 8,
-    )
+    capsules.every(({ at, width }) => Math.abs(x - at.x) > width / 2 + 8 || Math.abs(y - at.y) > CAPSULE.height / 2 + 8)
   return shown
     .map((one) => {
       const own = capsules.find(({ id }) => id === one.id)

@@ -32,10 +32,7 @@ export function Conditions({ picture: { frame }, plan }: { picture: Picture; pla
         </g>
       ))}
       {sides.map((seat) => (
-        <g
-          key={pair(seat)}
-          transform={`translate(${seat.x - seat.width / 2 - 2} ${seat.y - seat.radius * 0.7})`}
-        >
+        <g key={pair(seat)} transform={`translate(${seat.x - seat.width / 2 - 2} ${seat.y - seat.radius * 0.7})`}>
           <rect
             className={styles.side}
             x={-4 - 4 * seat.side.length}

@@ -33,12 +33,7 @@ export function EntryCell({
       data-new={isNew || undefined}
     >
       <title>{`term ${term}: ${whole}${command.do === 'configure' ? `, ${membersWords(command)}` : ''}`}</title>
-      <rect
-        className={styles.tint}
-        width={is === 'open' && isBeside ? band : width}
-        height={height}
-        rx={rx}
-      />
+      <rect className={styles.tint} width={is === 'open' && isBeside ? band : width} height={height} rx={rx} />
       <rect className={styles.edge} width={width} height={height} rx={rx} />
       <text className={styles.term} x={(isBeside ? band : width) / 2} y={height / 2 + (isUnder ? -3 : 4.5)}>
         {term}

@@ -13,21 +13,12 @@ interface RowProps {
 }
 
 /** The logs under each other, index by index. Where they are too long, the end of that of `about` is in sight. */
-export function Logs({
-  picture,
-  plan,
-  about,
-}: {
-  picture: Picture
-  plan: Plan
-  about?: Address | undefined
-}) {
+export function Logs({ picture, plan, about }: { picture: Picture; plan: Plan; about?: Address | undefined }) {
   const { servers } = picture
   const { x, cell, top, pitch } = plan
   const indices = indicesAround(
     plan,
-    servers.find(({ name }) => name === about)?.log.length ??
-      Math.max(...servers.map(({ log }) => log.length)),
+    servers.find(({ name }) => name === about)?.log.length ?? Math.max(...servers.map(({ log }) => log.length)),
   )
   const every = Math.ceil((9 * String(indices.at(-1)).length + 3) / cell.width)
   return (
@@ -48,11 +39,7 @@ export function Logs({
             <Entries seen={seen} plan={plan} indices={indices} />
             {counted && (
               <g transform={`translate(${x.counts} 0)`} data-count>
-                <text
-                  className={styles.strong}
-                  y={-2}
-                  fontSize={seen.configuration.old || pitch < 40 ? 13 : 22}
-                >
+                <text className={styles.strong} y={-2} fontSize={seen.configuration.old || pitch < 40 ? 13 : 22}>
                   {counted.count}
                 </text>
                 <text y={15}>{counted.of}</text>
@@ -95,10 +82,7 @@ function Entries({ seen: { s, log, kept, deleted, committedBefore }, plan: { x, 
   const savedWidth = endOf(saved) - x.logs - gap
   const bar = (after: number, className: string | undefined) =>
     endOf(s.commitIndex) > endOf(after) && (
-      <path
-        className={className}
-        d={`M${endOf(after)} ${cell.height * 0.58}H${endOf(s.commitIndex) - gap}`}
-      />
+      <path className={className} d={`M${endOf(after)} ${cell.height * 0.58}H${endOf(s.commitIndex) - gap}`} />
     )
   return (
     <>

@@ -33,11 +33,7 @@ export function Nodes({
         const last = requests.findLast(({ client }) => client === name)
         const isUp = frame.status(name) === 'up'
         const room = width - 18 - textWidth(name, 13)
-        const wordings = isUp
-          ? last
-            ? [`${last.asked} ${last.answer}`, last.answer]
-            : ['client']
-          : ['crashed']
+        const wordings = isUp ? (last ? [`${last.asked} ${last.answer}`, last.answer] : ['client']) : ['crashed']
         return (
           <g
             key={name}
@@ -47,22 +43,14 @@ export function Nodes({
             data-role={isUp ? 'client' : 'crashed'}
           >
             {name === chosen && (
-              <rect
-                className={styles.halo}
-                x={-3}
-                y={-radius - 3}
-                width={width + 6}
-                height={2 * radius + 6}
-                rx={10}
-              />
+              <rect className={styles.halo} x={-3} y={-radius - 3} width={width + 6} height={2 * radius + 6} rx={10} />
             )}
             <rect className={styles.body} y={-radius} width={width} height={2 * radius} rx={7} />
             <text className={styles.strong} x={8} y={4.5}>
               {name}
             </text>
             <text className={last && styles.asked} x={width - 8} y={4.5} textAnchor="end">
-              {wordings.find((words) => textWidth(words, 13) <= room) ??
-                fitText(wordings.at(-1) as string, room, 13)}
+              {wordings.find((words) => textWidth(words, 13) <= room) ?? fitText(wordings.at(-1) as string, room, 13)}
             </text>
           </g>
         )

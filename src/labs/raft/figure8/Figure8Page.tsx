@@ -21,9 +21,7 @@ export function Figure8Page({ rest, keep }: PageProps) {
   const [place, change] = useAddressState(rest, keep, readPlace, formatPlace)
   useAddressFaults(rest, readAddress)
   const goTo = (part: Part) => () => change((old) => ({ ...old, part }))
-  const [back, forward] = [-1, 1]
-    .map((by) => PARTS[PARTS.indexOf(place.part) + by])
-    .map((part) => part && goTo(part))
+  const [back, forward] = [-1, 1].map((by) => PARTS[PARTS.indexOf(place.part) + by]).map((part) => part && goTo(part))
   useStepKeys({ back, forward, toStart: goTo('a'), toEnd: goTo('e') })
   const stories = useStories()
   if (stories === undefined) return null
@@ -50,8 +48,8 @@ export function Figure8Page({ rest, keep }: PageProps) {
             {outcomes}
           </div>
           <p className={styles.legend}>
-            Each box is a log entry and shows its term. A solid border means that the server considers the
-            entry committed.
+            Each box is a log entry and shows its term. A solid border means that the server considers the entry
+            committed.
           </p>
         </div>
       )}

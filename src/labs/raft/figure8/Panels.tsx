@@ -9,15 +9,7 @@ const rowText = ({ log, role, commitIndex }: Row) =>
   `${termsOf({ log }).join(' ')} (${role === 'follows' ? '' : `${ROLE_LABELS[role]}, `}commitIndex ${commitIndex})`
 
 /** One part of the figure: a stop on the track, and the logs as they stand at its end. */
-export function PanelFigure({
-  panel,
-  isChosen,
-  onChoose,
-}: {
-  panel: Panel
-  isChosen: boolean
-  onChoose(): void
-}) {
+export function PanelFigure({ panel, isChosen, onChoose }: { panel: Panel; isChosen: boolean; onChoose(): void }) {
   const { part, rows, isLost } = panel
   return (
     <div className={styles.panel} data-panel={part} data-lost={isLost}>
@@ -26,10 +18,7 @@ export function PanelFigure({
       </button>
       {rows.map((row) => (
         <div key={row.name} className={styles.row} role="img" aria-label={`${row.name}: ${rowText(row)}`}>
-          <NodeId
-            address={row.name}
-            tone={row.role === 'down' ? 'down' : row.role === 'leads' ? 'plain' : 'faint'}
-          />
+          <NodeId address={row.name} tone={row.role === 'down' ? 'down' : row.role === 'leads' ? 'plain' : 'faint'} />
           {row.log.map((entry, i) => (
             <svg key={i} viewBox="0 0 28 22" aria-hidden="true">
               <EntryCell

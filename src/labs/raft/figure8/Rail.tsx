@@ -19,9 +19,7 @@ export function Rail({ story, part }: { story: Story; part: Part }) {
       <Section title={`Invariants in panel (${part})`}>
         <Figures
           rows={raft.suite.properties.flatMap(({ label, kind }, i) =>
-            kind === 'always'
-              ? [[label, verdicts[i]?.holds ? 'holds' : 'violated', !verdicts[i]?.holds] as const]
-              : [],
+            kind === 'always' ? [[label, verdicts[i]?.holds ? 'holds' : 'violated', !verdicts[i]?.holds] as const] : [],
           )}
         />
       </Section>
@@ -41,11 +39,7 @@ function Counting({ run, part }: { run: Run; part: Part }) {
       {lines.map(({ id, text, indent }) => {
         const note = notes.find(({ line }) => line === id)
         const isOut = run.scenario.without?.includes(id)
-        const found = note?.value
-          ? `${note.value}? ${note.outcome ? 'yes' : 'no'}`
-          : note
-            ? 'runs'
-            : 'skipped'
+        const found = note?.value ? `${note.value}? ${note.outcome ? 'yes' : 'no'}` : note ? 'runs' : 'skipped'
         return (
           <div key={id} className={styles.line} data-out={isOut} data-own={id === OWN_TERM}>
             <code>

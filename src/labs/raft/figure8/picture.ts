@@ -39,9 +39,7 @@ export function panelOf(story: Story, part: Part): Panel {
   const servers = serversOf(frame)
   const [leader, { currentTerm }] = leaderOf(frame) as Named
   const holders = servers.filter(([, s]) => termAt(s, DISPUTED.index) === DISPUTED.term).map(([name]) => name)
-  const wasCommitted = servers.some(
-    ([, s]) => s.past.applied[DISPUTED.index - 1]?.entry.term === DISPUTED.term,
-  )
+  const wasCommitted = servers.some(([, s]) => s.past.applied[DISPUTED.index - 1]?.entry.term === DISPUTED.term)
   return {
     part,
     rows: servers.map(([name, s]) => ({

@@ -54,8 +54,7 @@ function runOf(scenario: Scenario, builtIn?: string): Run {
 export function endOf({ steps }: Recording<RaftState>, part: Part): number {
   const first = steps.findIndex(({ milestone }) => milestone?.id === `(${part})`)
   const next = steps.findIndex(
-    ({ milestone, kind }, i) =>
-      i > first && (kind === 'crash' || PARTS.some((one) => milestone?.id === `(${one})`)),
+    ({ milestone, kind }, i) => i > first && (kind === 'crash' || PARTS.some((one) => milestone?.id === `(${one})`)),
   )
   return next < 0 ? steps.length : next
 }

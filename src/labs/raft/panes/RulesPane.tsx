@@ -24,8 +24,7 @@ export function RulesPane() {
     const { ask, close } = useCanBreak.getState()
     close()
     // The others are put back, or the answer might be about one of them.
-    for (const { line, text, holds } of rules)
-      if (holds === (line === gone)) setForm(line, text, holds ? 'out' : 'own')
+    for (const { line, text, holds } of rules) if (holds === (line === gone)) setForm(line, text, holds ? 'out' : 'own')
     ask(property)
   }
   return (
@@ -35,11 +34,7 @@ export function RulesPane() {
       {rules.map(({ line, words, guards, text, holds }) => (
         <div key={line} className={styles.rule}>
           <label title={text}>
-            <input
-              type="checkbox"
-              checked={holds}
-              onChange={() => setForm(line, text, holds ? 'out' : 'own')}
-            />
+            <input type="checkbox" checked={holds} onChange={() => setForm(line, text, holds ? 'out' : 'own')} />
             <span>{words}</span>
           </label>
           <Button

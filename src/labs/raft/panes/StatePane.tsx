@@ -38,8 +38,7 @@ export function StatePane() {
   )
   const members = (s: Server) => membersWords(configurationOf(s, config.servers))
   // The row is left out while every server has always been a member.
-  const hasOtherMembers =
-    config.members !== undefined || seen?.log.some(({ command }) => command.do === 'configure')
+  const hasOtherMembers = config.members !== undefined || seen?.log.some(({ command }) => command.do === 'configure')
   const followers = Object.keys(seen?.s.nextIndex ?? {}).filter((one) => one !== name)
   return (
     <div className={styles.state}>

@@ -14,8 +14,7 @@ const EVIDENCE: Readonly<Record<string, Evidence>> = {
     const term = s.past.ledTerms.find((one) => other.past.ledTerms.includes(one))
     return name !== another && term !== undefined && `${name} and ${another} both won term ${term}`
   },
-  LeaderAppendOnly: (name, s) =>
-    s.past.rewroteAsLeader && `${name} deleted log entries while it was the leader`,
+  LeaderAppendOnly: (name, s) => s.past.rewroteAsLeader && `${name} deleted log entries while it was the leader`,
   LogMatching(name, s, another, other) {
     const [a, b] = [wholeLog(s), wholeLog(other)]
     const last = a.findLastIndex(({ term }, i) => term === b[i]?.term)
@@ -30,16 +29,10 @@ const EVIDENCE: Readonly<Record<string, Evidence>> = {
     const lost = other.past.applied.findIndex(
       ({ entry, inTerm }, i) => inTerm < s.currentTerm && !isSameEntry(entry, log[i]),
     )
-    return (
-      s.role === 'leader' &&
-      lost >= 0 &&
-      `${name} was the leader but did not have committed entry ${lost + 1}`
-    )
+    return s.role === 'leader' && lost >= 0 && `${name} was the leader but did not have committed entry ${lost + 1}`
   },
   StateMachineSafety(name, { past }, another, { past: { applied } }) {
-    const at = past.applied.findIndex(
-      ({ entry }, i) => i < applied.length && !isSameEntry(entry, applied[i]?.entry),
-    )
+    const at = past.applied.findIndex(({ entry }, i) => i < applied.length && !isSameEntry(entry, applied[i]?.entry))
     if (at >= 0) return `${name} and ${another} applied different entries at index ${at + 1}`
     return past.appliedOtherwise && `${name} applied two different entries at the same index`
   },
@@ -53,12 +46,8 @@ export function breachWords(property: string, shown: Frame<unknown>): string | u
   const frame = shown as Frame<RaftState>
   if (property === 'Linearizable') {
     const { witness } = historyOf(frame.operations)
-    const read = requestsOf(frame).findLast(
-      ({ operation }) => witness.includes(operation) && isAnsweredGet(operation),
-    )
-    return (
-      read && `client ${read.client} ${read.answer}, which is impossible if the requests run one at a time`
-    )
+    const read = requestsOf(frame).findLast(({ operation }) => witness.includes(operation) && isAnsweredGet(operation))
+    return read && `client ${read.client} ${read.answer}, which is impossible if the requests run one at a time`
   }
   const servers = serversOf(frame)
   return servers.flatMap((one) => servers.flatMap((other) => EVIDENCE[property]?.(...one, ...other) || []))[0]

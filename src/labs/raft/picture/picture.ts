@@ -45,9 +45,7 @@ export function pictureOf(frame: Frame<RaftState>, config: RaftConfig): Picture 
     const kept = differs < 0 ? old.length : differs
     const configuration = configurationOf(s, config.servers)
     const isUp = frame.status(name) === 'up'
-    const due = timers.findLast(
-      ({ node, timer }) => isUp && node === name && (timer as RaftTimer).kind === 'election',
-    )
+    const due = timers.findLast(({ node, timer }) => isUp && node === name && (timer as RaftTimer).kind === 'election')
     const ms = ((due?.dueAt_us ?? 0) - now_us) / 1000
     return {
       name,

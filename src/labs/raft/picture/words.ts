@@ -44,8 +44,7 @@ export function countOf(seen: Seen, { servers }: Picture): { count: string; of: 
     }
   const last = log.at(-1)
   if (!isUp || s.role !== 'leader' || last === undefined) return undefined
-  const holds = (name: string) =>
-    servers.some((one) => one.name === name && isSameEntry(last, one.log[log.length - 1]))
+  const holds = (name: string) => servers.some((one) => one.name === name && isSameEntry(last, one.log[log.length - 1]))
   return { count: tally(configuration, holds, ', '), of: `have entry ${log.length}` }
 }
 

@@ -84,9 +84,7 @@ export function planOf(config: StackConfig, width: number, room: number): Plan {
     width,
     left,
     right,
-    columns: new Map(
-      names.map((name, i) => [name, { x: left + i * pitch, y: 0, width: pitch - gap, height }]),
-    ),
+    columns: new Map(names.map((name, i) => [name, { x: left + i * pitch, y: 0, width: pitch - gap, height }])),
     rows: Object.fromEntries(rows) as Record<Layer, Row>,
   }
 }

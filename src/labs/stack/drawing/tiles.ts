@@ -9,9 +9,7 @@ export interface Extent {
 }
 
 export function extentOf(steps: readonly Step<unknown>[]): Extent {
-  const workers = steps.flatMap(({ after }) =>
-    Object(after).role === 'worker' ? (after as WorkerState) : [],
-  )
+  const workers = steps.flatMap(({ after }) => (Object(after).role === 'worker' ? (after as WorkerState) : []))
   const most = (held: (w: WorkerState) => object) =>
     workers.reduce((count, w) => Math.max(count, Object.keys(held(w)).length), 2)
   return { tasks: most((w) => ({ ...w.maps, ...w.reduces })), blocks: most((w) => w.blocks) }

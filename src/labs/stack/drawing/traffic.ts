@@ -19,14 +19,7 @@ const MOST_WORDED = 3
 const OVERHANG = 38
 
 /** From a node to a street. At a cell it is `aside` of the middle: what leaves and what arrives are two lines. */
-function driveway(
-  { config }: Picture,
-  plan: Plan,
-  node: Address,
-  row: Row,
-  street: number,
-  aside: number,
-): Point[] {
+function driveway({ config }: Picture, plan: Plan, node: Address, row: Row, street: number, aside: number): Point[] {
   const machine = machineOf(node, config)
   const seat = row.seats.find((one) => one.node === node)
   const box = machine ? cellOf(plan, row.layer, machine) : plan.seating === 'above' && seat
@@ -80,8 +73,7 @@ function parkingFor(
   )
     .filter(
       (at) =>
-        Math.abs(at - middle) <= reach &&
-        obstacles.every((one) => Math.abs(one.x - at) > (one.width + width) / 2 + 6),
+        Math.abs(at - middle) <= reach && obstacles.every((one) => Math.abs(one.x - at) > (one.width + width) / 2 + 6),
     )
     .sort((a, b) => Math.abs(a - middle) - Math.abs(b - middle))
   return x === undefined ? undefined : { x, y: start.y, width }
@@ -105,14 +97,10 @@ export function trafficOf(picture: Picture, plan: Plan, hasBeats: boolean): Draw
       const [out, into] = drivewaysOf(picture, plan, record)
       const [start, end] = [out.at(-1), into[0]] as [Point, Point]
       const hasWords = plan.seating === 'beside' && !isQuiet && parked.length < MOST_WORDED
-      const place = hasWords
-        ? parkingFor(width + (look.tone === 'lost' ? 16 : 0), start, end, plan, parked)
-        : undefined
+      const place = hasWords ? parkingFor(width + (look.tone === 'lost' ? 16 : 0), start, end, plan, parked) : undefined
       if (place) parked.push(place)
       const behind = [...out, place ?? { x: start.x + 0.7 * (end.x - start.x), y: start.y }]
-      const corners = [...behind, ...into].filter(
-        (at, i, all) => i === 0 || distance(all[i - 1] as Point, at) > 0.01,
-      )
+      const corners = [...behind, ...into].filter((at, i, all) => i === 0 || distance(all[i - 1] as Point, at) > 0.01)
       return corners.length < 2
         ? []
         : {

@@ -75,19 +75,10 @@ export function Rooms(props: CellProps) {
             />
           ))}
         {isUp && onOffer > 0 && (
-          <Tile
-            box={part(used(rooms.length), onOffer)}
-            round={3}
-            tone="offered"
-            wordings={[String(offered[kind])]}
-          />
+          <Tile box={part(used(rooms.length), onOffer)} round={3} tone="offered" wordings={[String(offered[kind])]} />
         )}
         {(height < cell.height || (isUp && rooms.length === 0 && onOffer === 0 && height > 18)) && (
-          <text
-            x={middleOf(bar)}
-            y={cell.y + cell.height - (height < cell.height ? 2 : 5)}
-            textAnchor="middle"
-          >
+          <text x={middleOf(bar)} y={cell.y + cell.height - (height < cell.height ? 2 : 5)} textAnchor="middle">
             {unit}
           </text>
         )}
@@ -115,11 +106,7 @@ export function Blocks(props: CellProps) {
 }
 
 /** The word that the store is busy with, and above it the others. */
-export function Words({
-  cell,
-  machine: { name, isUp, words, before, inherited },
-  picture: { request },
-}: CellProps) {
+export function Words({ cell, machine: { name, isUp, words, before, inherited }, picture: { request } }: CellProps) {
   const word = [...words.keys()].find((one) => !before.words.has(one)) ?? request?.word
   if (word === undefined) return null
   const count = words.get(word)
@@ -146,11 +133,7 @@ export function Words({
           wordings={
             count === undefined
               ? [fitText(word, cell.width - 2, 13)]
-              : [
-                  `${word} ${count}`,
-                  `${fitText(word, cell.width - textWidth(` ${count} `, 13), 13)} ${count}`,
-                  count,
-                ]
+              : [`${word} ${count}`, `${fitText(word, cell.width - textWidth(` ${count} `, 13), 13)} ${count}`, count]
           }
         />
       )}

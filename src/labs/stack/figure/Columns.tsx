@@ -55,11 +55,7 @@ export function Columns({ picture, plan, extent, chosen }: Props) {
       <Reading picture={picture} plan={plan} extent={extent} />
       {machines.flatMap((machine) =>
         LAYERS.map((layer) => {
-          const [Cell, cell, node] = [
-            CELLS[layer],
-            cellOf(plan, layer, machine.name),
-            nodeOf(layer, machine.name),
-          ]
+          const [Cell, cell, node] = [CELLS[layer], cellOf(plan, layer, machine.name), nodeOf(layer, machine.name)]
           return (
             <g
               key={`${layer} ${machine.name}`}

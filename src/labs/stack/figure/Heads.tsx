@@ -10,15 +10,7 @@ import { zoomInto } from '../zoom/zoomInto.ts'
 import styles from './figure.module.css'
 
 /** The names of the layers. Where the run has the page for itself, each opens its layer in that layer's own lab. */
-export function Heads({
-  plan: { rows, seating },
-  corner,
-  zoom,
-}: {
-  plan: Plan
-  corner: Point
-  zoom: number
-}) {
+export function Heads({ plan: { rows, seating }, corner, zoom }: { plan: Plan; corner: Point; zoom: number }) {
   const leadsOn = use(OnSide) === undefined && !isEmbedded
   return LAYERS.map((layer) => {
     const { head, height } = rows[layer]

@@ -19,15 +19,7 @@ const DOES: Readonly<Record<Layer, string>> = {
 }
 
 /** What stands beside the machines: masters and clients, what each layer knows of a failure, and the store's request. */
-export function Margins({
-  picture,
-  plan,
-  chosen,
-}: {
-  picture: Picture
-  plan: Plan
-  chosen: Address | undefined
-}) {
+export function Margins({ picture, plan, chosen }: { picture: Picture; plan: Plan; chosen: Address | undefined }) {
   const { frame, active, request } = picture
   const costs = costsOf(picture)
   const isBeside = plan.seating === 'beside'
@@ -40,10 +32,7 @@ export function Margins({
           <g key={layer} data-row={layer} data-unnoticed={isBlind || undefined}>
             {isBeside && i > 0 && <path className={styles.rule} d={`M0 ${head}H${plan.left - ALLEY}`} />}
             {isBeside && height > 36 && (
-              <text
-                y={head + Math.min(40, height - 3)}
-                className={isBlind ? styles.failed : noticed && styles.mended}
-              >
+              <text y={head + Math.min(40, height - 3)} className={isBlind ? styles.failed : noticed && styles.mended}>
                 {isBlind ? 'crash undetected' : noticed ? `detected in ${when}` : DOES[layer]}
               </text>
             )}
@@ -58,11 +47,7 @@ export function Margins({
                 className={styles.seat}
                 data-node={node}
                 data-is={
-                  node === chosen
-                    ? 'chosen'
-                    : node === frame.last?.node && layer === active.layer
-                      ? 'active'
-                      : 'up'
+                  node === chosen ? 'chosen' : node === frame.last?.node && layer === active.layer ? 'active' : 'up'
                 }
               >
                 <rect {...box} rx={6} />
@@ -92,11 +77,7 @@ function Asked({
   plan: Plan
 }) {
   const word = fitText(request.word, 46, 13)
-  const [call, answer, hash] = [
-    callWords({ ...request, word }),
-    answerWords(request),
-    `hash: ${ringId(request.word)}`,
-  ]
+  const [call, answer, hash] = [callWords({ ...request, word }), answerWords(request), `hash: ${ringId(request.word)}`]
   if (seating === 'above')
     return (
       <g className={styles.asked} textAnchor="end" data-request>

@@ -30,9 +30,7 @@ export function Tile({
 }) {
   const { x, y, width, height } = box
   const words =
-    height < 12
-      ? undefined
-      : wordings.find((one) => textWidth(one, 13) <= width - (one === wordings.at(-1) ? 0 : 4))
+    height < 12 ? undefined : wordings.find((one) => textWidth(one, 13) <= width - (one === wordings.at(-1) ? 0 : 4))
   const size = words && height > 26 && textWidth(words, 15) < width - 6 ? 15 : 13
   const cut = Math.min(width, height) / 3.5
   return (

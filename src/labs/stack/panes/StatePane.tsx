@@ -40,11 +40,7 @@ export function StatePane() {
           const [before, after] = [cellWords(one, machine.before), cellWords(one, machine)]
           return (
             <Field key={one} title={FIELDS[one][0]} name={FIELDS[one][1]} wraps>
-              {before === after || before.length + after.length > 26 ? (
-                after
-              ) : (
-                <Diff before={before} after={after} />
-              )}
+              {before === after || before.length + after.length > 26 ? after : <Diff before={before} after={after} />}
             </Field>
           )
         })}

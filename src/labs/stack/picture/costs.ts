@@ -52,23 +52,17 @@ export function costsOf(picture: Picture): Cost[] {
       when: noticed ? secondsSince(died, noticed.time_us) : end ? 'never' : 'not yet',
       why: end && !noticed ? unconcerned : why[layer],
       lost: lost[layer] || undefined,
-      mended:
-        mended[layer] || (back && whole && countsOn(frame, layer, machine) ? 'machine recovered' : undefined),
+      mended: mended[layer] || (back && whole && countsOn(frame, layer, machine) ? 'machine recovered' : undefined),
       whole: whole && secondsSince(died, whole.time_us),
     }
   })
 }
 
 /** The first step from `start` on at which the layer's check comes to hold. */
-function wholeAt(
-  { recording, cursor }: Frame<unknown>,
-  layer: Layer,
-  start: number,
-): Step<unknown> | undefined {
+function wholeAt({ recording, cursor }: Frame<unknown>, layer: Layer, start: number): Step<unknown> | undefined {
   const place = stackProperties.properties.findIndex(({ name }) => name === WHOLE[layer])
   const holds = (index: number) => recording.step(index)?.verdicts[place]?.holds
-  for (let index = start; index <= cursor; index++)
-    if (holds(index) && !holds(index - 1)) return recording.step(index)
+  for (let index = start; index <= cursor; index++) if (holds(index) && !holds(index - 1)) return recording.step(index)
   return undefined
 }
 
@@ -99,8 +93,7 @@ function losses({ config: { machines } }: Picture, { lost, world }: Failure): Re
     ({ state }) => Object.keys(state.blocks).length,
   )
   return {
-    mapreduce:
-      isRunning(job) && shortList(lost.tasks.filter(({ is }) => is === 'lost').map(({ task }) => task)),
+    mapreduce: isRunning(job) && shortList(lost.tasks.filter(({ is }) => is === 'lost').map(({ task }) => task)),
     mesos: `${machines.cpus} of ${machines.count * machines.cpus} CPUs`,
     hdfs: lost.blocks.length > 0 && `${lost.blocks.length} of ${copies} replicas`,
     chord: `node ${ringId(lost.name)}`,

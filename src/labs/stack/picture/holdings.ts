@@ -55,9 +55,7 @@ export function holdingsOf(world: World<unknown>, name: string): Holdings {
       mem_gb: 0,
     },
     blocks: Object.keys(blocks),
-    coming: lacking
-      .filter(({ block, copy }) => copy?.to === name && !(block in blocks))
-      .map(({ block }) => block),
+    coming: lacking.filter(({ block, copy }) => copy?.to === name && !(block in blocks)).map(({ block }) => block),
     ring: world.state(ringId(name)) as ChordState,
     words: new Map(Object.entries(replicaOn(world, name).copies).map(([word, { value }]) => [word, value])),
   }

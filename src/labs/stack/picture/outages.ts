@@ -31,11 +31,7 @@ export function outagesOf(recording: Recording<unknown>): readonly Outage[] {
   return found.outages
 }
 
-function follow(
-  { machine, died, noticed }: Outage,
-  step: Step<unknown>,
-  recording: Recording<unknown>,
-): void {
+function follow({ machine, died, noticed }: Outage, step: Step<unknown>, recording: Recording<unknown>): void {
   const { node, before, after, index } = step
   const mayLearn = (layer: Layer) =>
     node !== null && before !== after && (MASTERS[layer] ?? node) === node && layerOf(node) === layer

@@ -31,15 +31,8 @@ export function chainOf(frame: Frame<unknown>, config: StackConfig): Chain | und
   }
   const [old, now] = [attemptsIn(last?.before), attemptsIn(last?.after)]
   const id =
-    launch?.framework === HADOOP
-      ? launch.task
-      : (slot ?? Object.keys(now).find((one) => now[one] !== old[one]))
-  if (
-    id === undefined ||
-    machine === undefined ||
-    Object(last?.input).kind === 'lost' ||
-    last?.kind === 'lost'
-  )
+    launch?.framework === HADOOP ? launch.task : (slot ?? Object.keys(now).find((one) => now[one] !== old[one]))
+  if (id === undefined || machine === undefined || Object(last?.input).kind === 'lost' || last?.kind === 'lost')
     return undefined
   const { master, namenode } = jobIn(frame)
   const task = taskName(id)
@@ -47,9 +40,7 @@ export function chainOf(frame: Frame<unknown>, config: StackConfig): Chain | und
   return {
     task,
     machine,
-    block:
-      split &&
-      namenode.files[split.file]?.[Math.floor(split.offset / config.parts.mapreduce.block_bytes)]?.id,
+    block: split && namenode.files[split.file]?.[Math.floor(split.offset / config.parts.mapreduce.block_bytes)]?.id,
   }
 }
 

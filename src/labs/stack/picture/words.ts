@@ -5,8 +5,7 @@ import type { Holdings } from './holdings.ts'
 import type { Picture } from './picture.ts'
 import type { Request } from './subjects.ts'
 
-export const counted = (count: number, one: string, many = `${one}s`): string =>
-  `${count} ${count === 1 ? one : many}`
+export const counted = (count: number, one: string, many = `${one}s`): string => `${count} ${count === 1 ? one : many}`
 export const total = <T>(things: readonly T[], amount: (one: T) => number): number =>
   Number(things.reduce((sum, one) => sum + amount(one), 0).toFixed(3))
 
@@ -26,11 +25,7 @@ export function cellWords(
       ...(offered.cpus > 0 ? [`${offered.cpus} CPU offered`] : []),
     ],
     hdfs: [...blocks, ...coming.map((id) => `${id} (in transfer)`)],
-    chord: [
-      `${ringId(name)}`,
-      `predecessor ${ring.predecessor ?? 'nil'}`,
-      `successor ${ring.successor ?? 'nil'}`,
-    ],
+    chord: [`${ringId(name)}`, `predecessor ${ring.predecessor ?? 'nil'}`, `successor ${ring.successor ?? 'nil'}`],
     quorum: [...words].map(([word, count]) => `${word}: ${count}`),
   }
   return things[layer].join(', ') || '–'
@@ -88,9 +83,7 @@ function chainWords({ chain, machines }: Picture): Partial<Record<Layer, Lines>>
   if (chain === undefined) return {}
   const { task, machine, block } = chain
   const own = machines.find(({ name }) => name === machine) as Holdings
-  const hosts = machines
-    .filter(({ isUp, blocks }) => isUp && blocks.includes(block ?? ''))
-    .map(({ name }) => name)
+  const hosts = machines.filter(({ isUp, blocks }) => isUp && blocks.includes(block ?? '')).map(({ name }) => name)
   const isLocal = hosts.includes(machine)
   return {
     mapreduce: [

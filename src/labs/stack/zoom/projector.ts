@@ -20,8 +20,7 @@ import { layerOf } from '../picture/places.ts'
 export const partOf = (layer: Layer): PartName => (layer === 'hdfs' ? 'mapreduce' : layer)
 
 /** The messages and timers of HDFS under a job. */
-const isOfHdfs = (input: unknown): boolean =>
-  layerOf(CLIENT, input) === 'hdfs' || Object(input).kind === 'datanodeTick'
+const isOfHdfs = (input: unknown): boolean => layerOf(CLIENT, input) === 'hdfs' || Object(input).kind === 'datanodeTick'
 
 /** Makes of the stack's run one that a layer's lab can draw. Views remember by identity, so what stays is made once. */
 export function projector(layer: Layer): (whole: Opened) => Opened {

@@ -102,8 +102,7 @@ export function Dinner({ picture, table, chosen }: { picture: Picture; table: Ta
 }
 
 function Middle({ survey, table: { x, y }, isSmall }: { survey: Survey; table: Table; isSmall: boolean }) {
-  const trouble =
-    survey.deadlocked.length > 0 ? 'deadlock' : survey.livelocked.length > 0 ? 'livelock' : undefined
+  const trouble = survey.deadlocked.length > 0 ? 'deadlock' : survey.livelocked.length > 0 ? 'livelock' : undefined
   const waiting = survey.threads.filter(({ phase }) => phase === 'waiting').length
   return (
     <>

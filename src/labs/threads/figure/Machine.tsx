@@ -34,9 +34,7 @@ export function Machine({
   const isTold = (name: string, on: string) => name === actor && on === used?.on
   return (
     <>
-      {band && (
-        <rect className={styles.ground} transform={`translate(${pair(band)})`} {...around(band)} rx={12} />
-      )}
+      {band && <rect className={styles.ground} transform={`translate(${pair(band)})`} {...around(band)} rx={12} />}
       {survey.threads.map((seen) => {
         const { name, holds, waitsAt } = seen
         const isDead = deadlocked.includes(name)
@@ -58,17 +56,9 @@ export function Machine({
                 ),
             )}
             {waitsAt && !isTold(name, waitsAt) && (
-              <Tie
-                way={wayBetween(at(name), cell(waitsAt))}
-                look={isDead ? styles.waitsForEver : styles.waitsAt}
-              />
+              <Tie way={wayBetween(at(name), cell(waitsAt))} look={isDead ? styles.waitsForEver : styles.waitsAt} />
             )}
-            <Card
-              seen={seen}
-              spot={at(name)}
-              className={threadClass(picture, seen)}
-              isChosen={name === chosen}
-            />
+            <Card seen={seen} spot={at(name)} className={threadClass(picture, seen)} isChosen={name === chosen} />
           </g>
         )
       })}
@@ -104,9 +94,7 @@ export function Machine({
       })}
       {actor && used && (
         <Use
-          way={
-            used.op === 'read' ? wayBetween(cell(used.on), at(actor)) : wayBetween(at(actor), cell(used.on))
-          }
+          way={used.op === 'read' ? wayBetween(cell(used.on), at(actor)) : wayBetween(at(actor), cell(used.on))}
           used={used}
         />
       )}
@@ -114,25 +102,10 @@ export function Machine({
   )
 }
 
-function Card({
-  seen,
-  spot,
-  className,
-  isChosen,
-}: {
-  seen: Seen
-  spot: Spot
-  className: string
-  isChosen: boolean
-}) {
+function Card({ seen, spot, className, isChosen }: { seen: Seen; spot: Spot; className: string; isChosen: boolean }) {
   const locals = localWords(seen).join('  ')
   return (
-    <g
-      className={className}
-      transform={`translate(${pair(spot)})`}
-      data-node={seen.name}
-      data-phase={seen.phase}
-    >
+    <g className={className} transform={`translate(${pair(spot)})`} data-node={seen.name} data-phase={seen.phase}>
       {isChosen && <rect className={styles.halo} {...around(spot, 4)} rx={18} />}
       <rect className={styles.body} {...around(spot)} rx={14} />
       <text className={styles.name} y={-12}>

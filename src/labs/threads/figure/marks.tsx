@@ -3,12 +3,7 @@ import type { Picture } from '../picture.ts'
 import styles from './figure.module.css'
 
 export function threadClass({ survey, actor }: Picture, { name, phase }: Seen): string {
-  return [
-    styles.thread,
-    styles[phase],
-    name === actor && styles.actor,
-    survey.deadlocked.includes(name) && styles.dead,
-  ]
+  return [styles.thread, styles[phase], name === actor && styles.actor, survey.deadlocked.includes(name) && styles.dead]
     .filter(Boolean)
     .join(' ')
 }

@@ -14,9 +14,7 @@ import { MOST_STATES, useOrders } from './useOrders.ts'
 const PERCENT = new Intl.NumberFormat('en', { style: 'percent', maximumSignificantDigits: 3 })
 
 function amount(count: bigint): string {
-  return count < 1e18
-    ? count.toLocaleString('en')
-    : `about ${Number(count).toExponential(1).replace('e+', ' × 10^')}`
+  return count < 1e18 ? count.toLocaleString('en') : `about ${Number(count).toExponential(1).replace('e+', ' × 10^')}`
 }
 
 /** Every order in which the threads can run, by what comes of it. */
@@ -29,17 +27,13 @@ function Counted({ opened }: { opened: Opened }) {
   const { all, states } = useOrders(opened.scenario)
   const isTooLarge = states > MOST_STATES
   return (
-    <section
-      className={styles.orders}
-      aria-label="All interleavings"
-      aria-busy={all === undefined && !isTooLarge}
-    >
+    <section className={styles.orders} aria-label="All interleavings" aria-busy={all === undefined && !isTooLarge}>
       {all ? (
         <Results all={all} opened={opened} />
       ) : isTooLarge ? (
         <p>
-          This program has more than {MOST_STATES.toLocaleString('en')} states. Use fewer threads or rounds,
-          or open “Experiments”, which has a higher limit.
+          This program has more than {MOST_STATES.toLocaleString('en')} states. Use fewer threads or rounds, or open
+          “Experiments”, which has a higher limit.
         </p>
       ) : (
         <p className={styles.head}>
@@ -51,13 +45,7 @@ function Counted({ opened }: { opened: Opened }) {
   )
 }
 
-function Results({
-  all,
-  opened: { scenario, recording, frame, cursor },
-}: {
-  all: AllOrders
-  opened: Opened
-}) {
+function Results({ all, opened: { scenario, recording, frame, cursor } }: { all: AllOrders; opened: Opened }) {
   const turns = turnsOf(recording.steps)
   const taken = turns.filter(({ step }) => step <= cursor).map(({ name }) => name)
   const whole = frame.foretells ? turns.map(({ name }) => name).join() : undefined

@@ -33,8 +33,8 @@ export const StateDots = memo(function StateDots({ all: { levels, states } }: { 
         )}
       </svg>
       <figcaption>
-        {states.toLocaleString('en')} reachable states{each > 1 && ` (${each} per dot)`}, from the start
-        (left) to {levels.length - 1} executed lines (right).{' '}
+        {states.toLocaleString('en')} reachable states{each > 1 && ` (${each} per dot)`}, from the start (left) to{' '}
+        {levels.length - 1} executed lines (right).{' '}
         {wrong === 0
           ? 'No final state is incorrect.'
           : wrong === 1

@@ -42,13 +42,7 @@ export function Trace({ picture }: { picture: Picture }) {
   )
 }
 
-function Row({
-  row: { thread, text, result, watched },
-  isOddThread,
-}: {
-  row: TraceRow
-  isOddThread: boolean
-}) {
+function Row({ row: { thread, text, result, watched }, isOddThread }: { row: TraceRow; isOddThread: boolean }) {
   return (
     <tr>
       <th scope="row">

@@ -7,14 +7,9 @@ import { configWith, type TiersConfig, USERS } from '../../../protocols/tiers/co
 const MOST_WORK = 500_000
 
 /** The crowd of the cloud as it stands: without a hedge, and with one where the scenario has it. */
-export function crowdsOf(
-  { network, seed, without = [], ...scenario }: Scenario,
-  world: World<unknown>,
-): Crowd[] {
+export function crowdsOf({ network, seed, without = [], ...scenario }: Scenario, world: World<unknown>): Crowd[] {
   const config = scenario.config as TiersConfig
-  const down = world.addresses.filter(
-    (name) => world.status(name) !== 'up' && !USERS.some((user) => user === name),
-  )
+  const down = world.addresses.filter((name) => world.status(name) !== 'up' && !USERS.some((user) => user === name))
   const requests = Math.min(10_000, Math.round(MOST_WORK / config.fanOut))
   const hedges = config.hedge_ms > 0 && config.replicas > 1 ? [0, config.hedge_ms] : [0]
   return hedges.map((hedge_ms) => ({

@@ -23,16 +23,10 @@ export function DelugePage({ rest, keep }: PageProps) {
       title="Data growth"
       sentence={sentenceOf(place)}
       figure={({ height }) => (
-        <Chart
-          picture={picture}
-          height={height}
-          choice={{ x: place.year, choose: (year) => set({ year }) }}
-        />
+        <Chart picture={picture} height={height} choice={{ x: place.year, choose: (year) => set({ year }) }} />
       )}
       table={<ChartTable picture={picture} />}
-      tools={
-        <Segments label="Chart" options={FIGURES} value={place.show} onChange={(show) => set({ show })} />
-      }
+      tools={<Segments label="Chart" options={FIGURES} value={place.show} onChange={(show) => set({ show })} />}
       rail={<DelugeRail place={place} onChange={set} />}
       foot={<Sources />}
     />

@@ -45,8 +45,7 @@ export function pictureOf(place: Place): Picture {
 function figureOf(place: Place): Omit<Picture, 'x'> {
   const { show, machines } = place
   const at = (year: number) => standingIn(place, year)
-  const cluster = (of: (year: number) => number) =>
-    machines > 1 ? [line(machinesText(machines), 'cat-3', 2, of)] : []
+  const cluster = (of: (year: number) => number) => (machines > 1 ? [line(machinesText(machines), 'cat-3', 2, of)] : [])
   if (show === 'growth')
     return {
       title: 'Growth',

@@ -59,8 +59,5 @@ export function standingIn(growth: Growth, year: number): Standing {
 }
 
 /** The first year in which so many machines are too few; undefined where they do until the last one. */
-export const firstYearShort = (
-  growth: Growth,
-  need: 'toHold' | 'toRead',
-  machines: number,
-): number | undefined => YEARS.find((year) => standingIn(growth, year)[need] > machines)
+export const firstYearShort = (growth: Growth, need: 'toHold' | 'toRead', machines: number): number | undefined =>
+  YEARS.find((year) => standingIn(growth, year)[need] > machines)

@@ -89,8 +89,7 @@ export function capsuleMarks(
       const rest = found?.rest ?? [0.5, 0.25, 0.75, 0.1].find((t) => !covers(wayPoint(way, t))) ?? 0.9
       if (found?.small === false) {
         const at = wayPoint(way, rest)
-        covers = ({ x, y }) =>
-          Math.abs(x - at.x) < width / 2 + 7 && Math.abs(y - at.y) < CAPSULE.height / 2 + 7
+        covers = ({ x, y }) => Math.abs(x - at.x) < width / 2 + 7 && Math.abs(y - at.y) < CAPSULE.height / 2 + 7
       }
       return {
         ...look,

@@ -26,11 +26,7 @@ export function Caches({ picture: { frame, config, waits, load }, plan }: { pict
           return (
             <g key={name}>
               <rect className={styles.room} width={WIDTH} {...bar} />
-              <rect
-                className={styles.cached}
-                width={(WIDTH * kept) / Math.max(1, config.cacheSize)}
-                {...bar}
-              />
+              <rect className={styles.cached} width={(WIDTH * kept) / Math.max(1, config.cacheSize)} {...bar} />
             </g>
           )
         })}
@@ -39,11 +35,7 @@ export function Caches({ picture: { frame, config, waits, load }, plan }: { pict
             x={WIDTH + 8}
             y={4.5}
             className={
-              found === 'lost' || found === 'old'
-                ? styles.failed
-                : found === 'miss'
-                  ? styles.strong
-                  : undefined
+              found === 'lost' || found === 'old' ? styles.failed : found === 'miss' ? styles.strong : undefined
             }
           >
             {FOUND_LABELS[found]}

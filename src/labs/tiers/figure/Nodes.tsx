@@ -60,14 +60,7 @@ export function Nodes({
                 rx={rx + 3}
               />
             )}
-            <rect
-              className={styles.body}
-              x={-width / 2}
-              y={-height / 2}
-              width={width}
-              height={height}
-              rx={rx}
-            />
+            <rect className={styles.body} x={-width / 2} y={-height / 2} width={width} height={height} rx={rx} />
             {isDown && (
               <path
                 className={styles.cross}

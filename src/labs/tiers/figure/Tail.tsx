@@ -32,9 +32,7 @@ export function Tail({
   const { isTiny } = plan
   const down = frame.addresses.filter((name) => frame.status(name) !== 'up').length
   const aside =
-    down > 0
-      ? `${down} node${down === 1 ? '' : 's'} down`
-      : `predicted: ${percentText(slowByFormula(config))}`
+    down > 0 ? `${down} node${down === 1 ? '' : 's'} down` : `predicted: ${percentText(slowByFormula(config))}`
   return (
     <>
       {hasDots &&
@@ -107,9 +105,7 @@ function Dots({
   const width = (xOf(span_ms) - xOf(0)) / BINS
   const across = Math.max(1, Math.round(width / DOT))
   const bins = [
-    ...grouped(tally.percentiles_ms.slice(0, -1), (ms) =>
-      Math.min(BINS - 1, Math.floor((ms / span_ms) * BINS)),
-    ),
+    ...grouped(tally.percentiles_ms.slice(0, -1), (ms) => Math.min(BINS - 1, Math.floor((ms / span_ms) * BINS))),
   ]
   const roomOver = (bin: number) => height - 4 - ((BINS - 1 - bin) * width < 115 ? below : 0)
   const rise = Math.min(DOT, ...bins.map(([bin, dots]) => roomOver(bin) / Math.ceil(dots.length / across)))

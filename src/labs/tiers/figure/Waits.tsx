@@ -37,8 +37,7 @@ export function Waits({
         const height = Math.min(14, (plan.pitch * 0.8) / row.length)
         const end_ms = Math.max(...row.map(({ to_ms }) => to_ms))
         const isOver =
-          row.every(({ outcome }) => outcome !== 'waiting') &&
-          row.some(({ outcome }) => outcome === 'answered')
+          row.every(({ outcome }) => outcome !== 'waiting') && row.some(({ outcome }) => outcome === 'answered')
         return (
           <g key={shard} transform={`translate(0 ${plan.rowOf(shard)})`}>
             {row.map(({ asked, from_ms, to_ms, outcome, isAgain }, i) => (
@@ -46,13 +45,7 @@ export function Waits({
                 key={i}
                 className={
                   styles[
-                    outcome === 'unused'
-                      ? outcome
-                      : isAgain
-                        ? 'again'
-                        : to_ms === latest_ms
-                          ? 'longest'
-                          : 'answered'
+                    outcome === 'unused' ? outcome : isAgain ? 'again' : to_ms === latest_ms ? 'longest' : 'answered'
                   ]
                 }
                 x={xOf(from_ms)}

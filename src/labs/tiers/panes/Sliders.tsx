@@ -58,9 +58,7 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
     <div className={styles.sliders}>
       {settings.map(({ name, letter, words, stops, text }) => {
         const value = cloud.config[name]
-        const values = [...new Set([...stops, value])]
-          .filter((one) => one >= (least[name] ?? 0))
-          .sort((a, b) => a - b)
+        const values = [...new Set([...stops, value])].filter((one) => one >= (least[name] ?? 0)).sort((a, b) => a - b)
         return (
           <Slider
             key={name}

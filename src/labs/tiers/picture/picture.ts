@@ -57,8 +57,7 @@ export function pictureOf(frame: Frame<TiersState>, config: TiersConfig): Pictur
 
 function waitsOf(frame: Frame<TiersState>, sent: readonly MessageRecord[], start_us: number): Wait[] {
   const kindOf = ({ message }: MessageRecord) => (message as TiersMessage).kind
-  const shardOf = ({ message, to }: MessageRecord): number =>
-    Object(message).shard ?? Number.parseInt(String(to), 10)
+  const shardOf = ({ message, to }: MessageRecord): number => Object(message).shard ?? Number.parseInt(String(to), 10)
   const reply = sent.find((one) => kindOf(one) === 'page' || kindOf(one) === 'ok')
   const bySender = grouped(sent, ({ from }) => from)
   const questions = sent.filter(
@@ -74,8 +73,7 @@ function waitsOf(frame: Frame<TiersState>, sent: readonly MessageRecord[], start
         one.lost === undefined &&
         one.endStep <= (reply?.sentStep ?? frame.cursor),
     )
-    const end_us =
-      (answer && frame.recording.step(answer.endStep)?.time_us) ?? reply?.sentAt_us ?? frame.now_us
+    const end_us = (answer && frame.recording.step(answer.endStep)?.time_us) ?? reply?.sentAt_us ?? frame.now_us
     return {
       shard,
       asked: question.to,
@@ -83,8 +81,7 @@ function waitsOf(frame: Frame<TiersState>, sent: readonly MessageRecord[], start
       to_ms: (end_us - start_us) / 1000,
       outcome: answer ? 'answered' : reply ? 'unused' : 'waiting',
       isAgain: question.sentStep !== questions[0]?.sentStep,
-      found:
-        question.lost && question.endStep <= frame.cursor ? 'lost' : deeds[0] && foundBy(frame, deeds[0]),
+      found: question.lost && question.endStep <= frame.cursor ? 'lost' : deeds[0] && foundBy(frame, deeds[0]),
     }
   })
 }
@@ -92,9 +89,7 @@ function waitsOf(frame: Frame<TiersState>, sent: readonly MessageRecord[], start
 function foundBy({ recording }: Frame<TiersState>, record: MessageRecord): Wait['found'] {
   const message = record.message as TiersMessage
   const { versions } = recording.stateAt('db', record.sentStep) as DatabaseState
-  return message.kind === 'part' && message.version < (versions[message.key] ?? 0)
-    ? 'old'
-    : FOUND[message.kind]
+  return message.kind === 'part' && message.version < (versions[message.key] ?? 0) ? 'old' : FOUND[message.kind]
 }
 
 /** By what a copy sends first. */

@@ -14,8 +14,7 @@ export const TITLES: Readonly<Record<TiersState['role'], string>> = {
 /** The result of a web server's message to a replica. */
 export const FOUND_LABELS = { hit: 'hit', old: 'stale', miss: 'miss', put: 'put', lost: 'lost' } as const
 
-export const percentText = (share: number): string =>
-  Number.isFinite(share) ? `${(100 * share).toFixed(1)}%` : '–'
+export const percentText = (share: number): string => (Number.isFinite(share) ? `${(100 * share).toFixed(1)}%` : '–')
 
 const updatedField = (versions: Versions): StateField => ({
   id: 'updated',

@@ -38,13 +38,7 @@ export function LoadBars({
               fill={slot === marked ? 'var(--chg)' : 'var(--cat-1)'}
             />
             {need > owned && (
-              <rect
-                {...column}
-                y={y(need)}
-                height={served - y(need)}
-                fill="url(#hatch-fail)"
-                stroke="var(--fail)"
-              />
+              <rect {...column} y={y(need)} height={served - y(need)} fill="url(#hatch-fail)" stroke="var(--fail)" />
             )}
           </g>
         )
@@ -59,11 +53,7 @@ export function drawSmall(rest: string, { width, height }: Size): ReactNode {
   const place = readPlace(rest)
   return (
     <g transform="translate(16 16)">
-      <LoadBars
-        load={place.load}
-        owned={costsOf(place).owned}
-        size={{ width: width - 32, height: height - 32 }}
-      />
+      <LoadBars load={place.load} owned={costsOf(place).owned} size={{ width: width - 32, height: height - 32 }} />
     </g>
   )
 }

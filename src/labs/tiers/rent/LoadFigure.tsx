@@ -61,10 +61,7 @@ export function LoadFigure({
         </g>
       </svg>
       <div className={styles.plot} style={MARGIN}>
-        <b
-          className={styles.label}
-          style={{ top: y(isNear ? Math.max(owned, cheapest.owned) : owned) - LABEL_px }}
-        >
+        <b className={styles.label} style={{ top: y(isNear ? Math.max(owned, cheapest.owned) : owned) - LABEL_px }}>
           Owned: {isNear ? `${owned} (cheapest: ${cheapest.owned})` : machinesText(owned)}
         </b>
         {!isNear && (
@@ -90,11 +87,7 @@ export function LoadFigure({
         <LoadPad load={load} slot={pointed ?? load.indexOf(peak)} onPoint={setPointed} onStroke={onStroke} />
         {/* The keys have the slider of the rail for this. */}
         <div className={styles.track} onPointerDown={drag} onPointerMove={drag} aria-hidden="true">
-          <span
-            className={styles.handle}
-            style={{ top: y(owned) }}
-            title="Drag to change the number of machines owned"
-          >
+          <span className={styles.handle} style={{ top: y(owned) }} title="Drag to change the number of machines owned">
             <i />
           </span>
         </div>

@@ -61,9 +61,7 @@ export function RentPage({ rest, keep }: PageProps) {
       table={<RentTables load={load} owned={costs.owned} />}
       tools={
         <>
-          {presenting && (
-            <Segments label="Chart" options={FIGURES} value={show} onChange={(to) => set({ show: to })} />
-          )}
+          {presenting && <Segments label="Chart" options={FIGURES} value={show} onChange={(to) => set({ show: to })} />}
           {show !== 'layers' && (
             <>
               <Segments
@@ -80,12 +78,7 @@ export function RentPage({ rest, keep }: PageProps) {
               />
             </>
           )}
-          <Button
-            weight="quiet"
-            data-aside
-            disabled={place.owned === 'peak'}
-            onClick={() => set({ owned: 'peak' })}
-          >
+          <Button weight="quiet" data-aside disabled={place.owned === 'peak'} onClick={() => set({ owned: 'peak' })}>
             Own enough for the peak
           </Button>
         </>

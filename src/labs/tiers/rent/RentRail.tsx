@@ -8,15 +8,7 @@ import type { Costs, Plan } from './costs.ts'
 import { MOST_MACHINES, spanOf } from './loads.ts'
 import { breakEvenText, moneyText, shareText, usageText } from './words.ts'
 
-export function RentRail({
-  plan,
-  costs,
-  onChange,
-}: {
-  plan: Plan
-  costs: Costs
-  onChange(to: Partial<Plan>): void
-}) {
+export function RentRail({ plan, costs, onChange }: { plan: Plan; costs: Costs; onChange(to: Partial<Plan>): void }) {
   const { own_ct, rent_ct } = plan
   const { owned, use, turnedAway } = costs
   return (

@@ -8,13 +8,7 @@ import { type Load, MOST_MACHINES } from './loads.ts'
  *
  * @param floor machines up to which something else is drawn.
  */
-export function idlePlace(
-  load: Load,
-  owned: number,
-  floor: number,
-  plot: Size,
-  card: Size,
-): Point | undefined {
+export function idlePlace(load: Load, owned: number, floor: number, plot: Size, card: Size): Point | undefined {
   const band = plot.width / load.length
   const unit = plot.height / MOST_MACHINES
   const covered = Math.ceil(card.width / band)

@@ -43,13 +43,7 @@ export function RequestRows({ requests, size }: { requests: readonly SampledRequ
           transform={`translate(0 ${TOP + (row + 0.5) * rowHeight})`}
           data-request={isSlow ? 'slow' : 'fast'}
         >
-          <rect
-            x={left}
-            y={-0.38 * rowHeight}
-            width={xOf(slowest_ms) - left}
-            height={0.76 * rowHeight}
-            rx={3}
-          />
+          <rect x={left} y={-0.38 * rowHeight} width={xOf(slowest_ms) - left} height={0.76 * rowHeight} rx={3} />
           {replies_ms.map((reply_ms, server) => (
             <circle
               key={server}

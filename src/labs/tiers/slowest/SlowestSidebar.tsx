@@ -6,13 +6,7 @@ import { formatSlowChance } from './headline.ts'
 import styles from './Slowest.module.css'
 import { type SampledRequest, SLOW_PROBABILITY } from './sample.ts'
 
-export function SlowestSidebar({
-  fanOut,
-  requests,
-}: {
-  fanOut: number
-  requests: readonly SampledRequest[]
-}) {
+export function SlowestSidebar({ fanOut, requests }: { fanOut: number; requests: readonly SampledRequest[] }) {
   const picture = useMemo(() => chancePicture(fanOut), [fanOut])
   const fastChance = 1 - SLOW_PROBABILITY
   return (
@@ -22,8 +16,8 @@ export function SlowestSidebar({
           {formatSlowChance(fanOut)}
         </output>
         <p>
-          Each reply is fast with probability {fastChance}. A request is fast only if all its replies are
-          fast. So it is slow with probability 1&nbsp;−&nbsp;{fastChance}
+          Each reply is fast with probability {fastChance}. A request is fast only if all its replies are fast. So it is
+          slow with probability 1&nbsp;−&nbsp;{fastChance}
           <sup>{fanOut}</sup>.
         </p>
       </Section>

@@ -6,10 +6,7 @@ import { SLOW_PROBABILITY } from './sample.ts'
 
 const MAX_FAN_OUT = Math.max(...FAN_OUTS)
 
-const pointAt = (fanOut: number): [number, number] => [
-  fanOut,
-  100 * slowByFormula({ slow: SLOW_PROBABILITY, fanOut }),
-]
+const pointAt = (fanOut: number): [number, number] => [fanOut, 100 * slowByFormula({ slow: SLOW_PROBABILITY, fanOut })]
 
 /** The chance of a slow request for every fan-out, with the chosen fan-out marked. */
 export function chancePicture(fanOut: number): Picture {

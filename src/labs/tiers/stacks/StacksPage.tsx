@@ -28,9 +28,7 @@ export function StacksPage({ rest, keep }: PageProps) {
       tools={
         <>
           <div className={styles.actions}>
-            <Button
-              onClick={() => leaveOut(isGone ? without.filter((one) => one !== part) : [...without, part])}
-            >
+            <Button onClick={() => leaveOut(isGone ? without.filter((one) => one !== part) : [...without, part])}>
               {isGone ? 'Restore component' : 'Remove component'}
             </Button>
             {part.way && (
@@ -56,17 +54,15 @@ export function StacksPage({ rest, keep }: PageProps) {
             <p>{needsText(needsOf(part)) || 'No other component'}.</p>
           </Section>
           <Section title="Components that depend on it">
-            <p>
-              {listText(PARTS.filter((one) => standsOn(one, part))) || 'None; applications use it directly'}.
-            </p>
+            <p>{listText(PARTS.filter((one) => standsOn(one, part))) || 'None; applications use it directly'}.</p>
           </Section>
           <Section title="Equivalent components">
             <p>{listText(counterpartsOf(part)) || 'None in the other stack'}.</p>
           </Section>
           <Section title="Source">
             <p>
-              The components and layers come from slides 41 to 46 (2017). The dependencies are simplified and
-              apply only within these stacks: Spark, Storm and Impala can also run without Yarn or Mesos.
+              The components and layers come from slides 41 to 46 (2017). The dependencies are simplified and apply only
+              within these stacks: Spark, Storm and Impala can also run without Yarn or Mesos.
             </p>
           </Section>
         </>

@@ -26,8 +26,7 @@ export const stacksBeats: PageBeats = {
     },
     {
       rest: 'part=mr&without=mr',
-      claim:
-        'Without HadoopMR, only *Hive and Pig* stop working. Storm, Impala and Giraph do not use HadoopMR.',
+      claim: 'Without HadoopMR, only *Hive and Pig* stop working. Storm, Impala and Giraph do not use HadoopMR.',
       check: [{ path: 'stopped', equals: ['hive', 'pig'] }],
       question: 'Which components stop working without Spark Core?',
       notes:

@@ -14,9 +14,7 @@ export const listText = (parts: readonly Part[], type: Intl.ListFormatType = 'co
   new Intl.ListFormat('en-GB', { type }).format(new Set(parts.map(({ name }) => name)))
 
 export const needsText = (needs: readonly (readonly Part[])[]): string =>
-  needs
-    .map((any) => listText(any, 'disjunction'))
-    .join(needs.some((any) => any.length > 1) ? ', and ' : ' and ')
+  needs.map((any) => listText(any, 'disjunction')).join(needs.some((any) => any.length > 1) ? ', and ' : ' and ')
 
 /** More names than these are counted. */
 const MOST_NAMES = 5
@@ -24,8 +22,7 @@ const MOST_NAMES = 5
 export function sentenceOf({ part, without }: Place): string {
   if (without.includes(part)) {
     const isBeside = ({ stack }: Part) => stack === part.stack
-    const few = (parts: readonly Part[]) =>
-      parts.length > MOST_NAMES ? `${parts.length} components` : listText(parts)
+    const few = (parts: readonly Part[]) => (parts.length > MOST_NAMES ? `${parts.length} components` : listText(parts))
     const lost = stopped(without).filter(isBeside)
     return `Without ${few(without.filter(isBeside))}, *${few(lost) || 'no other component'}* ${lost.length > 1 ? 'stop' : 'stops'} working.`
   }

@@ -29,8 +29,7 @@ export function combinerFault({ client, master, namenode, workers }: Cluster): C
   if (first === undefined) return undefined
   const others = changed.length - 1
   const key = toText(first[0])
-  const more =
-    others === 0 ? '' : `. The result also differs for ${others} other ${others === 1 ? 'key' : 'keys'}`
+  const more = others === 0 ? '' : `. The result also differs for ${others} other ${others === 1 ? 'key' : 'keys'}`
   const right = shownValue(counts.get(key) ?? 'nothing')
   return {
     change: `The combiner changes the result: key "${key}" gets ${shownValue(first[1])} with the combiner and ${right} without it${more}`,

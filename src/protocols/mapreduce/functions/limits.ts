@@ -36,7 +36,5 @@ export const TIME_ms = { base: 8000, perCharacter: 0.01 } as const satisfies Lim
 /** The message of an exception is copied into states and messages. */
 export const MAX_MESSAGE_LENGTH = 1000
 
-export const allowance = (
-  { base, perCharacter, max = Number.POSITIVE_INFINITY }: Limit,
-  characters: number,
-) => Math.min(max, base + perCharacter * characters)
+export const allowance = ({ base, perCharacter, max = Number.POSITIVE_INFINITY }: Limit, characters: number) =>
+  Math.min(max, base + perCharacter * characters)

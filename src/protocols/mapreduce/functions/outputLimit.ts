@@ -25,9 +25,10 @@ export function checkMapOutput<T extends { readonly output: readonly Partition[]
 }
 
 /** Returns the result of a reduce task, or throws a `FunctionError` if user functions made it too large. */
-export function checkReduceOutput<
-  T extends { readonly output: readonly Pair[]; readonly report: ReduceReport },
->(result: T, { shape }: Pick<Settings, 'shape'>): T {
+export function checkReduceOutput<T extends { readonly output: readonly Pair[]; readonly report: ReduceReport }>(
+  result: T,
+  { shape }: Pick<Settings, 'shape'>,
+): T {
   if (shape.own === undefined) return result
   // Keys are copied from the input, so only values can grow.
   const bytes = result.output.reduce((sum, [, value]) => sum + String(value).length, 0)

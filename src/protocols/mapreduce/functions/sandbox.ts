@@ -164,8 +164,7 @@ function runTask(interpreter: Interpreter, { name, source, batches, characters, 
 }
 
 /** Comments, texts, and numbers such as 2n, which are caught. */
-const TOKENS =
-  /\/\/.*|\/\*[\s\S]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|(?<![\w$.])(\d[\da-fox_]*n)\b/gi
+const TOKENS = /\/\/.*|\/\*[\s\S]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|(?<![\w$.])(\d[\da-fox_]*n)\b/gi
 
 function refuseBigInts(name: FunctionName, source: string): void {
   for (const { 1: number, index } of source.matchAll(TOKENS)) {
@@ -192,9 +191,7 @@ function failureOf(name: FunctionName, thrown: unknown): FunctionFailure {
   const message = textOf(fields.message ?? thrown).slice(0, MAX_MESSAGE_LENGTH)
   const line = lineIn(textOf(fields.stack), name)
   const limit = INTERPRETER_LIMITS.get(message)
-  return limit
-    ? { kind: 'functionStopped', name, line, limit }
-    : { kind: 'functionThrew', name, line, message }
+  return limit ? { kind: 'functionStopped', name, line, limit } : { kind: 'functionThrew', name, line, message }
 }
 
 /** `String` throws for an object whose `toString` is no function. */

@@ -147,12 +147,7 @@ export function onNoAppend(append: FileAppend, settings: Settings, ctx: MapReduc
 }
 
 /** At least once: some replicas may have the record already, and will have it twice. */
-function tryAgain(
-  append: FileAppend,
-  failed: string | null,
-  settings: Settings,
-  ctx: MapReduceContext,
-): void {
+function tryAgain(append: FileAppend, failed: string | null, settings: Settings, ctx: MapReduceContext): void {
   append.failed = failed
   append.tries++
   if (append.tries >= MAX_TRIES) return giveUp(append, ctx)

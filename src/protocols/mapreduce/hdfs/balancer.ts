@@ -61,8 +61,7 @@ export function groupsOf(n: NamenodeState): { readonly mean: number; readonly da
   const mean = total === 0 ? 0 : disks.reduce((sum, { disk, free }) => sum + disk - free, 0) / total
   const datanodes = disks.map(({ name, rack, disk, free }): Datanode => {
     const use = (disk - free) / disk
-    const group =
-      use > mean + THRESHOLD ? 'over' : use > mean ? 'above' : use >= mean - THRESHOLD ? 'below' : 'under'
+    const group = use > mean + THRESHOLD ? 'over' : use > mean ? 'above' : use >= mean - THRESHOLD ? 'below' : 'under'
     const most = use > mean ? disk - free : free
     const left = Math.min(ROUND_BYTES, ROUND_PART * disk, Math.abs(use - mean) * disk, most)
     return { name, rack, use, group, left }
@@ -153,8 +152,7 @@ function nextRound(n: NamenodeState, b: Balancing, ctx: MapReduceContext): void 
 /** Has the blocks copied whose datanodes are not busy with other moves. */
 function orderMoves(n: NamenodeState, b: Balancing, ctx: MapReduceContext): void {
   const busy = (datanode: string) =>
-    b.moves.filter(({ phase, from, to }) => phase === 'copying' && (from === datanode || to === datanode))
-      .length
+    b.moves.filter(({ phase, from, to }) => phase === 'copying' && (from === datanode || to === datanode)).length
   let others = 0
   for (const move of b.moves) {
     const { block, from, to, phase } = move
@@ -185,8 +183,7 @@ export function moved(n: NamenodeState, block: BlockId, from: Address, ctx: MapR
   const others = info?.replicas.filter((name) => name !== move.from) ?? []
   // A replica that died meanwhile is worth more than the balance.
   const isSafe =
-    info !== undefined &&
-    liveOf(n, { replicas: others }).length >= Math.min(liveOf(n, info).length, n.replication)
+    info !== undefined && liveOf(n, { replicas: others }).length >= Math.min(liveOf(n, info).length, n.replication)
   move.phase = isSafe && others.includes(move.to) ? 'done' : 'failed'
   if (move.phase === 'done') {
     note(n, move.file, ({ id }) => (id === block ? { replicas: others } : undefined))

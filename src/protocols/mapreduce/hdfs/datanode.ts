@@ -11,12 +11,7 @@ type Datanode = Pick<WorkerState, 'blocks' | 'relays'>
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
 /** Stores a block and forwards it along the pipeline; the last one acknowledges it. */
-export function store(
-  d: Datanode,
-  message: Received<'write'>,
-  settings: Settings,
-  ctx: MapReduceContext,
-): void {
+export function store(d: Datanode, message: Received<'write'>, settings: Settings, ctx: MapReduceContext): void {
   const { writer, file, index, block, data, route, at } = message
   const relay = d.relays[block]
   if (relay?.at === at && relay.route.join() === route.join()) {
@@ -110,11 +105,7 @@ export function beat(d: Datanode, isBack: boolean, settings: Settings, ctx: MapR
 }
 
 /** Sends a copy of a block to another datanode, by order of the namenode. */
-export function copy(
-  d: Datanode,
-  { block, to, stamp, moves }: Received<'copy'>,
-  ctx: MapReduceContext,
-): void {
+export function copy(d: Datanode, { block, to, stamp, moves }: Received<'copy'>, ctx: MapReduceContext): void {
   const stored = Object.hasOwn(d.blocks, block) ? d.blocks[block] : undefined
   if (stored === undefined) return
   // The stamp is that of the order: what is appended after it may be missing.
@@ -152,11 +143,7 @@ export function keep(d: Datanode, message: Received<'replica'>, ctx: MapReduceCo
 }
 
 /** Deletes blocks that are garbage, or copies too many. */
-export function discard(
-  d: Datanode,
-  { blocks: all, stamps = {} }: Received<'discard'>,
-  ctx: MapReduceContext,
-): void {
+export function discard(d: Datanode, { blocks: all, stamps = {} }: Received<'discard'>, ctx: MapReduceContext): void {
   const blocks = all.filter((block) => (d.blocks[block]?.stamp ?? 0) <= (stamps[block] ?? 0))
   if (blocks.length === 0) return
   for (const block of blocks) delete d.blocks[block]
@@ -168,12 +155,7 @@ export function discard(
 }
 
 /** Reads bytes of a block from the disk for somebody else. */
-export function serve(
-  d: Datanode,
-  message: Received<'read'>,
-  from: string | number,
-  ctx: MapReduceContext,
-): void {
+export function serve(d: Datanode, message: Received<'read'>, from: string | number, ctx: MapReduceContext): void {
   const { reader, block } = message
   const stored = Object.hasOwn(d.blocks, block) ? d.blocks[block] : undefined
   const data = stored === undefined ? null : stored.data.slice(message.from, message.to)

@@ -107,13 +107,7 @@ export function findPrimary(
 const lastOf = (n: NamenodeState, file: string) => n.files[file]?.at(-1) as BlockInfo
 
 /** The last block is full: the record goes to a new one. */
-function addBlock(
-  n: NamenodeState,
-  file: string,
-  from: Address,
-  settings: Settings,
-  ctx: MapReduceContext,
-): boolean {
+function addBlock(n: NamenodeState, file: string, from: Address, settings: Settings, ctx: MapReduceContext): boolean {
   const { blockBytes: bytes } = settings
   const places = placesFor(n, { source: from, has: [], count: n.replication, bytes, excluded: [] })
   if (places.length === 0) return false
@@ -137,18 +131,11 @@ function addBlock(
 }
 
 /** Goes on without a datanode that did not do its part, unless it has the lease. With the new stamp its replica is stale. */
-function leaveOut(
-  n: NamenodeState,
-  file: string,
-  failed: string,
-  stamp: number,
-  ctx: MapReduceContext,
-): void {
+function leaveOut(n: NamenodeState, file: string, failed: string, stamp: number, ctx: MapReduceContext): void {
   const info = lastOf(n, file)
   const { id, replicas, stamp: now = 0 } = info
   const others = replicas.filter((datanode) => datanode !== failed)
-  if (stamp !== now || others.length === replicas.length || liveOf(n, { replicas: others }).length === 0)
-    return
+  if (stamp !== now || others.length === replicas.length || liveOf(n, { replicas: others }).length === 0) return
   if (holderOf(n, id) === failed) return
   note(n, file, (one) => (one.id === id ? { replicas: others, stamp: now + 1 } : undefined))
   ctx.explain?.({

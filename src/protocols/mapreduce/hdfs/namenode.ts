@@ -31,9 +31,7 @@ import {
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
 /** The namenode: names, blocks and places. It answers questions; no data goes through it (H2). */
-export function namenode(
-  settings: Settings,
-): Role<NamenodeState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
+export function namenode(settings: Settings): Role<NamenodeState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
   return {
     onMessage(n, message, from, ctx) {
       switch (message.kind) {
@@ -132,12 +130,7 @@ function refuse(writer: string, why: HdfsFailure, line: string, to: Address, ctx
   })
 }
 
-function complete(
-  n: NamenodeState,
-  message: Received<'complete'>,
-  from: Address,
-  ctx: MapReduceContext,
-): void {
+function complete(n: NamenodeState, message: Received<'complete'>, from: Address, ctx: MapReduceContext): void {
   const { writer, file, blocks } = message
   const revocation = revocationOf(n, writer, file)
   if (revocation !== undefined) return refuse(writer, revocation, 'complete.refuse', from, ctx)

@@ -21,9 +21,7 @@ const MAX_BLOCKED = { heartbeats: 1000, timeouts: 100 } as const
 const hasLeasedFile = (n: NamenodeState) => Object.values(n.open).some(({ lease }) => lease !== undefined)
 
 function reachableDatanodes(world: World<MapReduceState>, { workers }: Cluster): string[] {
-  return workers.flatMap(({ name, isUp }) =>
-    isUp && !separates(world.networkPartition, name, NAMENODE) ? [name] : [],
-  )
+  return workers.flatMap(({ name, isUp }) => (isUp && !separates(world.networkPartition, name, NAMENODE) ? [name] : []))
 }
 
 /** Whether the namenode could recover a lease or re-create a replica. */
@@ -74,11 +72,7 @@ export function isMaintenancePending(world: World<MapReduceState>, cluster: Clus
 }
 
 /** Two datanodes may reach the namenode but not each other. The namenode then orders the same copy forever. */
-export function isRepairBlocked(
-  world: World<MapReduceState>,
-  waited_us: number,
-  { config }: Scenario,
-): boolean {
+export function isRepairBlocked(world: World<MapReduceState>, waited_us: number, { config }: Scenario): boolean {
   if (world.networkPartition === undefined) return false
   const { heartbeat_s, timeout_s } = config as MapReduceConfig
   if (waited_us / 1e6 <= MAX_BLOCKED.heartbeats * heartbeat_s + MAX_BLOCKED.timeouts * timeout_s) return false

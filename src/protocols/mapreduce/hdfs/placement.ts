@@ -29,10 +29,7 @@ const TERABYTE = 1e12
 export function placesFor(n: NamenodeState, { source, has, count, bytes, excluded }: Wanted): Place[] {
   const names = Object.keys(n.datanodes)
   const isUsable = (name: string) =>
-    n.datanodes[name]?.alive === true &&
-    !excluded.includes(name) &&
-    !has.includes(name) &&
-    freeOn(n, name) >= bytes
+    n.datanodes[name]?.alive === true && !excluded.includes(name) && !has.includes(name) && freeOn(n, name) >= bytes
   const isWriter = has.length === 0 && isUsable(source as string)
   const start = isWriter ? names.indexOf(source as string) : n.nextDatanode
   let free = names.map((_, i) => names[(start + i) % names.length] as string).filter(isUsable)

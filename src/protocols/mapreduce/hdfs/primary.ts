@@ -95,12 +95,7 @@ function askLease(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
 }
 
 /** The namenode has made this datanode the primary of a block. */
-export function leased(
-  d: Datanode,
-  message: Received<'lease'>,
-  settings: Settings,
-  ctx: MapReduceContext,
-): void {
+export function leased(d: Datanode, message: Received<'lease'>, settings: Settings, ctx: MapReduceContext): void {
   const { block, asked, file, index, stamp, isFirst, secondaries } = message
   const lease = d.primaryOf?.[block]
   if (lease?.timer !== asked || lease.stamp !== null) {
@@ -219,12 +214,7 @@ export function apply(
 }
 
 /** A replica has done its part, or cannot. */
-export function applied(
-  d: Datanode,
-  message: Received<'applied'>,
-  from: string,
-  ctx: MapReduceContext,
-): void {
+export function applied(d: Datanode, message: Received<'applied'>, from: string, ctx: MapReduceContext): void {
   const ordered = d.ordered?.[message.writer]
   if (ordered?.waitsFor.includes(from) !== true) return
   if (!message.ok) {

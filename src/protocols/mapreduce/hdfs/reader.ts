@@ -95,12 +95,7 @@ export function onLocated(
 }
 
 /** A datanode's answer. */
-export function onData(
-  read: FileRead,
-  message: Received<'data'>,
-  settings: Settings,
-  ctx: MapReduceContext,
-): void {
+export function onData(read: FileRead, message: Received<'data'>, settings: Settings, ctx: MapReduceContext): void {
   const { block, from, data } = message
   if (read.phase !== 'fetch' || block !== read.block || from !== rangeInBlock(read, settings)[0]) return
   if (data === null) {
@@ -131,8 +126,7 @@ function tryNext(read: FileRead, settings: Settings, ctx: MapReduceContext): voi
 
 function askAgain(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
   read.tries++
-  if (read.tries >= MAX_TRIES)
-    return fail(read, { kind: 'blockUnreadable', file: read.file, index: read.index }, ctx)
+  if (read.tries >= MAX_TRIES) return fail(read, { kind: 'blockUnreadable', file: read.file, index: read.index }, ctx)
   ask(read, settings, ctx)
 }
 

@@ -15,11 +15,7 @@ export const known = (info: BlockInfo): BlockInfo =>
   Object.freeze({ ...info, replicas: Object.freeze([...info.replicas]) })
 
 /** Notes something about blocks of a file. Its list is replaced as a whole, never changed. */
-export function note(
-  n: NamenodeState,
-  file: string,
-  news: (info: BlockInfo) => Partial<BlockInfo> | undefined,
-): void {
+export function note(n: NamenodeState, file: string, news: (info: BlockInfo) => Partial<BlockInfo> | undefined): void {
   const infos = (n.files[file] ?? []).map((info) => {
     const change = news(info)
     return change === undefined ? info : known({ ...info, ...change })

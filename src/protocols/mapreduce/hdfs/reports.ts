@@ -129,9 +129,7 @@ function noteOwn(
 /** Whether live datanodes have still to report something that the namenode does not know. */
 export function isUntold({ namenode: n, workers }: Pick<Cluster, 'namenode' | 'workers'>): boolean {
   const infos = new Map(Object.values(n.files).flatMap((blocks) => blocks.map((info) => [info.id, info])))
-  const disks = new Map(
-    workers.flatMap(({ name, state }) => (n.datanodes[name]?.alive ? [[name, state.blocks]] : [])),
-  )
+  const disks = new Map(workers.flatMap(({ name, state }) => (n.datanodes[name]?.alive ? [[name, state.blocks]] : [])))
   const isUnknown = (name: string, blocks: WorkerState['blocks']) =>
     Object.keys(blocks).some((id) => infos.get(id)?.replicas.includes(name) !== true)
   const isOther = (info: BlockInfo) =>

@@ -140,9 +140,7 @@ export interface WriteLease {
 }
 
 /** `bytes` is the length at which the namenode closed the file. */
-export type RevokedLease =
-  | { readonly cause: 'expired'; readonly bytes: number }
-  | { readonly cause: 'deleted' }
+export type RevokedLease = { readonly cause: 'expired'; readonly bytes: number } | { readonly cause: 'deleted' }
 
 export interface TrackedDatanode {
   readonly rack: string

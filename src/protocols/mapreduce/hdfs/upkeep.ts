@@ -24,11 +24,7 @@ export const wantedIn = (n: NamenodeState) => Math.min(n.replication, Object.key
 export const isMaintaining = (n: NamenodeState): boolean => n.lacking !== undefined
 
 /** Whether a block has too few replicas on these datanodes, and one of them could copy it to another. */
-export function canAddReplica(
-  n: NamenodeState,
-  { replicas, bytes }: BlockInfo,
-  datanodes: readonly string[],
-): boolean {
+export function canAddReplica(n: NamenodeState, { replicas, bytes }: BlockInfo, datanodes: readonly string[]): boolean {
   const count = replicas.filter((name) => datanodes.includes(name)).length
   if (count === 0 || count >= n.replication) return false
   return datanodes.some((name) => !replicas.includes(name) && freeOn(n, name) >= bytes)

@@ -60,13 +60,7 @@ export function userAsks(u: User, command: UserCommand, settings: Settings, ctx:
       const { bytes } = command
       ctx.explain?.({ says: say`${asSubject(ctx.self)} starts to append a record (${bytes} B) to ${file}` })
       u.appends ??= {}
-      u.appends[`append ${operation}`] = startAppend(
-        operation,
-        file,
-        recordOf(operation, bytes),
-        settings,
-        ctx,
-      )
+      u.appends[`append ${operation}`] = startAppend(operation, file, recordOf(operation, bytes), settings, ctx)
       return
     }
     case 'delete':
@@ -190,10 +184,7 @@ function writeGoesOn(write: FileWrite, ctx: MapReduceContext): void {
   if (!isOver(write)) return
   const { phase, writer, file, data, why } = write
   const refusal = why?.kind === 'fileExists' || why?.kind === 'fileLeased' ? { outcome: 'refused' } : {}
-  ctx.reply(
-    operationOf(writer),
-    phase === 'done' ? { bytes: data.length } : { ...failedReply(why), ...refusal },
-  )
+  ctx.reply(operationOf(writer), phase === 'done' ? { bytes: data.length } : { ...failedReply(why), ...refusal })
   if (phase === 'done') {
     const says = say`${asSubject(ctx.self)} has ${change(`finished writing ${file}`)}`
     ctx.announce?.({ says, milestone: milestones.fileWritten(file) })
@@ -203,12 +194,7 @@ function writeGoesOn(write: FileWrite, ctx: MapReduceContext): void {
     })
 }
 
-function appending(
-  u: User,
-  writer: string,
-  ctx: MapReduceContext,
-  hear: (append: FileAppend) => void,
-): boolean {
+function appending(u: User, writer: string, ctx: MapReduceContext, hear: (append: FileAppend) => void): boolean {
   const append = u.appends?.[writer]
   if (append === undefined) return false
   if (isOver(append)) return true

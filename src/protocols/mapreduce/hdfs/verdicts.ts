@@ -105,10 +105,7 @@ function isWhatWasWritten(
     const start = toText(all.slice(offset, offset + length))
     if (Object(read.result).being_written === true) return start.startsWith(text)
     if (records.length === 0) return text === start
-    return (
-      text.startsWith(start) &&
-      isMadeOf(text.slice(start.length), offset + start.length, offset + length, records)
-    )
+    return text.startsWith(start) && isMadeOf(text.slice(start.length), offset + start.length, offset + length, records)
   })
 }
 
@@ -127,16 +124,13 @@ function placesIn(parts: readonly BlockPart[]): ReadonlySet<string> {
 export function notAppended({ operations }: World<MapReduceState>, { namenode, workers }: Cluster): Verdict {
   if (namenode.leases === undefined) return HOLDS
   const disks = new Map(workers.map(({ name, state }) => [name, state.blocks]))
-  const infos = new Map(
-    Object.values(namenode.files).flatMap((blocks) => blocks.map((info) => [info.id, info])),
-  )
+  const infos = new Map(Object.values(namenode.files).flatMap((blocks) => blocks.map((info) => [info.id, info])))
   const lost = operations.flatMap(({ id, description, result }) => {
     const { block, from } = (result ?? {}) as { block?: string; from?: number }
     // The blocks of a file that was deleted are garbage.
     const info = infos.get(block ?? '')
     if ((description as Described).do !== 'append' || info === undefined) return []
-    const has = (datanode: string) =>
-      placesIn(disks.get(datanode)?.[info.id]?.parts ?? []).has(`${id} at ${from}`)
+    const has = (datanode: string) => placesIn(disks.get(datanode)?.[info.id]?.parts ?? []).has(`${id} at ${from}`)
     return info.replicas.every(has) ? [] : [info.id]
   })
   return holdsUnless([...new Set(lost)])

@@ -20,9 +20,7 @@ export const isUserWriter = (writer: string): boolean => writer.startsWith('writ
 
 /** The open file with this name, if a user holds its lease. */
 export function findLeasedFile(n: NamenodeState, file: string): LeasedFile | undefined {
-  return Object.values(n.open).find(
-    (open): open is LeasedFile => open.file === file && open.lease !== undefined,
-  )
+  return Object.values(n.open).find((open): open is LeasedFile => open.file === file && open.lease !== undefined)
 }
 
 /** The names of all files, including those that users are still writing. */
@@ -60,12 +58,7 @@ export function grantWriteLease(open: OpenFile, holder: Address, ctx: MapReduceC
 }
 
 /** Remembers the size and the pipeline of a block, because the writer may never report them. */
-export function notePipeline(
-  lease: WriteLease,
-  index: number,
-  bytes: number,
-  pipeline: readonly string[],
-): void {
+export function notePipeline(lease: WriteLease, index: number, bytes: number, pipeline: readonly string[]): void {
   const { targets = [], reportedBy = [] } = lease.blocks[index] ?? {}
   lease.blocks[index] = {
     bytes,
@@ -116,8 +109,7 @@ export function expireWriters(n: NamenodeState, ctx: MapReduceContext): number {
   const expired = Object.entries(n.open).filter(([, { until = Number.POSITIVE_INFINITY }]) => n.tick >= until)
   for (const [writer, { file, blocks, lease }] of expired) {
     // A job may have completed a file of the same name meanwhile.
-    if (lease !== undefined && !Object.hasOwn(n.files, file))
-      recoverLease(n, writer, { file, blocks, lease }, ctx)
+    if (lease !== undefined && !Object.hasOwn(n.files, file)) recoverLease(n, writer, { file, blocks, lease }, ctx)
     else {
       ctx.announce?.({
         line: 'expire.writer',

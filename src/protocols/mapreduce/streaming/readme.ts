@@ -7,8 +7,7 @@ export function formatReadme({ title, config, without = [], instead = {} }: Scen
   const hasChangedLines = without.length + Object.keys(instead).length > 0
   const differences = [
     'Hadoop chooses its own splits. The output can differ if a function keeps state between calls.',
-    combiner &&
-      'Hadoop may run the combiner any number of times. A correct combiner does not change the output.',
+    combiner && 'Hadoop may run the combiner any number of times. A correct combiner does not change the output.',
     reducers > 1 &&
       partitioner !== 'text' &&
       'Hadoop Streaming partitions by the hash of `Text`, so a key can be in a different output file.',

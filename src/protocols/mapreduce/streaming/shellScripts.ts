@@ -16,10 +16,7 @@ const FIND_FOLDER = 'here=$(CDPATH= cd -- "$(dirname -- "$0")" && pwd)'
 function mapCommands({ name, data }: InputFile, config: MapReduceConfig): string[] {
   const command = `map_task "$here"/${quote(`input/${name}`)}`
   const lineCounts = splitRanges(data.length, config.split_bytes ?? config.block_bytes)
-    .map(
-      (range) =>
-        recordsIn({ ...range, fileBytes: data.length }, data.slice(range.offset), mapOf(config)).length,
-    )
+    .map((range) => recordsIn({ ...range, fileBytes: data.length }, data.slice(range.offset), mapOf(config)).length)
     .filter((count) => count > 0)
   if (lineCounts.length <= 1) return [command]
   let next = 1

@@ -278,8 +278,7 @@ function shutdown(
   ctx.stop()
 }
 
-const countOf = ({ length }: readonly unknown[]) =>
-  length === 1 ? '1 task' : `${length === 0 ? 'no' : length} tasks`
+const countOf = ({ length }: readonly unknown[]) => (length === 1 ? '1 task' : `${length === 0 ? 'no' : length} tasks`)
 
 function launchOf(running: RunningTask, agent: string): Launch {
   const { framework, task, job, attempt, duration_us } = running

@@ -49,8 +49,7 @@ export const allocators: Readonly<Record<AllocatorName, AllocationModule>> = {
     title: 'dominant share',
     line: 'f = lowest dominant share (DRF)',
     criterion: 'the lowest dominant share',
-    figure: (allocated, weight, _rank, total) =>
-      comparable(dominantShare(allocated, total).dominant / weight),
+    figure: (allocated, weight, _rank, total) => comparable(dominantShare(allocated, total).dominant / weight),
     words: percent,
   },
   /** Fair shares of one kind of resource, the CPUs; memory is not looked at. */

@@ -8,8 +8,7 @@ export interface Quota {
 
 const NO_QUOTA: Quota = { guarantee: {}, limit: {} }
 
-export const quotaOf = (quotas: Readonly<Record<string, Quota>>, role: string): Quota =>
-  quotas[role] ?? NO_QUOTA
+export const quotaOf = (quotas: Readonly<Record<string, Quota>>, role: string): Quota => quotas[role] ?? NO_QUOTA
 
 /** What is missing of a guarantee, in each kind. */
 export function unmet({ guarantee }: Quota, consumed: Resources): Record<Kind, number> {

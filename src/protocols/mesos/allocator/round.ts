@@ -1,14 +1,4 @@
-import {
-  amountOf,
-  amounts,
-  KINDS,
-  minus,
-  NOTHING,
-  type Part,
-  plus,
-  type Resources,
-  usable,
-} from '../resources.ts'
+import { amountOf, amounts, KINDS, minus, NOTHING, type Part, plus, type Resources, usable } from '../resources.ts'
 import type { Standing } from './modules.ts'
 import { each, least, leftOfLimit, type Quota, quotaOf, unmet } from './quota.ts'
 import type { Precedence, Sorter } from './sorter.ts'
@@ -91,12 +81,7 @@ function giveGuarantees(
 }
 
 /** What is free of an agent goes to the first in turn that takes it; a cut offer leaves something for the next. */
-function giveInTurn(
-  round: Round,
-  part: Mutable,
-  state: { free: Resources },
-  grants: Map<string, Grant>,
-): void {
+function giveInTurn(round: Round, part: Mutable, state: { free: Resources }, grants: Map<string, Grant>): void {
   if (!usable(part)) return
   const { sorter, quotas } = round
   const hasQuotas = Object.keys(quotas).length > 0

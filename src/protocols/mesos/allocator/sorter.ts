@@ -203,13 +203,7 @@ export class Sorter {
   }
 }
 
-function client(
-  name: string,
-  parent: Client | undefined,
-  weight: number,
-  rank: number,
-  isFramework = false,
-): Client {
+function client(name: string, parent: Client | undefined, weight: number, rank: number, isFramework = false): Client {
   const counts = { allocated: NOTHING, allocations: 0, figure: 0 }
   return { name, parent, weight, rank, ...counts, children: [], isFramework }
 }

@@ -69,12 +69,7 @@ function answer(f: FrameworkState, { offer, parts, again }: Offered, ctx: MesosC
 }
 
 /** A global scheduler has decided: what still waits is launched where it says. */
-function launchAsTold(
-  f: FrameworkState,
-  offer: number,
-  tasks: readonly Placement[],
-  ctx: MesosContext,
-): void {
+function launchAsTold(f: FrameworkState, offer: number, tasks: readonly Placement[], ctx: MesosContext): void {
   const launches = tasks.filter(({ task }) => f.tasks[task]?.state === 'waiting')
   const sent = launches.map(({ task, agent }) => launch(f, task, agent, offer, ctx))
   reply(f, { kind: 'accept', offers: [offer], launches: sent, refuse_us: 0 }, ctx)

@@ -19,8 +19,7 @@ export interface Plan {
 export const jobOf = ({ job }: Pick<Task, 'job'>): string => job ?? ''
 
 /** Whether a job has waited long enough to run anywhere. */
-const hasWaited = ({ waits }: Pick<FrameworkState, 'waits'>, job: string): boolean =>
-  waits[job]?.timer === null
+const hasWaited = ({ waits }: Pick<FrameworkState, 'waits'>, job: string): boolean => waits[job]?.timer === null
 
 /** What the planning reads of a framework. */
 export type Planner = Pick<FrameworkState, 'policy' | 'tasksPerOffer' | 'queue' | 'tasks' | 'waits'>

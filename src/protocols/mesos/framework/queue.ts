@@ -5,13 +5,7 @@ import { amounts } from '../resources.ts'
 import { type FrameworkState, type Launch, MAX_ATTEMPTS, type Task } from '../state.ts'
 
 /** Marks a waiting task as launched and says how it is to run. */
-export function launch(
-  f: FrameworkState,
-  name: string,
-  agent: string,
-  offer: number,
-  ctx: MesosContext,
-): Launch {
+export function launch(f: FrameworkState, name: string, agent: string, offer: number, ctx: MesosContext): Launch {
   const task = f.tasks[name] as Task
   task.state = 'staging'
   task.agent = agent
@@ -49,9 +43,7 @@ function sendsWords(what: string, isLast: boolean, scheduler: FrameworkState['sc
     return isLast
       ? say`accepts these resources, declines the rest`
       : say`accepts these resources and declines the rest of the offer`
-  return scheduler === 'sharedState'
-    ? say`tries to commit ${what} to the shared state`
-    : say`launches ${what}`
+  return scheduler === 'sharedState' ? say`tries to commit ${what} to the shared state` : say`launches ${what}`
 }
 
 /** Puts a task that did not get to its end back at the head of the queue; false when it has failed too often. */
@@ -105,6 +97,4 @@ export function askAgain(f: FrameworkState, says: Sentence, ctx: MesosContext): 
 }
 
 const askWords = ({ scheduler }: FrameworkState) =>
-  scheduler === undefined
-    ? say`asks the master for offers (revive)`
-    : say`tells the master that it has waiting tasks`
+  scheduler === undefined ? say`asks the master for offers (revive)` : say`tells the master that it has waiting tasks`

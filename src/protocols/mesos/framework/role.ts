@@ -1,13 +1,7 @@
 import { change, node, type Role, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import type { Lines } from '../bends.ts'
-import {
-  type MesosCommand,
-  type MesosContext,
-  type MesosMessage,
-  type MesosTimer,
-  shortList,
-} from '../messages.ts'
+import { type MesosCommand, type MesosContext, type MesosMessage, type MesosTimer, shortList } from '../messages.ts'
 import { newTask, type TaskSpec } from '../specs.ts'
 import { type FrameworkState, infoOf, MAX_ATTEMPTS, MAX_TRIES, type Task } from '../state.ts'
 import { answerByHand, declineByHand } from './byHand.ts'
@@ -25,9 +19,7 @@ const RETRY_us = fromSeconds(1)
  * The scheduler of a framework: it answers the master's offers with tasks (CS162 slides 57 to 61). Mesos
  * leaves the decision what to run where to the frameworks: that is the second level of two.
  */
-export const frameworkRole = ({
-  requeues,
-}: Lines): Role<FrameworkState, MesosMessage, MesosTimer, MesosCommand> => ({
+export const frameworkRole = ({ requeues }: Lines): Role<FrameworkState, MesosMessage, MesosTimer, MesosCommand> => ({
   onCommand(f, command, ctx) {
     f.instructed = command.do !== 'start'
     switch (command.do) {
@@ -207,8 +199,7 @@ function rescinded(f: FrameworkState, offer: number, ctx: MesosContext): void {
 
 function teardown(f: FrameworkState, master: string, ctx: MesosContext): void {
   for (const task of Object.values(f.tasks)) {
-    if (task.state === 'waiting' || task.state === 'staging' || task.state === 'running')
-      task.state = 'killed'
+    if (task.state === 'waiting' || task.state === 'staging' || task.state === 'running') task.state = 'killed'
   }
   f.queue = []
   f.offers = []

@@ -31,19 +31,11 @@ export function planned(f: FrameworkState, parts: readonly Part[]): void {
 export function think(f: FrameworkState, ctx: MesosContext): void {
   const [first] = f.offers
   if (first === undefined || f.policy === 'manual') return
-  first.thought = ctx.setTimer(
-    { kind: 'thought', offer: first.id },
-    thinkingTime(f, first.parts),
-    'foreground',
-  )
+  first.thought = ctx.setTimer({ kind: 'thought', offer: first.id }, thinkingTime(f, first.parts), 'foreground')
 }
 
 /** Offers are void: what it thought about one of them is in vain, and it turns to the next. */
-export function forgetOffers(
-  f: FrameworkState,
-  isVoid: (offer: ReceivedOffer) => boolean,
-  ctx: MesosContext,
-): void {
+export function forgetOffers(f: FrameworkState, isVoid: (offer: ReceivedOffer) => boolean, ctx: MesosContext): void {
   const interrupted = f.offers.find((offer) => offer.thought !== undefined && isVoid(offer))
   if (interrupted?.thought !== undefined) ctx.cancelTimer(interrupted.thought)
   f.offers = f.offers.filter((offer) => !isVoid(offer))

@@ -7,12 +7,7 @@ import { requeue, wantOffers } from './queue.ts'
 type StatusUpdate = Extract<MesosMessage, { kind: 'statusUpdate' }>
 
 /** `f.statusUpdate(task)`: what the framework learns of a task that it launched. */
-export function updated(
-  f: FrameworkState,
-  message: StatusUpdate,
-  requeues: boolean,
-  ctx: MesosContext,
-): void {
+export function updated(f: FrameworkState, message: StatusUpdate, requeues: boolean, ctx: MesosContext): void {
   const { update, agent, session } = message
   const task = f.tasks[update.task]
   const isNews = task !== undefined && task.attempt === update.attempt && changes(task, update.state)

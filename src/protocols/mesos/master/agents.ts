@@ -4,14 +4,7 @@ import type { Lines } from '../bends.ts'
 import { type MesosContext, type MesosMessage, taskWords, type Update } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import { amounts, NOTHING, plus, words } from '../resources.ts'
-import {
-  type AgentEntry,
-  type FrameworkEntry,
-  infoOf,
-  type Launch,
-  type MasterState,
-  sameAttempt,
-} from '../state.ts'
+import { type AgentEntry, type FrameworkEntry, infoOf, type Launch, type MasterState, sameAttempt } from '../state.ts'
 import { theMaster } from '../subjects.ts'
 import { allocate, rescind, somethingChanged } from './allocation.ts'
 import { isActive, isRemoved, rebook, unbook } from './book.ts'
@@ -53,9 +46,7 @@ export function registerAgent(
   if (known?.state === 'active') dropAgent(m, agent, 'lost', ctx)
   const isBack = known?.state === 'recovering' && known.session === session
   if (known?.state === 'recovering' && !isBack) ctx.reply(known.operation, { state: 'lost' })
-  const operation = isBack
-    ? known.operation
-    : ctx.begin({ of: 'agent', agent, session, total: amounts(total) })
+  const operation = isBack ? known.operation : ctx.begin({ of: 'agent', agent, session, total: amounts(total) })
   m.registry.agents[agent] = { session, state: 'admitted', operation }
   m.agents[agent] = {
     ...emptyEntry(session, operation),
@@ -66,8 +57,7 @@ export function registerAgent(
     executors: Object.keys(message.executors),
   }
   for (const [framework, info] of Object.entries(message.executors)) awaitFramework(m, framework, info, ctx)
-  for (const { agent: _, ...task } of message.tasks)
-    rebook(m, agent, { ...task, state: 'running', missing: 0 })
+  for (const { agent: _, ...task } of message.tasks) rebook(m, agent, { ...task, state: 'running', missing: 0 })
   const isLarge = Object.keys(m.agents).length > SMALL
   ctx.announce?.({
     line: 'register.agent',
@@ -255,8 +245,7 @@ export function watch(m: MasterState, ctx: MesosContext): void {
 /** Takes an agent out of the book: offers of it are void, its tasks are lost. */
 export function dropAgent(m: MasterState, agent: string, state: 'lost' | 'removed', ctx: MesosContext): void {
   const entry = m.agents[agent] as AgentEntry
-  for (const offer of m.offers.filter(({ parts }) => parts.some((part) => part.agent === agent)))
-    rescind(m, offer, ctx)
+  for (const offer of m.offers.filter(({ parts }) => parts.some((part) => part.agent === agent))) rescind(m, offer, ctx)
   const lost = [...entry.tasks]
   for (const booked of lost) {
     const { framework, task, attempt } = booked

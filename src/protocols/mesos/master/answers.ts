@@ -66,12 +66,7 @@ function outcomeOf(launched: readonly Launch[], conflicts: readonly Launch[]) {
 }
 
 /** What else there is to say of an allocation: how shares stand now, or what was not used. */
-function aside(
-  m: MasterState,
-  framework: string,
-  launched: readonly Launch[],
-  rest: readonly Part[],
-): string {
+function aside(m: MasterState, framework: string, launched: readonly Launch[], rest: readonly Part[]): string {
   if (m.scheduler !== undefined) return ''
   return (
     equalShares(m, framework) ??
@@ -95,13 +90,7 @@ function poolOf(offers: readonly OpenOffer[]): Map<string, Part> {
 }
 
 /** Books a task and sends it to its agent; false when the offers do not hold what it takes. */
-function launchOn(
-  m: MasterState,
-  pool: Map<string, Part>,
-  launch: Launch,
-  books: boolean,
-  ctx: MesosContext,
-): boolean {
+function launchOn(m: MasterState, pool: Map<string, Part>, launch: Launch, books: boolean, ctx: MesosContext): boolean {
   const part = pool.get(launch.agent)
   if (part === undefined || !fits(launch, part) || (!isLocking(m) && !isStillFree(m, launch))) return false
   if (!books) {
@@ -125,12 +114,7 @@ function launchOn(
 }
 
 /** The offer was taken back before the answer came: its tasks do not run. A second copy changes nothing. */
-function tooLate(
-  m: MasterState,
-  framework: string,
-  { offers, launches }: Answer<'accept'>,
-  ctx: MesosContext,
-): void {
+function tooLate(m: MasterState, framework: string, { offers, launches }: Answer<'accept'>, ctx: MesosContext): void {
   if (!isActive(m, framework) || offers.every((id) => m.accepted.includes(id))) {
     ctx.announce?.({
       says: say`${theMaster(ctx.self)} ignores a duplicate or outdated reply from ${node(framework)}`,

@@ -1,11 +1,5 @@
 import { amounts, minus, type Part, plus, type Resources, sum } from '../resources.ts'
-import {
-  type AgentEntry,
-  type BookedTask,
-  type FrameworkEntry,
-  type MasterState,
-  sameAttempt,
-} from '../state.ts'
+import { type AgentEntry, type BookedTask, type FrameworkEntry, type MasterState, sameAttempt } from '../state.ts'
 
 // The master's book: for each agent, total = allocated + offered + free. All changes to it are made here.
 

@@ -23,11 +23,7 @@ export function equalShares(m: MasterState, framework: string): string | undefin
  * than the others: ", more than its fair share …". Undefined where the others can
  * still reach as much.
  */
-export function takenWhole(
-  m: MasterState,
-  framework: string,
-  launched: readonly Launch[],
-): string | undefined {
+export function takenWhole(m: MasterState, framework: string, launched: readonly Launch[]): string | undefined {
   if (m.allocator !== 'drf' || launched.length < 2) return undefined
   const turn = turnOf(m)
   const own = turn.find((one) => one.framework === framework)?.dominant ?? 0
@@ -37,7 +33,5 @@ export function takenWhole(
       m.frameworks[one.framework]?.suppressed === false &&
       dominantShare(plus(one.allocated, open), clusterTotal(m)).dominant < own,
   )
-  return behind === undefined
-    ? undefined
-    : ', more than its fair share, as DRF does not limit an offer’s size'
+  return behind === undefined ? undefined : ', more than its fair share, as DRF does not limit an offer’s size'
 }

@@ -13,12 +13,7 @@ type From<K extends MesosMessage['kind']> = Extract<MesosMessage, { kind: K }>
 export const MISSING_HEARTBEATS = 3
 
 /** A framework that was removed has stopped, or it could not be told and goes on. */
-export function turnFrameworkAway(
-  m: MasterState,
-  framework: string,
-  { kind }: MesosMessage,
-  ctx: MesosContext,
-): void {
+export function turnFrameworkAway(m: MasterState, framework: string, { kind }: MesosMessage, ctx: MesosContext): void {
   if (kind === 'stopped') {
     m.registry.frameworks[framework] = 'stopped'
     ctx.announce?.({
@@ -53,9 +48,7 @@ export function registerFramework(
   }
   for (const offer of m.offers.filter((one) => one.framework === framework)) withdraw(m, offer, ctx)
   if (known !== undefined) stopClock(known, ctx)
-  const held = activeAgents(m).flatMap(([, { tasks }]) =>
-    tasks.filter((task) => task.framework === framework),
-  )
+  const held = activeAgents(m).flatMap(([, { tasks }]) => tasks.filter((task) => task.framework === framework))
   m.frameworks[framework] = {
     ...newEntry(message.info),
     suppressed: message.suppressed,
@@ -93,12 +86,7 @@ const newEntry = (info: FrameworkInfo): FrameworkEntry => ({
 })
 
 /** An agent has an executor of a framework that this master does not know: it has as long to come as it may be away. */
-export function awaitFramework(
-  m: MasterState,
-  framework: string,
-  info: FrameworkInfo,
-  ctx: MesosContext,
-): void {
+export function awaitFramework(m: MasterState, framework: string, info: FrameworkInfo, ctx: MesosContext): void {
   if (m.frameworks[framework] !== undefined || isRemoved(m, framework)) return
   const entry: FrameworkEntry = { ...newEntry(info), state: 'recovering', connected: false }
   m.frameworks[framework] = entry

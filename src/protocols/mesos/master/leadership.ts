@@ -100,8 +100,7 @@ export function session(m: MasterState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'session' }, SIGN_us, 'background')
   if (m.leading) {
     for (const other of m.masters) {
-      if (other !== ctx.self)
-        ctx.send(other, { kind: 'registry', epoch: m.epoch, registry: copyOf(m.registry) })
+      if (other !== ctx.self) ctx.send(other, { kind: 'registry', epoch: m.epoch, registry: copyOf(m.registry) })
     }
     ctx.announce?.({
       says: say`${theMaster(ctx.self)} sends its list of agents to the standby masters. This tells them that the leader is still alive`,

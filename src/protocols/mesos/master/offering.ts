@@ -44,11 +44,7 @@ export function isInVain(m: MasterState): boolean {
 }
 
 /** Mesos filters what is no more than what was refused; an agent that has more to give now is offered. */
-export function whyRefused(
-  m: MasterState,
-  framework: string,
-  part: Part,
-): 'suppressed' | 'filtered' | undefined {
+export function whyRefused(m: MasterState, framework: string, part: Part): 'suppressed' | 'filtered' | undefined {
   const entry = m.frameworks[framework]
   if (entry === undefined || entry.suppressed || !entry.connected) return 'suppressed'
   return entry.filters[part.agent]?.some((filter) => fits(part, filter)) === true ? 'filtered' : undefined

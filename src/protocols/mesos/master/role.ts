@@ -138,18 +138,16 @@ function setQuota(m: MasterState, role: string, quota: Quota, ctx: MesosContext)
     says: say`${theMaster(ctx.self)} gives role ${role} ${change(quotaWords(quota))} for future allocations`,
   })
   for (const offer of m.offers.filter((one) => members.some(([name]) => name === one.framework)))
-    if (isBeyond(sum(members.flatMap(([, { allocated, offered }]) => [allocated, offered]))))
-      rescind(m, offer, ctx)
+    if (isBeyond(sum(members.flatMap(([, { allocated, offered }]) => [allocated, offered])))) rescind(m, offer, ctx)
   somethingChanged(m, ctx)
 }
 
 function quotaWords({ guarantee, limit }: Quota): string {
   const kept = partialWords(guarantee)
   const most = partialWords(limit)
-  return [
-    kept === '' ? 'no guarantee' : `a guarantee of ${kept}`,
-    ...(most === '' ? [] : [`a limit of ${most}`]),
-  ].join(' and ')
+  return [kept === '' ? 'no guarantee' : `a guarantee of ${kept}`, ...(most === '' ? [] : [`a limit of ${most}`])].join(
+    ' and ',
+  )
 }
 
 function partialWords(some: Partial<Resources>): string {

@@ -15,9 +15,7 @@ function inTurn({ order, waiting }: GlobalScheduler): HandedOver[] {
   const places = new Map(order.map((key, i) => [key, i]))
   const placeOf = ({ framework, name }: HandedOver) => places.get(keyOf(framework, name)) ?? order.length
   const length = ({ duration_us }: HandedOver) => duration_us ?? Number.MAX_SAFE_INTEGER
-  return waiting
-    .filter(({ decided }) => decided)
-    .sort((a, b) => placeOf(a) - placeOf(b) || length(b) - length(a))
+  return waiting.filter(({ decided }) => decided).sort((a, b) => placeOf(a) - placeOf(b) || length(b) - length(a))
 }
 
 /** The global scheduler fills what is free with the next tasks of its plan; their frameworks only launch them. */

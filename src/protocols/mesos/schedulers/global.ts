@@ -81,12 +81,7 @@ function thinkOfNext(scheduler: GlobalScheduler, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'decided', tasks }, decision_us + perTask_us * tasks.length, 'foreground')
 }
 
-export function decided(
-  m: MasterState,
-  scheduler: GlobalScheduler,
-  tasks: readonly string[],
-  ctx: MesosContext,
-): void {
+export function decided(m: MasterState, scheduler: GlobalScheduler, tasks: readonly string[], ctx: MesosContext): void {
   scheduler.busy = false
   for (const one of scheduler.waiting) if (tasks.includes(keyOf(one.framework, one.name))) one.decided = true
   ctx.explain?.({

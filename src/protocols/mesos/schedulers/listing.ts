@@ -91,7 +91,5 @@ const accept = procedure('accept', 'master.accept(f, tasks)', [
 
 /** Whether any scheduler takes time to decide. */
 function thinks(config: MesosConfig): boolean {
-  return [config, ...config.frameworks].some(
-    ({ decision_s = 0, per_task_s = 0 }) => decision_s + per_task_s > 0,
-  )
+  return [config, ...config.frameworks].some(({ decision_s = 0, per_task_s = 0 }) => decision_s + per_task_s > 0)
 }

@@ -9,10 +9,7 @@ import { theMaster } from '../subjects.ts'
 import type { StaticPartition } from './state.ts'
 
 /** Equal parts for all frameworks: agents that stand beside each other belong together. */
-export function partitioned(
-  agents: readonly string[],
-  frameworks: readonly string[],
-): StaticPartition['owners'] {
+export function partitioned(agents: readonly string[], frameworks: readonly string[]): StaticPartition['owners'] {
   const ownerOf = (place: number) => frameworks[Math.floor((place * frameworks.length) / agents.length)]
   return Object.fromEntries(agents.flatMap((agent, i) => (ownerOf(i) ? [[agent, ownerOf(i) as string]] : [])))
 }

@@ -41,12 +41,7 @@ export function isStillFree(m: MasterState, launch: Launch): boolean {
 }
 
 /** The framework learns which of its tasks came too late. */
-export function tellConflicts(
-  framework: string,
-  offer: number,
-  refused: readonly Launch[],
-  ctx: MesosContext,
-): void {
+export function tellConflicts(framework: string, offer: number, refused: readonly Launch[], ctx: MesosContext): void {
   if (refused.length === 0) return
   ctx.send(framework, { kind: 'conflict', offer, tasks: refused.map(({ task }) => task) })
   ctx.announce?.({

@@ -30,8 +30,7 @@ function split(n: CanState, { origin, request }: Query, ctx: PeerContext): void 
   ])
   ctx.send(origin, { kind: 'zone', zone, neighbours: [...around, { id: idOf(ctx), ...viewOf(n) }], request })
   const deed = zone === whole ? 'gives up one of its zones' : 'splits its zone in half'
-  if (zone !== whole)
-    ctx.explain?.({ line: 'split.halve', value: AXES[whole.code.length % n.rules.dimensions] })
+  if (zone !== whole) ctx.explain?.({ line: 'split.halve', value: AXES[whole.code.length % n.rules.dimensions] })
   ctx.announce?.({
     line: 'split.give',
     value: `${origin}`,

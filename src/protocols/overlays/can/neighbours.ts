@@ -18,9 +18,7 @@ export const viewOf = ({ zones, version = 0, neighbours }: CanState): View => ({
 
 /** Of some nodes, those become the neighbours whose zones touch its own. */
 export function setNeighbours(n: CanState, candidates: readonly Neighbour[]): void {
-  n.neighbours = Object.freeze(
-    candidates.filter(({ zones }) => anyTouch(zones, n.zones)).sort((a, b) => a.id - b.id),
-  )
+  n.neighbours = Object.freeze(candidates.filter(({ zones }) => anyTouch(zones, n.zones)).sort((a, b) => a.id - b.id))
 }
 
 export function setZones(n: CanState, zones: readonly Zone[], candidates = n.neighbours): void {
@@ -70,8 +68,7 @@ export function hear(n: CanState, from: Id, view: View, ctx: PeerContext): boole
   }
   const abuts = n.neighbours.includes(latest)
   const isNews = known === undefined ? abuts : !sameZones(known.zones, latest.zones)
-  const news =
-    known === undefined ? 'gets a new neighbor,' : abuts ? 'records the new zones of' : 'no longer borders'
+  const news = known === undefined ? 'gets a new neighbor,' : abuts ? 'records the new zones of' : 'no longer borders'
   ctx.explain?.({
     line: 'update.neighbour',
     value: `${from}`,
@@ -91,8 +88,7 @@ function zonesKept(own: Holding, other: Holding): readonly Zone[] {
   return other.zones.reduce(
     (zones, theirs) =>
       zones.flatMap((zone) => {
-        if (zone.code !== theirs.code)
-          return zone.code.length < theirs.code.length ? carved(zone, theirs) : [zone]
+        if (zone.code !== theirs.code) return zone.code.length < theirs.code.length ? carved(zone, theirs) : [zone]
         const isTheirOnly = other.zones.length === 1
         if (zones.length > 1) return isTheirOnly || own.id > other.id ? [] : [zone]
         return isTheirOnly || own.id > other.id ? [halves(zone)[own.id < other.id ? 0 : 1]] : [zone]
@@ -112,8 +108,7 @@ export function updated(
   forgetReplaced(n, dead, view.zones)
   hear(n, from, view, ctx)
   const believed = view.neighbours.find(({ id }) => id === ctx.self)
-  const isMistaken =
-    believed === undefined ? anyTouch(view.zones, n.zones) : !sameZones(believed.zones, n.zones)
+  const isMistaken = believed === undefined ? anyTouch(view.zones, n.zones) : !sameZones(believed.zones, n.zones)
   if (isMistaken && n.version === version) sendUpdate(n, [from], 'update.neighbour', ctx, { corrects: true })
   if (corrects === undefined) return
   const known = neighbourIds(n)

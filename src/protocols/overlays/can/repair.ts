@@ -7,15 +7,7 @@ import { expect, NONE, type Waiting, waitsFor } from '../peer.ts'
 import { runs } from '../rules.ts'
 import { me, nodesInShort, nodesInWords, silence, tellLate } from '../words.ts'
 import { handOnKeys } from './join.ts'
-import {
-  forgetReplaced,
-  hear,
-  neighbourIds,
-  sendUpdate,
-  setNeighbours,
-  setZones,
-  viewOf,
-} from './neighbours.ts'
+import { forgetReplaced, hear, neighbourIds, sendUpdate, setNeighbours, setZones, viewOf } from './neighbours.ts'
 import type { CanState, Holding, Survey } from './state.ts'
 import { anyOverlap, anyTouch, merged, volumeOf, zoneText } from './zones.ts'
 import { ZoneTree } from './zoneTree.ts'
@@ -68,12 +60,7 @@ function reply(n: CanState, to: Id, request: number, ctx: PeerContext): void {
   ctx.send(to, { kind: 'view', view: viewOf(n), isRepairing: n.upkeep !== undefined, request })
 }
 
-export function surveyed(
-  n: CanState,
-  { view, request }: Message<'survey'>,
-  from: Id,
-  ctx: PeerContext,
-): void {
+export function surveyed(n: CanState, { view, request }: Message<'survey'>, from: Id, ctx: PeerContext): void {
   if (!hear(n, from, view, ctx)) ctx.announce?.({ routine: true })
   reply(n, from, request, ctx)
   ctx.explain?.({ sends: say`replies with its own zones and neighbors` })
@@ -129,9 +116,7 @@ function widen(n: CanState, ctx: PeerContext): void {
   }
   const done = new Set(asked)
   const hearsay = surveyOf(n).hearsay.filter(({ id }) => !done.has(id))
-  const ring = hearsay.filter(
-    ({ zones }) => besides.length > 0 || anyTouch(zones, n.zones) || anyOverlap(zones, hole),
-  )
+  const ring = hearsay.filter(({ zones }) => besides.length > 0 || anyTouch(zones, n.zones) || anyOverlap(zones, hole))
   note(n, { hearsay, vacant: ring.length === 0 && runs(n.rules, 'repair.takeover') ? hole : NONE })
   if (ring.length > 0)
     probe(
@@ -164,12 +149,7 @@ function fill(n: CanState, ctx: PeerContext): void {
   })
 }
 
-export function takeOver(
-  n: CanState,
-  { vacancy, request }: Message<'takeover'>,
-  from: Id,
-  ctx: PeerContext,
-): void {
+export function takeOver(n: CanState, { vacancy, request }: Message<'takeover'>, from: Id, ctx: PeerContext): void {
   const { zone, around, dead } = vacancy
   const live = n.neighbours.filter(({ id }) => !dead.includes(id))
   if ([n, ...live].some(({ zones }) => anyOverlap(zones, [zone]))) {

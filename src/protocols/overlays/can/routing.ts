@@ -12,13 +12,7 @@ import { anyHolds, distanceTo, pointOf, pointText } from './zones.ts'
  * Greedy forwarding (Ratnasamy et al. 2001, section 2.1): to the neighbour nearest to the point. Around silent neighbours a
  * query takes the nearest that it has not been at, though that be farther. Null at a dead end, and beside a silent holder.
  */
-export function canHop(
-  n: CanState,
-  self: Id,
-  key: Id,
-  dead: readonly Id[],
-  before: readonly Id[],
-): Hop | null {
+export function canHop(n: CanState, self: Id, key: Id, dead: readonly Id[], before: readonly Id[]): Hop | null {
   const point = pointOf(key, n.rules)
   if (anyHolds(n.zones, point)) return { next: self, owner: true }
   const holders = n.neighbours.filter(({ zones }) => anyHolds(zones, point))
@@ -39,8 +33,7 @@ export function towardsPoint(n: CanState, { errand, dead, path }: Query, ctx: Pe
   const point = pointOf(errand.key, n.rules)
   const target = sought(errand)
   ctx.explain({ line: 'route.if', value: pointText(point), outcome: hop?.owner === true })
-  if (hop?.owner)
-    ctx.explain({ line: 'route.deliver', says: say`${me(ctx)} owns the zone that contains ${target}` })
+  if (hop?.owner) ctx.explain({ line: 'route.deliver', says: say`${me(ctx)} owns the zone that contains ${target}` })
   else if (hop === null)
     ctx.explain({
       line: 'route.nearest',

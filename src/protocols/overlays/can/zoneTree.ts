@@ -30,8 +30,7 @@ export class ZoneTree {
   /** The smallest zone with this point that somebody holds. */
   heldAt(point: Point): ZoneTree | undefined {
     return (
-      this.#halves.find(({ zone }) => holds(zone, point))?.heldAt(point) ??
-      (this.holders.length > 0 ? this : undefined)
+      this.#halves.find(({ zone }) => holds(zone, point))?.heldAt(point) ?? (this.holders.length > 0 ? this : undefined)
     )
   }
 
@@ -46,9 +45,7 @@ export class ZoneTree {
 
   /** The nodes whose zones touch those of one, ascending. */
   neighboursOf({ id, zones }: Holding): Id[] {
-    return ascending(new Set(this.beside(zones).flatMap(({ holders }) => holders))).filter(
-      (other) => other !== id,
-    )
+    return ascending(new Set(this.beside(zones).flatMap(({ holders }) => holders))).filter((other) => other !== id)
   }
 
   /** The vacant zones beside some zones, then those beside them, and so on. */

@@ -50,12 +50,10 @@ export function halvesFor(zone: Zone, point: Point): [Zone, Zone] {
 export const holds = ({ low, high }: Zone, point: Point): boolean =>
   point.every((at, axis) => at >= (low[axis] as number) && at < (high[axis] as number))
 
-export const anyHolds = (zones: readonly Zone[], point: Point): boolean =>
-  zones.some((zone) => holds(zone, point))
+export const anyHolds = (zones: readonly Zone[], point: Point): boolean => zones.some((zone) => holds(zone, point))
 
 /** As a part of the whole space. */
-export const volumeOf = (zones: readonly Zone[]): number =>
-  zones.reduce((sum, { code }) => sum + 2 ** -code.length, 0)
+export const volumeOf = (zones: readonly Zone[]): number => zones.reduce((sum, { code }) => sum + 2 ** -code.length, 0)
 
 /** Zones overlap only where one lies within the other. */
 export const overlaps = (a: Zone, b: Zone): boolean => a.code.startsWith(b.code) || b.code.startsWith(a.code)

@@ -74,12 +74,7 @@ export const nearestOf = (ids: readonly Id[], key: Id, count: number): Id[] =>
   ids.toSorted((a, b) => xor(a, key) - xor(b, key)).slice(0, count)
 
 /** The k contacts nearest to a key, the nearest first. */
-export function nearestKnown(
-  { buckets, rules }: KademliaState,
-  self: Id,
-  key: Id,
-  except: readonly Id[] = NONE,
-): Id[] {
+export function nearestKnown({ buckets, rules }: KademliaState, self: Id, key: Id, except: readonly Id[] = NONE): Id[] {
   const found: Id[] = []
   const take = (i: number, differs: number) => {
     if (found.length >= rules.k || (((self ^ key) >>> i) & 1) !== differs) return
@@ -97,8 +92,7 @@ export function kademliaHop(n: KademliaState, self: Id, key: Id, dead: readonly 
   return xor(next, key) < xor(self, key) ? { next, owner: false } : { next: self, owner: true }
 }
 
-const mayGrow = (n: KademliaState, i: number): boolean =>
-  i < relaxedBucketCount(n) && runs(n.rules, 'seen.relax')
+const mayGrow = (n: KademliaState, i: number): boolean => i < relaxedBucketCount(n) && runs(n.rules, 'seen.relax')
 
 /**
  * A node has sent something. Old contacts stay for as long as they answer: a newcomer to a full bucket waits as its spare
@@ -124,9 +118,7 @@ function trimBuckets(n: KademliaState): void {
   const relaxed = relaxedBucketCount(n)
   const isOverfull = (bucket: readonly Id[], i: number) => i >= relaxed && bucket.length > k
   if (n.buckets.some(isOverfull))
-    n.buckets = Object.freeze(
-      n.buckets.map((bucket, i) => (isOverfull(bucket, i) ? bucket.slice(0, k) : bucket)),
-    )
+    n.buckets = Object.freeze(n.buckets.map((bucket, i) => (isOverfull(bucket, i) ? bucket.slice(0, k) : bucket)))
 }
 
 /** A contact is silent: the spare takes its place. */

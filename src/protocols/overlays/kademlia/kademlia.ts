@@ -78,9 +78,8 @@ export const kademlia: Overlay<KademliaState> = {
         n.buckets.some(
           (bucket, i) => !bucket.some((id) => members.has(id)) && countIn(sorted, bucketRange(self, i)) > 0,
         ) && 'BucketsCover',
-        nearestSubtreeOf(self, sorted, rules).some((ids, i) =>
-          ids.some((id) => !n.buckets[i]?.includes(id)),
-        ) && 'NearestSubtreeKnown',
+        nearestSubtreeOf(self, sorted, rules).some((ids, i) => ids.some((id) => !n.buckets[i]?.includes(id))) &&
+          'NearestSubtreeKnown',
       ],
     }
   },

@@ -10,12 +10,7 @@ import { findAnswered, findTimedOut, isUpkeep, searchOf, storeEnded } from './se
 import { afterSearch, doChores, ping } from './upkeep.ts'
 
 /** Whatever a node hears, it notes the sender in a bucket. */
-export function kademliaReceives(
-  n: KademliaState,
-  message: OverlayMessage,
-  from: Id,
-  ctx: PeerContext,
-): void {
+export function kademliaReceives(n: KademliaState, message: OverlayMessage, from: Id, ctx: PeerContext): void {
   const { keys, spares, buckets } = n
   n.isMember = true
   const isNew = seen(n, idOf(ctx), from)
@@ -27,12 +22,7 @@ export function kademliaReceives(
   if (!isWatched && !isNew && n.keys === keys) ctx.announce?.({ routine: true })
 }
 
-function explainNewContact(
-  n: KademliaState,
-  contact: Id,
-  before: KademliaState['buckets'],
-  ctx: PeerContext,
-): void {
+function explainNewContact(n: KademliaState, contact: Id, before: KademliaState['buckets'], ctx: PeerContext): void {
   const i = bucketOf(idOf(ctx), contact)
   const bucket = `bucket ${i}`
   const takes = say`${me(ctx)} ${change('adds')} node ${node(contact)} to ${bucket}`
@@ -140,9 +130,7 @@ function answered(
     })
   afterSearch(
     n,
-    message.kind === 'stored'
-      ? storeEnded(n, search, [from], ctx)
-      : findAnswered(n, search, message, from, ctx),
+    message.kind === 'stored' ? storeEnded(n, search, [from], ctx) : findAnswered(n, search, message, from, ctx),
     ctx,
   )
   return !isUpkeep(search) || n.upkeep !== upkeep
@@ -193,9 +181,5 @@ export function kademliaTimedOut(n: KademliaState, waiting: Waiting, ctx: PeerCo
   }
   const search = awaiting(n, waiting)
   if (search !== undefined)
-    afterSearch(
-      n,
-      waiting.for === 'find' ? findTimedOut(n, search, to, ctx) : storeEnded(n, search, NONE, ctx),
-      ctx,
-    )
+    afterSearch(n, waiting.for === 'find' ? findTimedOut(n, search, to, ctx) : storeEnded(n, search, NONE, ctx), ctx)
 }

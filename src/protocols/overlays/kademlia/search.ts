@@ -6,15 +6,7 @@ import { answerMilestone } from '../answerMilestone.ts'
 import { errandLabel, type Message, type PeerContext } from '../messages.ts'
 import { type Errand, expect, type Item, NONE, release, store } from '../peer.ts'
 import { me, nodesInShort, nodesInWords } from '../words.ts'
-import {
-  type Candidate,
-  type Chore,
-  type KademliaState,
-  nearestKnown,
-  nearestOf,
-  type Search,
-  xor,
-} from './buckets.ts'
+import { type Candidate, type Chore, type KademliaState, nearestKnown, nearestOf, type Search, xor } from './buckets.ts'
 
 /** The k nearest nodes of a search that may be alive. */
 export const bestOf = ({ candidates }: Search, k: number): Candidate[] =>
@@ -133,22 +125,12 @@ export function findAnswered(
 }
 
 /** Contacts that were not among the k nearest move up for one that is silent. */
-export function findTimedOut(
-  n: KademliaState,
-  search: Search,
-  silent: Id,
-  ctx: PeerContext,
-): Search | undefined {
+export function findTimedOut(n: KademliaState, search: Search, silent: Id, ctx: PeerContext): Search | undefined {
   const without = marked(search, [silent], 'silent')
-  return advance(
-    n,
-    heardOf(without, nearestKnown(n, idOf(ctx), search.errand.key, silentIn(without)), idOf(ctx)),
-    ctx,
-  )
+  return advance(n, heardOf(without, nearestKnown(n, idOf(ctx), search.errand.key, silentIn(without)), idOf(ctx)), ctx)
 }
 
-const silentIn = ({ candidates }: Search): Id[] =>
-  idsOf(candidates.filter(({ status }) => status === 'silent'))
+const silentIn = ({ candidates }: Search): Id[] => idsOf(candidates.filter(({ status }) => status === 'silent'))
 
 function storeAt(
   n: KademliaState,
@@ -195,13 +177,7 @@ export function storeEnded(
   return end(n, search, nearestOf(stored, errand.key, 1)[0], null, ctx)
 }
 
-function end(
-  n: KademliaState,
-  search: Search,
-  owner: Id | undefined,
-  value: string | null,
-  ctx: PeerContext,
-): Search {
+function end(n: KademliaState, search: Search, owner: Id | undefined, value: string | null, ctx: PeerContext): Search {
   const { errand, number } = search
   keep(n, number)
   if (errand.operation === undefined) return search
@@ -221,8 +197,7 @@ function end(
 
 function outcome(errand: Errand, { owner, value }: Answer, ctx: PeerContext): Sentence {
   if (owner === null) return say`${me(ctx)} reports that ${call(errandLabel(errand))} ${wrong('failed')}`
-  if (value !== null)
-    return say`${me(ctx)} receives the value ${value} for ${key(errand.key)} from node ${node(owner)}`
+  if (value !== null) return say`${me(ctx)} receives the value ${value} for ${key(errand.key)} from node ${node(owner)}`
   return say`${errand.do === 'get' ? 'No value was found' : 'The lookup is complete'}: node ${node(owner)} is closest to ${key(errand.key)}`
 }
 

@@ -32,10 +32,7 @@ export function kademliaJoins(n: KademliaState, via: Id, ctx: PeerContext): void
 
 export function kademliaRepairs(n: KademliaState, besides: readonly Id[], ctx: PeerContext): void {
   const contacts = [...new Set([...n.buckets.flat(), ...besides])]
-  n.upkeep = Object.freeze([
-    { do: 'findSelf' },
-    ...storedKeys(n).map((one): Chore => ({ do: 'republish', key: one })),
-  ])
+  n.upkeep = Object.freeze([{ do: 'findSelf' }, ...storedKeys(n).map((one): Chore => ({ do: 'republish', key: one }))])
   ctx.explain?.({
     line: 'repair.probe',
     says: say`${me(ctx)} runs repair() to check that its contacts are alive`,
@@ -107,7 +104,5 @@ function choresAfter(n: KademliaState, search: Search, self: Id): Chore[] {
   const { low, size } = chore.range
   if (bucketOf(self, low) >= relaxedBucketCount(n)) return []
   const mayHaveMore = size > k && search.candidates.filter(({ id }) => isIn(id, chore.range)).length >= k
-  return mayHaveMore
-    ? [low, low + size / 2].map((half) => ({ ...chore, range: { low: half, size: size / 2 } }))
-    : []
+  return mayHaveMore ? [low, low + size / 2].map((half) => ({ ...chore, range: { low: half, size: size / 2 } })) : []
 }

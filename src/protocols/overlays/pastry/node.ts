@@ -8,14 +8,7 @@ import { inDigits, sharedDigits } from '../prefix/digits.ts'
 import { announceArrival, copyFrom, type Keeper, meet, probeAnswered, probed } from '../prefix/repair.ts'
 import { withEntry, withoutEntry } from '../prefix/table.ts'
 import { me, sought } from '../words.ts'
-import {
-  leafRange,
-  leavesAmong,
-  type PastryHop,
-  type PastryState,
-  pastryContacts,
-  pastryHop,
-} from './routing.ts'
+import { leafRange, leavesAmong, type PastryHop, type PastryState, pastryContacts, pastryHop } from './routing.ts'
 
 export const pastryForwarder: Forwarder<PastryState> = {
   decide(n, { errand, dead, path, origin }, ctx) {
@@ -68,8 +61,7 @@ function isNewLeaf(n: PastryState, self: Id, other: Id): boolean {
 
 export const pastryKeeper: Keeper<PastryState> = {
   contacts: pastryContacts,
-  hasRoomFor: (n, self, other) =>
-    isNewLeaf(n, self, other) || withEntry(n.table, self, other, 1, n.rules) !== n.table,
+  hasRoomFor: (n, self, other) => isNewLeaf(n, self, other) || withEntry(n.table, self, other, 1, n.rules) !== n.table,
   learn(n, self, other) {
     const { table, leaves } = n
     if (isNewLeaf(n, self, other)) n.leaves = leavesAmong(self, [...leaves, other], n.rules)

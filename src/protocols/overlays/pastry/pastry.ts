@@ -45,8 +45,7 @@ export const pastry: Overlay<PastryState> = {
   truth(members, rules) {
     const sorted = ascending(members.keys())
     return {
-      ownerOf: (key) =>
-        sorted.length === 0 ? undefined : closestTo(key, around(key, sorted, 1), rules.bits),
+      ownerOf: (key) => (sorted.length === 0 ? undefined : closestTo(key, around(key, sorted, 1), rules.bits)),
       faultsAt: (n, self) => [n.leaves.join() !== rightLeaves(self, sorted, rules).join() && 'LeafSetsRight'],
     }
   },

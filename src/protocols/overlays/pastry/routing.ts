@@ -43,13 +43,7 @@ export function leafRange({ leaves, rules }: PastryState): readonly [Id, Id] | u
 export const pastryContacts = (n: PastryState): Id[] => [...new Set([...n.leaves, ...n.table.flat(2)])]
 
 /** Rowstron and Druschel 2001, table 1. */
-export function pastryHop(
-  n: PastryState,
-  self: Id,
-  key: Id,
-  dead: readonly Id[],
-  before: readonly Id[],
-): PastryHop {
+export function pastryHop(n: PastryState, self: Id, key: Id, dead: readonly Id[], before: readonly Id[]): PastryHop {
   const { rules } = n
   const closest = (ids: readonly Id[], by: PastryHop['by']): PastryHop => {
     const next = closestTo(key, [self, ...ids.filter((id) => !dead.includes(id))], rules.bits)

@@ -123,9 +123,7 @@ export function probeTimedOut<S extends PrefixPeer>(by: Keeper<S>, n: S, silent:
   ctx.explain?.({
     line: 'repair.forget',
     value: `${silent}`,
-    says: forgets
-      ? say`${silence(silent, ctx)} and ${change('removes it')} from its tables`
-      : silence(silent, ctx),
+    says: forgets ? say`${silence(silent, ctx)} and ${change('removes it')} from its tables` : silence(silent, ctx),
   })
   goOn(by, n, ctx)
 }
@@ -144,13 +142,7 @@ function goOn<S extends PrefixPeer>(by: Keeper<S>, n: S, ctx: PeerContext): void
 }
 
 /** Takes in a node that lives, and says what came of it. Returns whether a table has changed. */
-export function meet<S extends PrefixPeer>(
-  by: Keeper<S>,
-  n: S,
-  other: Id,
-  line: string,
-  ctx: PeerContext,
-): boolean {
+export function meet<S extends PrefixPeer>(by: Keeper<S>, n: S, other: Id, line: string, ctx: PeerContext): boolean {
   const { table } = n
   const isNews = by.learn(n, idOf(ctx), other)
   const place = n.table === table ? 'its leaf set' : `table row ${sharedDigits(idOf(ctx), other, n.rules)}`

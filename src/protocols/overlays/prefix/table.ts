@@ -10,36 +10,23 @@ import { baseOf, type Digits, digitAt, prefixRange, sharedDigits } from './digit
  */
 export type PrefixTable = readonly (readonly (readonly Id[])[])[]
 
-export const entryAt = (table: PrefixTable, row: number, digit: number): readonly Id[] =>
-  table[row]?.[digit] ?? NONE
+export const entryAt = (table: PrefixTable, row: number, digit: number): readonly Id[] => table[row]?.[digit] ?? NONE
 
 /** Where a node belongs in the table of another. */
-export function placeOf(
-  self: Id,
-  other: Id,
-  digits: Digits,
-): { readonly row: number; readonly digit: number } {
+export function placeOf(self: Id, other: Id, digits: Digits): { readonly row: number; readonly digit: number } {
   const row = sharedDigits(self, other, digits)
   return { row, digit: digitAt(other, row, digits) }
 }
 
 /** The table with a node, where its entry has fewer than `room`; otherwise the very same table. */
-export function withEntry(
-  table: PrefixTable,
-  self: Id,
-  other: Id,
-  room: number,
-  digits: Digits,
-): PrefixTable {
+export function withEntry(table: PrefixTable, self: Id, other: Id, room: number, digits: Digits): PrefixTable {
   if (other === self) return table
   const { row, digit } = placeOf(self, other, digits)
   const entry = entryAt(table, row, digit)
   if (entry.length >= room || entry.includes(other)) return table
   const rows = [...table]
   while (rows.length <= row) rows.push(Array.from({ length: baseOf(digits) }, () => NONE))
-  return Object.freeze(
-    rows.map((entries, i) => (i === row ? entries.with(digit, [...entry, other]) : entries)),
-  )
+  return Object.freeze(rows.map((entries, i) => (i === row ? entries.with(digit, [...entry, other]) : entries)))
 }
 
 export const withoutEntry = (table: PrefixTable, gone: Id): PrefixTable =>

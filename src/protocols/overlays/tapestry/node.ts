@@ -42,8 +42,7 @@ export const tapestryKeeper: Keeper<TapestryState> = {
   },
   tendKeys(n, ctx) {
     const objects = storedKeys(n)
-    for (const object of objects)
-      setOut(tapestryForwarder, n, { do: 'republish', key: object }, inSilence(ctx))
+    for (const object of objects) setOut(tapestryForwarder, n, { do: 'republish', key: object }, inSilence(ctx))
     if (objects.length > 0) ctx.explain?.({ sends: say`republishes ${keysInWords(objects)}` })
   },
 }
@@ -67,12 +66,7 @@ function insert(n: TapestryState, newcomer: Id, ctx: PeerContext): boolean {
   return isNews
 }
 
-export function tapestryReceives(
-  n: TapestryState,
-  message: OverlayMessage,
-  from: Id,
-  ctx: PeerContext,
-): void {
+export function tapestryReceives(n: TapestryState, message: OverlayMessage, from: Id, ctx: PeerContext): void {
   switch (message.kind) {
     case 'welcome':
       endWait(n, message.request, ctx)

@@ -11,11 +11,7 @@ import { keysInWords, me, sought } from '../words.ts'
 import { type TapestryState, tapestryHop } from './routing.ts'
 
 /** Where a query goes. What is published leaves a pointer here; a get turns to a server at the first pointer. */
-export function towardsObject(
-  n: TapestryState,
-  { errand, origin, dead, path }: Query,
-  ctx: PeerContext,
-): Hop {
+export function towardsObject(n: TapestryState, { errand, origin, dead, path }: Query, ctx: PeerContext): Hop {
   const self = idOf(ctx)
   if (errand.do === 'get') {
     if (n.keys[errand.key] !== undefined) {
@@ -96,12 +92,7 @@ export function passPointers(n: TapestryState, newcomer: Id, ctx: PeerContext): 
   ctx.explain?.({ line: 'insert.pointers', sends: say`hands over pointers for ${keysInWords(objects)}` })
 }
 
-export function takePointers(
-  n: TapestryState,
-  { pointers }: Message<'pointers'>,
-  from: Id,
-  ctx: PeerContext,
-): void {
+export function takePointers(n: TapestryState, { pointers }: Message<'pointers'>, from: Id, ctx: PeerContext): void {
   for (const [object, servers] of Object.entries(pointers)) point(n, Number(object), servers)
   ctx.explain?.({
     line: 'insert.pointers',

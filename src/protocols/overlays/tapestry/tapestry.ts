@@ -75,8 +75,7 @@ export const tapestry: Overlay<TapestryState> = {
     return {
       ownerOf: (key) => rootOf(key, sorted, rules),
       // A table without a false hole decides as the rule over all nodes does.
-      faultsAt: (n, self) =>
-        hasFalseHole(n, self) ? ['NoFalseHoles', leadsAstray(n, self) && 'OneRoot'] : [],
+      faultsAt: (n, self) => (hasFalseHole(n, self) ? ['NoFalseHoles', leadsAstray(n, self) && 'OneRoot'] : []),
     }
   },
 }

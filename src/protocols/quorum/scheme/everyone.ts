@@ -7,12 +7,7 @@ import { type Copy, duplicate, isSameCopy } from '../versions.ts'
  * Updates without an order (CS162, lecture on key-value stores: "are all replicas applying updates in the same order?"):
  * clients send them to everyone, and whatever arrives last stays.
  */
-export function applyUpdate(
-  n: ReplicaState,
-  k: string,
-  copy: Copy,
-  ctx: Context<QuorumMessage, QuorumTimer>,
-): void {
+export function applyUpdate(n: ReplicaState, k: string, copy: Copy, ctx: Context<QuorumMessage, QuorumTimer>): void {
   const old = n.copies[k]
   n.copies[k] = duplicate(copy)
   ctx.explain?.({

@@ -21,9 +21,7 @@ import { collect, collected, takeOver } from './takeOver.ts'
  * followers store a put before it is answered; with 0, an answered put can be lost with its leader (CS162: "what if the
  * leader replies to the user and then crashes?").
  */
-export function leaderReplicaOf(
-  quorum: Quorum,
-): Role<ReplicaState, QuorumMessage, QuorumTimer, QuorumCommand> {
+export function leaderReplicaOf(quorum: Quorum): Role<ReplicaState, QuorumMessage, QuorumTimer, QuorumCommand> {
   return {
     onCommand(n, command, ctx) {
       if (command.do === 'refuse') refuseNext(n, command.count, ctx)
@@ -223,9 +221,7 @@ function stored(
   ctx: ReplicaContext,
 ): void {
   const order = orderOf(n, k, ctx.self as Name, quorum)
-  const entry = order.entries.find(
-    ({ copy: { version } }) => version.writer === writer && version.seq === seq,
-  )
+  const entry = order.entries.find(({ copy: { version } }) => version.writer === writer && version.seq === seq)
   if (entry === undefined || term !== order.term || entry.acks.includes(from)) {
     ctx.explain?.({
       says: say`Replica ${node(ctx.self)} ignores a late or duplicate acknowledgment from replica ${node(from)}`,
@@ -242,8 +238,7 @@ function stored(
       outcome: isEnough,
     })
     if (isEnough) {
-      if (entry.operation !== null)
-        ctx.explain?.({ says: say`Follower ${node(from)} has confirmed the write` })
+      if (entry.operation !== null) ctx.explain?.({ says: say`Follower ${node(from)} has confirmed the write` })
       answer(n, order, entry, k, ctx)
       if (entry.operation === null) beginToLead(n, order, quorum, ctx)
     } else
@@ -275,14 +270,7 @@ function beginToLead(n: ReplicaState, order: KeyOrder, quorum: Quorum, ctx: Repl
 }
 
 /** A later term has begun: what this leader has not answered yet, it never will. */
-function stepDown(
-  n: ReplicaState,
-  k: string,
-  term: number,
-  from: Name,
-  quorum: Quorum,
-  ctx: ReplicaContext,
-): void {
+function stepDown(n: ReplicaState, k: string, term: number, from: Name, quorum: Quorum, ctx: ReplicaContext): void {
   const order = orderOf(n, k, ctx.self as Name, quorum)
   const isNewTerm = term > order.term
   const led = order.leads && isNewTerm

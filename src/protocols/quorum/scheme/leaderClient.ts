@@ -23,8 +23,7 @@ import { leaderOf } from './terms.ts'
 type ClientContext = Context<QuorumMessage, QuorumTimer>
 type Reply = Extract<QuorumMessage, { kind: 'reply' }>
 
-const words = (op: PutState | GetState) =>
-  call(op.do === 'put' ? `put(${op.key}, ${op.value})` : `get(${op.key})`)
+const words = (op: PutState | GetState) => call(op.do === 'put' ? `put(${op.key}, ${op.value})` : `get(${op.key})`)
 
 const termOf = (client: ClientState, key: string): number => client.terms[key] ?? 1
 
@@ -37,8 +36,7 @@ export function invoke(
 ): void {
   const { key } = command
   const replicas = [...quorum.replicasOf(key)]
-  const op =
-    command.do === 'put' ? newPut(client, command, replicas, quorum, ctx) : newGet(key, replicas, ctx)
+  const op = command.do === 'put' ? newPut(client, command, replicas, quorum, ctx) : newGet(key, replicas, ctx)
   op.timer = ctx.setTimer({ operation: op.id }, quorum.timeout_us, 'foreground')
   const leader = ask(client, op, quorum, ctx)
   client.operations.push(op)
@@ -101,8 +99,7 @@ export function leaderClientOf(
   return {
     onMessage(client, message, from, ctx) {
       const op = message.operation === undefined ? undefined : findOperation(client, message.operation)
-      if (message.kind === 'deposed')
-        client.terms[message.key] = Math.max(termOf(client, message.key), message.term)
+      if (message.kind === 'deposed') client.terms[message.key] = Math.max(termOf(client, message.key), message.term)
       if (op?.status !== 'pending') {
         ctx.explain?.({
           line: 'ask.return',
@@ -137,9 +134,7 @@ function replied(
     value: op.do === 'put' ? 'ok' : valueText(copy),
     says: say`${theClient(ctx.self)} receives the reply of the leader ${node(from)}, so ${words(op)} ${change(outcome)}${where}`,
     milestone:
-      op.do === 'put'
-        ? milestones.putOkViaLeader(op.value, acks.length)
-        : leaderMilestones.getOk(...valuesIn(copy)),
+      op.do === 'put' ? milestones.putOkViaLeader(op.value, acks.length) : leaderMilestones.getOk(...valuesIn(copy)),
   })
 }
 
@@ -153,13 +148,7 @@ function failed(client: ClientState, op: PutState | GetState, from: Name, ctx: C
   })
 }
 
-function askAgain(
-  client: ClientState,
-  op: PutState | GetState,
-  from: Name,
-  quorum: Quorum,
-  ctx: ClientContext,
-): void {
+function askAgain(client: ClientState, op: PutState | GetState, from: Name, quorum: Quorum, ctx: ClientContext): void {
   const leader = ask(client, op, quorum, ctx)
   ctx.explain?.({
     line: 'ask.deposed',

@@ -134,8 +134,7 @@ export function collected(
  * has.
  */
 function isReady(n: ReplicaState, order: KeyOrder, k: string, quorum: Quorum, ctx: ReplicaContext): boolean {
-  if (order.heard === null || order.heard.length + 1 < enough(quorum) || order.entries.length > 0)
-    return false
+  if (order.heard === null || order.heard.length + 1 < enough(quorum) || order.entries.length > 0) return false
   const found: Copy | null = newest([n.copies[k]])
   if (found === null || quorum.ackAfter === 0) return true
   const self = ctx.self as Name

@@ -22,13 +22,7 @@ type Tree = Extract<SyncMessage, { kind: 'tree' }>
 type Copies = Extract<SyncMessage, { kind: 'copies' }>
 
 /** `n.antiEntropy(m)`, Dynamo 2007, section 4.7: begins with the hash of everything that both store. */
-export function compare(
-  n: ReplicaState,
-  other: Name,
-  periodic: boolean,
-  quorum: Quorum,
-  ctx: ReplicaContext,
-): void {
+export function compare(n: ReplicaState, other: Name, periodic: boolean, quorum: Quorum, ctx: ReplicaContext): void {
   n.rounds++
   const session = { by: ctx.self as Name, round: n.rounds, periodic }
   const comparison = begin(n, other, session, { messages: 0, hashes: 0, copies: 0 }, quorum, ctx)
@@ -43,13 +37,7 @@ export function compare(
 }
 
 /** `n.hashes(x)`: where a hash differs, its children are next; at a leaf, the copies. */
-export function hashesArrive(
-  n: ReplicaState,
-  message: Tree,
-  from: Name,
-  quorum: Quorum,
-  ctx: ReplicaContext,
-): void {
+export function hashesArrive(n: ReplicaState, message: Tree, from: Name, quorum: Quorum, ctx: ReplicaContext): void {
   // What was overtaken by a later one of the same two has been given up.
   const isKnown = n.comparisons.some((one) => isOf(one, message, from) || isAfter(one, message, from))
   if (message.level === 0 && !isKnown) begin(n, from, message, message.spent, quorum, ctx)
@@ -98,17 +86,10 @@ export function hashesArrive(
 /** The two hashes where one node is compared; else how many are. */
 function hashText(paths: readonly string[], { hashes }: Tree, { tree }: Comparison): string {
   const [path] = paths
-  return paths.length === 1 && path !== undefined
-    ? `${hashes[path]} ≠ ${tree[path]}`
-    : `${paths.length} hashes`
+  return paths.length === 1 && path !== undefined ? `${hashes[path]} ≠ ${tree[path]}` : `${paths.length} hashes`
 }
 
-function agree(
-  comparison: Comparison,
-  { by, round, periodic }: Session,
-  to: Name,
-  ctx: ReplicaContext,
-): void {
+function agree(comparison: Comparison, { by, round, periodic }: Session, to: Name, ctx: ReplicaContext): void {
   comparison.done = true
   ctx.send(to, { kind: 'inSync', by, round, periodic, spent: spend(comparison, 0, 0) })
   ctx.announce?.({
@@ -139,13 +120,7 @@ export function inSync(
 }
 
 /** Copies of leaves that differ: the newer ones are kept, and the other gets what it lacks. */
-export function copiesArrive(
-  n: ReplicaState,
-  message: Copies,
-  from: Name,
-  quorum: Quorum,
-  ctx: ReplicaContext,
-): void {
+export function copiesArrive(n: ReplicaState, message: Copies, from: Name, quorum: Quorum, ctx: ReplicaContext): void {
   const comparison = comparisonOf(n, message, from, ctx)
   if (comparison === undefined) return
   answerOf(comparison, message.leaves)

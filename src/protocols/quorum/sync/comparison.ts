@@ -52,12 +52,7 @@ export function openWith(n: ReplicaState, other: Name, by: Name): Comparison | u
 }
 
 /** What a replica holds of the keys that both store. */
-export function sharedCopies(
-  n: ReplicaState,
-  self: Name,
-  other: Name,
-  { replicasOf }: Quorum,
-): [string, Copy][] {
+export function sharedCopies(n: ReplicaState, self: Name, other: Name, { replicasOf }: Quorum): [string, Copy][] {
   return Object.entries(n.copies).filter(([key]) => {
     const replicas = replicasOf(key)
     return replicas.includes(self) && replicas.includes(other)

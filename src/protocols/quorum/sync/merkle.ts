@@ -26,10 +26,7 @@ export const childrenOf = (path: string): [string, string] => [`${path}0`, `${pa
  * The tree over some copies (Dynamo 2007, section 4.7): a leaf's hash is that of the keys and versions in it, the hash of
  * a node above is that of its children's hashes.
  */
-export function merkleTree(
-  copies: readonly (readonly [key: string, copy: Copy])[],
-  depth: number,
-): MerkleTree {
+export function merkleTree(copies: readonly (readonly [key: string, copy: Copy])[], depth: number): MerkleTree {
   const leaves = new Map<string, string[]>()
   for (const [key, copy] of copies) {
     const leaf = leafOf(key, depth)
@@ -40,9 +37,7 @@ export function merkleTree(
   const tree: MerkleTree = {}
   const hashAt = (path: string): string => {
     const isLeaf = levelOf(path) === depth
-    const content = isLeaf
-      ? (leaves.get(path) ?? []).sort().join('\n')
-      : childrenOf(path).map(hashAt).join('')
+    const content = isLeaf ? (leaves.get(path) ?? []).sort().join('\n') : childrenOf(path).map(hashAt).join('')
     const hash = bytesToHex(sha1(utf8ToBytes(content))).slice(0, DIGITS)
     tree[path] = hash
     return hash

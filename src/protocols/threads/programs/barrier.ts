@@ -33,8 +33,7 @@ export const barrier: Program = {
             text: 'r = part[i+1]',
             access: ({ i }) => ({ op: 'read', on: `part ${(i % threads) + 1}` }),
             sets: (_, { value }) => ({ r: value }),
-            wrong: ({ round }, { value }) =>
-              value !== round + 1 && (value <= round ? 'earlyRead' : 'lateRead'),
+            wrong: ({ round }, { value }) => value !== round + 1 && (value <= round ? 'earlyRead' : 'lateRead'),
           },
           again: rounds > 1 && meet,
         },

@@ -8,8 +8,7 @@ export const philosophers: Program = {
   variants: { left: 'Left fork first', oneRight: 'Lock ordering', polite: 'Release and retry' },
   threads: { called: 'philosophers', min: 2, usual: 5, max: 7 },
   lockWord: 'fork',
-  shared: ({ threads }) =>
-    Object.fromEntries(numbered('fork ', threads).map((name) => [name, { kind: 'lock' }])),
+  shared: ({ threads }) => Object.fromEntries(numbered('fork ', threads).map((name) => [name, { kind: 'lock' }])),
   routines({ variant, threads, rounds }) {
     const left = { text: 'fork[i]', of: ({ i }: Own) => `fork ${i}` }
     const right = { text: 'fork[i+1]', of: ({ i }: Own) => `fork ${(i % threads) + 1}` }

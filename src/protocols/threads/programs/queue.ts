@@ -37,9 +37,7 @@ export const queue: Program = {
           test: { holds: ({ locals: { j = 0 } }) => j > JOBS, otherwise: 'job' },
           goto: 'exit',
           says: ({ locals: { j = 0 } }) =>
-            j > JOBS
-              ? say`finds that the queue is empty and stops`
-              : say`finds that job ${j} exists, so it continues`,
+            j > JOBS ? say`finds that the queue is empty and stops` : say`finds that job ${j} exists, so it continues`,
         },
         job: {
           text: 'do job j; repeat',

@@ -8,8 +8,7 @@ import { Search } from '../../../../src/store/explore/search.ts'
 import { raftScenario } from '../../../support/raft.ts'
 import { chordScenario, publicScenario } from '../../../support/scenarios.ts'
 
-const questionOf = (scenario, asked = {}, step = 0) =>
-  questionAt(protocolOf(scenario.lab), scenario, step, asked)
+const questionOf = (scenario, asked = {}, step = 0) => questionAt(protocolOf(scenario.lab), scenario, step, asked)
 const writeBack = publicScenario('quorum-write-back')
 const twoServers = raftScenario({ servers: ['S1', 'S2'] })
 
@@ -61,8 +60,7 @@ test('a search can pause between the transitions of one state, and reaches the s
 })
 
 test('a finished search of Raft holds within its bound on terms, which rounds raise', () => {
-  const checked = (rounds) =>
-    check(questionOf(twoServers, { property: 'ElectionSafety', bounds: { rounds } }))
+  const checked = (rounds) => check(questionOf(twoServers, { property: 'ElectionSafety', bounds: { rounds } }))
   expect(checked(0)).toMatchObject({ outcome: 'holds', bounds: { terms: 3, crashes: 0 } })
   expect(checked(0)).not.toHaveProperty('limit')
   expect(checked(1).bounds.terms).toBe(4)

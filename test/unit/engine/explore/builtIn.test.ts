@@ -29,9 +29,7 @@ function findViolations(name: string) {
   const protocol = protocolOf(scenario.lab)
   const liveness = protocol.suite.properties.find(({ kind }) => kind === 'eventually')?.name
   return [{ settles: false }, { property: liveness, settles: false }, { property: liveness, settles: true }]
-    .map((question) =>
-      check({ protocol, scenario, run: new Run(protocol, scenario), bounds: BOUNDS, ...question }),
-    )
+    .map((question) => check({ protocol, scenario, run: new Run(protocol, scenario), bounds: BOUNDS, ...question }))
     .filter(({ outcome }) => outcome === 'violated')
 }
 

@@ -35,8 +35,7 @@ test('a property that is false only in the middle of an operation is temporarily
 
 test('a cycle that a run can leave is no violation, but a cycle without an exit is', () => {
   const livelock = publicScenario('threads-livelock')
-  const checked = (without) =>
-    check(questionAt(threads, { ...livelock, without }, 0, { property: 'AllFinish' }))
+  const checked = (without) => check(questionAt(threads, { ...livelock, without }, 0, { property: 'AllFinish' }))
   expect(checked([])).toMatchObject({ outcome: 'holds', temporarilyFalse: true })
   // A philosopher keeps a fork, so a neighbor retries forever and the run never reaches a final state.
   const { outcome, counterexample } = checked(['dine.putFirst'])
@@ -46,8 +45,7 @@ test('a cycle that a run can leave is no violation, but a cycle without an exit 
 
 test('a state is trapped if no path leads from it to a goal, even if it has successors', () => {
   const graph = new RecoveryGraph()
-  for (const status of ['false', 'true', 'false', 'waiting', 'false', 'false'] as const)
-    graph.addState(status)
+  for (const status of ['false', 'true', 'false', 'waiting', 'false', 'false'] as const) graph.addState(status)
   for (const [from, to] of [
     [0, 1],
     [0, 2],

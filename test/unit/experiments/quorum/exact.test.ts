@@ -8,9 +8,7 @@ const rate = fc.double({ min: -3, max: 3, noNaN: true }).map((power) => 10 ** po
 const rates = fc.record({ W: rate, A: rate, R: rate, S: rate })
 const sizes = fc
   .integer({ min: 1, max: 50 })
-  .chain((n) =>
-    fc.record({ n: fc.constant(n), w: fc.integer({ min: 1, max: n }), r: fc.integer({ min: 1, max: n }) }),
-  )
+  .chain((n) => fc.record({ n: fc.constant(n), w: fc.integer({ min: 1, max: n }), r: fc.integer({ min: 1, max: n }) }))
 
 test('late writes only help: a get is stale at most as often as sets miss one another, and less and less', () => {
   fc.assert(

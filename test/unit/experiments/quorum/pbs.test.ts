@@ -43,10 +43,7 @@ describe('PBS: WARS with exponential legs (Bailis et al. 2012, section 4): P(fre
     const result = await runExperiment('quorum/pbs', { trials: 1_000_000 })
     expectNear(result.summary.t999_ms, 55.1, 1)
     const exact = pointsNamed(result, SERIES.exactFreshness)
-    const [before, after] = [
-      exact.findLast(([, share]) => share < 0.999),
-      exact.find(([, share]) => share >= 0.999),
-    ]
+    const [before, after] = [exact.findLast(([, share]) => share < 0.999), exact.find(([, share]) => share >= 0.999)]
     expect(before?.[0]).toBeLessThan(55.15)
     expect(after?.[0]).toBeGreaterThan(55.05)
   })

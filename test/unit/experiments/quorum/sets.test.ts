@@ -7,8 +7,7 @@ import { expectErrors, experimentErrors } from '../../protocols/quorum/rejection
 // No limit of time: a slow machine draws the same trials.
 vi.setConfig({ testTimeout: 0 })
 
-const subsets = (values: Record<string, number>) =>
-  runExperiment('quorum/subsets', { trials: 20_000, ...values })
+const subsets = (values: Record<string, number>) => runExperiment('quorum/subsets', { trials: 20_000, ...values })
 
 describe('quorum/subsets (Bailis et al. 2012, section 3.1): a get misses the last put', () => {
   test.each([
@@ -64,12 +63,7 @@ describe('quorum/subsets (Bailis et al. 2012, section 3.1): a get misses the las
   test('k versions: N = 3, W = R = 1 fresh within 2, 3, 5, 10: .5556, .7037, .8683, .9827', async () => {
     const { summary } = await subsets({})
     const within = [summary.within2, summary.within3, summary.within5, summary.within10]
-    expect(within.map((share) => (share as number).toFixed(4))).toEqual([
-      '0.5556',
-      '0.7037',
-      '0.8683',
-      '0.9827',
-    ])
+    expect(within.map((share) => (share as number).toFixed(4))).toEqual(['0.5556', '0.7037', '0.8683', '0.9827'])
   })
 
   test('Q4 (slide 3): with W + R = N + 3 of N = 5, a get is right as long as no more than two copies are lost', async () => {

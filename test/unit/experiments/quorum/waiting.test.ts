@@ -59,15 +59,12 @@ describe('K4: a request waits for the slowest of k shards (quorum/fan-out)', () 
     expect(Math.abs((summary.plainSlow as number) - (1 - 0.99 ** 100))).toBeLessThan(0.025)
   })
 
-  test.each([0.5, 0.9, 0.95])(
-    'second requests after a share %f: what they cost, and the exact mean',
-    async (hedge) => {
-      const { summary } = await runExperiment('quorum/fan-out', { shards: 20, hedge })
-      expect(Math.abs((summary.extraLoad as number) - (1 - hedge))).toBeLessThan(0.005)
-      expect(Math.abs((summary.mean_ms as number) - meanOfSlowest(20, 0.1, hedge))).toBeLessThan(0.4)
-      expect(summary.p99_ms).toBeLessThan(0.8 * (summary.plain99_ms as number))
-    },
-  )
+  test.each([0.5, 0.9, 0.95])('second requests after a share %f: what they cost, and the exact mean', async (hedge) => {
+    const { summary } = await runExperiment('quorum/fan-out', { shards: 20, hedge })
+    expect(Math.abs((summary.extraLoad as number) - (1 - hedge))).toBeLessThan(0.005)
+    expect(Math.abs((summary.mean_ms as number) - meanOfSlowest(20, 0.1, hedge))).toBeLessThan(0.4)
+    expect(summary.p99_ms).toBeLessThan(0.8 * (summary.plain99_ms as number))
+  })
 
   test('the slowest of k exponential shards, at every point', async () => {
     const result = await runExperiment('quorum/fan-out', { shards: 8, fit: 'exponential' })

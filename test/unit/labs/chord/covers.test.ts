@@ -32,38 +32,35 @@ describe.each(names)('%s', (name) => {
   const size = 2 ** (scenario.config as ChordConfig).bits
   const layoutOf = (stage: typeof STAGE) => stageLayout(stage, size, 1, false, summaryWidth(stage, size))
 
-  test.each([STAGE, SMALL_STAGE])(
-    'no capsule covers a node, another capsule or the ring, on $width px',
-    (stage) => {
-      const layout = layoutOf(stage)
-      const covered = []
-      for (let cursor = 0; cursor <= recording.length; cursor++) {
-        const frame = recording.frame(cursor)
-        const { messages, nodes } = ringMarks(frame, focusOf(frame), layout, undefined, LAYERS)
-        const boxes = messages
-          .filter(({ small }) => !small)
-          .map(({ curve, rest, width, label }) => ({
-            ...pointAt(curve, rest),
-            width,
-            label,
-          }))
-        for (const [i, box] of boxes.entries()) {
-          const [w, h] = [box.width / 2, CAPSULE.height / 2]
-          const isOver = (x: number, y: number, halfWidth: number, halfHeight: number) =>
-            Math.abs(x - box.x) < w + halfWidth && Math.abs(y - box.y) < h + halfHeight
-          for (const { id, at, radius } of nodes)
-            if (isOver(at.x, at.y, radius, radius)) covered.push(`${box.label} over ${id} at step ${cursor}`)
-          for (const other of boxes.slice(i + 1))
-            if (isOver(other.x, other.y, other.width / 2, h))
-              covered.push(`${box.label} over ${other.label} at step ${cursor}`)
-          const corners = [-w, w].flatMap((dx) => [-h, h].map((dy) => ({ x: box.x + dx, y: box.y + dy })))
-          if (corners.some((corner) => distance(corner, layout.centre) > layout.radius - BAND / 2))
-            covered.push(`${box.label} over the ring at step ${cursor}`)
-        }
+  test.each([STAGE, SMALL_STAGE])('no capsule covers a node, another capsule or the ring, on $width px', (stage) => {
+    const layout = layoutOf(stage)
+    const covered = []
+    for (let cursor = 0; cursor <= recording.length; cursor++) {
+      const frame = recording.frame(cursor)
+      const { messages, nodes } = ringMarks(frame, focusOf(frame), layout, undefined, LAYERS)
+      const boxes = messages
+        .filter(({ small }) => !small)
+        .map(({ curve, rest, width, label }) => ({
+          ...pointAt(curve, rest),
+          width,
+          label,
+        }))
+      for (const [i, box] of boxes.entries()) {
+        const [w, h] = [box.width / 2, CAPSULE.height / 2]
+        const isOver = (x: number, y: number, halfWidth: number, halfHeight: number) =>
+          Math.abs(x - box.x) < w + halfWidth && Math.abs(y - box.y) < h + halfHeight
+        for (const { id, at, radius } of nodes)
+          if (isOver(at.x, at.y, radius, radius)) covered.push(`${box.label} over ${id} at step ${cursor}`)
+        for (const other of boxes.slice(i + 1))
+          if (isOver(other.x, other.y, other.width / 2, h))
+            covered.push(`${box.label} over ${other.label} at step ${cursor}`)
+        const corners = [-w, w].flatMap((dx) => [-h, h].map((dy) => ({ x: box.x + dx, y: box.y + dy })))
+        if (corners.some((corner) => distance(corner, layout.centre) > layout.radius - BAND / 2))
+          covered.push(`${box.label} over the ring at step ${cursor}`)
       }
-      expect(covered).toEqual([])
-    },
-  )
+    }
+    expect(covered).toEqual([])
+  })
 
   /** How far nodes and pointers reach to the left and to the right, at each step. */
   const reaches = (layout: RingLayout) =>

@@ -55,17 +55,14 @@ describe('which keys move (CS162 slides 8 to 10)', () => {
     )
   })
 
-  test.each([12, 32, 64])(
-    '%i keys are different, among them the key of the slide, and the seed decides',
-    (count) => {
-      const keys = keysOf(count, 3)
-      expect(new Set(keys).size).toBe(count)
-      expect(keys).toContain(14)
-      expect(keys).toEqual([...keys].sort((a, b) => a - b))
-      expect(keysOf(count, 3)).toEqual(keys)
-      if (count < 64) expect(keysOf(count, 4)).not.toEqual(keys)
-    },
-  )
+  test.each([12, 32, 64])('%i keys are different, among them the key of the slide, and the seed decides', (count) => {
+    const keys = keysOf(count, 3)
+    expect(new Set(keys).size).toBe(count)
+    expect(keys).toContain(14)
+    expect(keys).toEqual([...keys].sort((a, b) => a - b))
+    expect(keysOf(count, 3)).toEqual(keys)
+    if (count < 64) expect(keysOf(count, 4)).not.toEqual(keys)
+  })
 
   test('a node by chance can come or go; none where there are too few or too many', () => {
     const added = byChance({ ...START.keys, cursor: 1 }, 'add')
@@ -86,41 +83,35 @@ describe('where the keys are drawn', () => {
     { width: 900, height: 720 },
   ]
 
-  test.each([2, 8, 9, 16])(
-    '%i nodes: each key is in the box of its node, and no two at one place',
-    (nodes) => {
-      for (const size of sizes) {
-        for (const count of [12, 32, 64]) {
-          const keys = keysOf(count, 1)
-          const { boxes, at, cell } = boxesIn(size, keys, nodes, [8, nodes])
-          for (const key of keys) {
-            const { x, y } = at.get(key) as { x: number; y: number }
-            const box = boxes[moduloNode(key, nodes) - 1]
-            if (box === undefined) throw new Error('There is no box')
-            expect(x - cell.width / 2).toBeGreaterThanOrEqual(box.x)
-            expect(x + cell.width / 2).toBeLessThanOrEqual(box.x + box.width)
-            expect(y - cell.height / 2).toBeGreaterThanOrEqual(box.y + HEAD - 1)
-            expect(y + cell.height / 2).toBeLessThanOrEqual(box.y + box.height)
-          }
-          expect(new Set([...at.values()].map(({ x, y }) => `${x} ${y}`)).size).toBe(count)
+  test.each([2, 8, 9, 16])('%i nodes: each key is in the box of its node, and no two at one place', (nodes) => {
+    for (const size of sizes) {
+      for (const count of [12, 32, 64]) {
+        const keys = keysOf(count, 1)
+        const { boxes, at, cell } = boxesIn(size, keys, nodes, [8, nodes])
+        for (const key of keys) {
+          const { x, y } = at.get(key) as { x: number; y: number }
+          const box = boxes[moduloNode(key, nodes) - 1]
+          if (box === undefined) throw new Error('There is no box')
+          expect(x - cell.width / 2).toBeGreaterThanOrEqual(box.x)
+          expect(x + cell.width / 2).toBeLessThanOrEqual(box.x + box.width)
+          expect(y - cell.height / 2).toBeGreaterThanOrEqual(box.y + HEAD - 1)
+          expect(y + cell.height / 2).toBeLessThanOrEqual(box.y + box.height)
         }
+        expect(new Set([...at.values()].map(({ x, y }) => `${x} ${y}`)).size).toBe(count)
       }
-    },
-  )
+    }
+  })
 
   test('stepping moves no box', () => {
     const keys = keysOf(32, 1)
-    const [before, after] = [8, 9].map((nodes) =>
-      boxesIn({ width: 640, height: 560 }, keys, nodes, [8, 9, 8]),
-    )
+    const [before, after] = [8, 9].map((nodes) => boxesIn({ width: 640, height: 560 }, keys, nodes, [8, 9, 8]))
     expect(after?.boxes).toEqual(before?.boxes)
     expect(after?.cell).toEqual(before?.cell)
   })
 
   test('a bead lies between its key and the node that has it, and never turns back when that goes', () => {
     const keys = keysOf(64, 1)
-    const angleOf = (nodes: readonly number[]) =>
-      new Map(beadsOf(keys, nodes).map(({ key, angle }) => [key, angle]))
+    const angleOf = (nodes: readonly number[]) => new Map(beadsOf(keys, nodes).map(({ key, angle }) => [key, angle]))
     const before = angleOf(LECTURE_NODES)
     for (const key of keys) {
       const angle = before.get(key) as number
@@ -171,19 +162,16 @@ describe('D4 (CS162 slides 11 and 12): from one directory to a distributed looku
     expect(right).toBe(1)
   })
 
-  test.each([64, 256, 1024, 4096])(
-    'fingers, M = %i: O(log M) entries and steps, no hot spot',
-    async (nodes) => {
-      const { entries, steps, load, right } = await now('fingers', nodes)
-      const log = Math.log2(nodes)
-      expect(entries.mean).toBeLessThan(log + 2)
-      // Half of log2 M to the node before the key, and the step to its owner.
-      expect(Math.abs(steps.mean - (log / 2 + 1)) / (log / 2 + 1)).toBeLessThan(0.1)
-      expect(load.mean).toBeCloseTo(steps.mean / nodes, 9)
-      expect(load.max).toBeLessThan(0.2)
-      expect(right).toBe(1)
-    },
-  )
+  test.each([64, 256, 1024, 4096])('fingers, M = %i: O(log M) entries and steps, no hot spot', async (nodes) => {
+    const { entries, steps, load, right } = await now('fingers', nodes)
+    const log = Math.log2(nodes)
+    expect(entries.mean).toBeLessThan(log + 2)
+    // Half of log2 M to the node before the key, and the step to its owner.
+    expect(Math.abs(steps.mean - (log / 2 + 1)) / (log / 2 + 1)).toBeLessThan(0.1)
+    expect(load.mean).toBeCloseTo(steps.mean / nodes, 9)
+    expect(load.max).toBeLessThan(0.2)
+    expect(right).toBe(1)
+  })
 
   test('no point of failure: a node crashes, every query is still answered right', async () => {
     for (const design of ['successors', 'fingers'] as const) {
@@ -263,6 +251,5 @@ test('31 beside 32 in the ring of slide 10: no number of a moved key covers anot
   })
   expect(places.map(({ key }) => key).sort((a, b) => a - b)).toEqual(moved)
   for (const a of places)
-    for (const b of places)
-      if (a.key < b.key) expect(Math.abs(a.x - b.x) >= 17 || Math.abs(a.y - b.y) >= 13).toBe(true)
+    for (const b of places) if (a.key < b.key) expect(Math.abs(a.x - b.x) >= 17 || Math.abs(a.y - b.y) >= 13).toBe(true)
 })

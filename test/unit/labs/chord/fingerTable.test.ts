@@ -49,9 +49,7 @@ describe('the finger table on the stage', () => {
   })
 
   test('offers the step that completes it only while it is incomplete', () => {
-    const steps = [0, 15, 17].map((step) =>
-      tableCompletionStep(fingers80.frame(step), tableAt(fingers80, step, 7)),
-    )
+    const steps = [0, 15, 17].map((step) => tableCompletionStep(fingers80.frame(step), tableAt(fingers80, step, 7)))
     expect(steps).toEqual([17, 17, undefined])
   })
 })
@@ -72,9 +70,7 @@ describe('the layout of a finger table', () => {
   test('keeps its columns in place in presenter mode when a search begins', () => {
     const lookup = recordedChord(publicScenario('chord-lookup-42'))
     const [searching, idle] = [1, 0].map((step) =>
-      steadyFingerTableLayout(tableAt(lookup, step, 7), { width: 432, height: 370 }).columns.map(
-        ({ width }) => width,
-      ),
+      steadyFingerTableLayout(tableAt(lookup, step, 7), { width: 432, height: 370 }).columns.map(({ width }) => width),
     )
     expect(searching).toHaveLength(5)
     expect([...searching.slice(0, 3), searching[3] + searching[4]]).toEqual(idle)
@@ -88,24 +84,20 @@ describe('the layout of a finger table', () => {
     expect(columns.map(({ name }) => name)).toContain('start')
   })
 
-  test.each(STAGES)(
-    'merges equal fingers, and loses none, with m = 32 on a stage $width px wide',
-    (stage) => {
-      const base = publicScenario('chord-new')
-      const recording = recordedChord({
-        ...base,
-        config: { ...base.config, bits: 32, nodes: { count: 200, placement: 'random' } },
-      })
-      const table = tableAt(recording, 0, 32)
-      const space = spaceOn(stage, 32)
-      const { lines, shape, rowHeight } = fingerTableLayout(table, space)
-      const expanded = lines.flatMap(({ first, last, after }) => Array(last - first + 1).fill(after))
-      expect(expanded).toEqual(recording.frame(0).state(table.owner).fingers)
-      expect(shape).toBe(stage.width < 560 ? 'strip' : 'rows')
-      if (shape === 'rows')
-        expect(HEADING_HEIGHT + lines.length * rowHeight).toBeLessThanOrEqual(space.height)
-    },
-  )
+  test.each(STAGES)('merges equal fingers, and loses none, with m = 32 on a stage $width px wide', (stage) => {
+    const base = publicScenario('chord-new')
+    const recording = recordedChord({
+      ...base,
+      config: { ...base.config, bits: 32, nodes: { count: 200, placement: 'random' } },
+    })
+    const table = tableAt(recording, 0, 32)
+    const space = spaceOn(stage, 32)
+    const { lines, shape, rowHeight } = fingerTableLayout(table, space)
+    const expanded = lines.flatMap(({ first, last, after }) => Array(last - first + 1).fill(after))
+    expect(expanded).toEqual(recording.frame(0).state(table.owner).fingers)
+    expect(shape).toBe(stage.width < 560 ? 'strip' : 'rows')
+    if (shape === 'rows') expect(HEADING_HEIGHT + lines.length * rowHeight).toBeLessThanOrEqual(space.height)
+  })
 })
 
 describe('finger intervals on the ring', () => {
@@ -116,24 +108,18 @@ describe('finger intervals on the ring', () => {
       .match(/-?[\d.]+/g)
       .map(Number)
     expect([isLargeArc, isClockwise]).toEqual([0, 1])
-    expect([x1 < ring.centre.x, x2 > ring.centre.x, Math.max(y1, y2) < ring.centre.y]).toEqual([
-      true,
-      true,
-      true,
-    ])
+    expect([x1 < ring.centre.x, x2 > ring.centre.x, Math.max(y1, y2) < ring.centre.y]).toEqual([true, true, true])
   })
 
   test.each([0, 1, 2, 3, 4, 5, 6])('the start of finger %i is labeled within the ring’s area', (i) => {
     const { rows } = tableAt(fingers80, 17, 7)
     const labels = intervalLabels(ring, rows, { first: i, last: i }, bounds)
     expect(labels[0].text).toContain(String(rows[i].start))
-    expect(
-      labels.filter(({ at, width }) => at.x - width / 2 < bounds.left || at.x + width / 2 > bounds.right),
-    ).toEqual([])
+    expect(labels.filter(({ at, width }) => at.x - width / 2 < bounds.left || at.x + width / 2 > bounds.right)).toEqual(
+      [],
+    )
     const halfHeight = 8
-    expect(
-      labels.filter(({ at }) => at.y - halfHeight < bounds.top || at.y + halfHeight > bounds.bottom),
-    ).toEqual([])
+    expect(labels.filter(({ at }) => at.y - halfHeight < bounds.top || at.y + halfHeight > bounds.bottom)).toEqual([])
   })
 })
 

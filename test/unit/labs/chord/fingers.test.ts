@@ -27,9 +27,7 @@ describe('finger tables on the page', () => {
   test('C4 (CS162 slide 29): the table of node 80, entry by entry', () => {
     const { recording, bits, rowsOf } = opened('chord-fingers-80')
     const rows = rowsOf(recording.frame(recording.length), 80)
-    expect(
-      rows.map((row) => [row.i, `${startText(80, row.i, bits)} = ${row.start}`, row.end, row.after]),
-    ).toEqual([
+    expect(rows.map((row) => [row.i, `${startText(80, row.i, bits)} = ${row.start}`, row.end, row.after])).toEqual([
       [0, '80 + 1 = 81', 82, 96],
       [1, '80 + 2 = 82', 84, 96],
       [2, '80 + 4 = 84', 88, 96],

@@ -4,13 +4,7 @@ import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { copyMarks } from '../../../../src/labs/chord/drawing/copyMarks.ts'
 import { nodeAt, ringMarks } from '../../../../src/labs/chord/drawing/marks.ts'
 import { ringScene } from '../../../../src/labs/chord/drawing/ringScene.ts'
-import {
-  groundOf,
-  indexOf,
-  isSameGround,
-  keysOf,
-  ownedFrom,
-} from '../../../../src/labs/chord/picture/ground.ts'
+import { groundOf, indexOf, isSameGround, keysOf, ownedFrom } from '../../../../src/labs/chord/picture/ground.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { protocolOf } from '../../../../src/protocols/registry.ts'
 import { focusOf } from '../../../../src/scene/focus.ts'
@@ -79,8 +73,7 @@ describe('a ring of 4,096 nodes', () => {
     expect(marks.names.map(({ id }) => id)).not.toContain(selected)
     expect(marks.nodes.find(({ id }) => id === selected)?.labelAt).toBeDefined()
     for (const { curve } of marks.messages) {
-      for (const { x, y } of [curve.from, curve.to])
-        expect(x >= -41 && x <= 1041 && y >= -41 && y <= 601).toBe(true)
+      for (const { x, y } of [curve.from, curve.to]) expect(x >= -41 && x <= 1041 && y >= -41 && y <= 601).toBe(true)
     }
   })
 

@@ -22,12 +22,7 @@ function opened(scenario: Scenario) {
   const config = scenario.config as ChordConfig
   const comparison = (step: number) => comparisonAt(recording.frame(step), config)
   const progress = (step: number) =>
-    comparison(step)?.lookups.map((lookup) => [
-      lookup.routing,
-      lookup.state,
-      lookup.hops,
-      lookup.path.join(' '),
-    ])
+    comparison(step)?.lookups.map((lookup) => [lookup.routing, lookup.state, lookup.hops, lookup.path.join(' ')])
   const texts = (step: number) => comparison(step)?.lookups.map(lookupText)
   return { recording, config, comparison, progress, texts }
 }
@@ -199,16 +194,7 @@ describe('why a finger was taken', () => {
   })
 
   test('20 passes over fingers 6, 5 and 4, and stops at the highest that points to 32', () => {
-    expect(tried(2, 20)).toEqual([
-      '(20, 42)',
-      '6,no',
-      '5,no',
-      '4,no',
-      '3,yes',
-      '2,untried',
-      '1,untried',
-      '0,untried',
-    ])
+    expect(tried(2, 20)).toEqual(['(20, 42)', '6,no', '5,no', '4,no', '3,yes', '2,untried', '1,untried', '0,untried'])
   })
 
   test('a node that has chosen nothing at the step has no such column', () => {
@@ -239,9 +225,10 @@ describe('why a finger was taken', () => {
     const crossed = startMarkAt(recording.frame(1), layout, { nodes: [], fingers: [], messages })?.label
     expect(crossed).not.toEqual(plain)
     const everywhere = { at: layout.centre, radius: 400 } as RingMarks['nodes'][number]
-    expect(
-      startMarkAt(recording.frame(1), layout, { nodes: [everywhere], fingers: [], messages: [] }),
-    ).toMatchObject({ start: 16, label: undefined })
+    expect(startMarkAt(recording.frame(1), layout, { nodes: [everywhere], fingers: [], messages: [] })).toMatchObject({
+      start: 16,
+      label: undefined,
+    })
     const fixing = recordedChord(publicScenario('chord-fingers-80'))
     expect(startMarkAt(fixing.frame(13), layout)).toMatchObject({ node: 80, i: 5, start: 112 })
   })

@@ -12,8 +12,7 @@ import { useSession } from '../../../../src/store/session.ts'
 import { publicNames, publicScenario, read, recordedChord } from '../../../support/scenarios.ts'
 
 const opened = () => useSession.getState().opened
-const recorded = () =>
-  vi.waitUntil(() => opened().recording.complete && !opened().recordingOn, { timeout: 20_000 })
+const recorded = () => vi.waitUntil(() => opened().recording.complete && !opened().recordingOn, { timeout: 20_000 })
 
 async function openAtEnd(name: string) {
   await useSession.getState().open(publicScenario(name), { builtIn: name })
@@ -33,9 +32,7 @@ describe('the node list', () => {
   })
 
   test('names the cause of invalid input', () => {
-    const errors = ['', '1, x', '1, -2', '1.5', '1, 64', '8, 3, 8', '99999999999'].map((text) =>
-      parseNodeList(text, 6),
-    )
+    const errors = ['', '1, x', '1, -2', '1.5', '1, 64', '8, 3, 8', '99999999999'].map((text) => parseNodeList(text, 6))
     expect(errors.filter((result) => 'nodes' in result)).toEqual([])
     expect(errors.map(({ error }) => error)).toMatchInlineSnapshot(`
       [
@@ -50,15 +47,12 @@ describe('the node list', () => {
     `)
   })
 
-  test.each(publicNames.filter((name) => /^chord-(?!challenge)/.test(name)))(
-    'gives a stable ring in %s',
-    (name) => {
-      const recording = recordedChord(read(documentOf(stableRing(publicScenario(name), [1, 8, 14, 42]))))
-      const start = recording.frame(0)
-      expect([recording.length, start.addresses, notIdeal(survey(start))]).toEqual([0, [1, 8, 14, 42], []])
-      expect(start.state(8).fingers.slice(0, 6)).toEqual([14, 14, 14, 42, 42, 42])
-    },
-  )
+  test.each(publicNames.filter((name) => /^chord-(?!challenge)/.test(name)))('gives a stable ring in %s', (name) => {
+    const recording = recordedChord(read(documentOf(stableRing(publicScenario(name), [1, 8, 14, 42]))))
+    const start = recording.frame(0)
+    expect([recording.length, start.addresses, notIdeal(survey(start))]).toEqual([0, [1, 8, 14, 42], []])
+    expect(start.state(8).fingers.slice(0, 6)).toEqual([14, 14, 14, 42, 42, 42])
+  })
 
   test('stored keys do not keep m from shrinking to fit the nodes', () => {
     const ring = stableRing(publicScenario('chord-join-50'), [0, 1, 3])
@@ -69,8 +63,7 @@ describe('the node list', () => {
 
 test('a form never suggests a contact node that is still joining', () => {
   const recording = recordedChord(publicScenario('chord-join-50'))
-  const contactAt = (step: number) =>
-    defaultContact(recording.frame(step), joinedNodes(recording.frame(step)), 50)
+  const contactAt = (step: number) => defaultContact(recording.frame(step), joinedNodes(recording.frame(step)), 50)
   expect(joinedNodes(recording.frame(1))).not.toContain(50)
   expect([1, 7, 16].map(contactAt)).toEqual([4, 4, 50])
 })

@@ -34,9 +34,7 @@ describe.each(names)('%s', (name) => {
       const after = cardPlaces(recording.frame(next), undefined, placesFor)
       // Positions are assigned afresh every LOOKED_BACK stops.
       const staying =
-        recording.placeOf(next) % LOOKED_BACK === 0
-          ? []
-          : before.filter((id) => id !== undefined && after.includes(id))
+        recording.placeOf(next) % LOOKED_BACK === 0 ? [] : before.filter((id) => id !== undefined && after.includes(id))
       stays += staying.length
       for (const id of staying) if (after.indexOf(id) !== before.indexOf(id)) moved.push({ id, cursor, next })
       cursor = next
@@ -49,9 +47,7 @@ describe.each(names)('%s', (name) => {
 
 test('a card keeps its place while other nodes are shown briefly', () => {
   const recording = recordedChord(publicScenario('chord-replicas-15'))
-  const places = [17, 25].map((step) =>
-    cardPlaces(recording.frame(step), undefined, aroundRing(64)).indexOf(8),
-  )
+  const places = [17, 25].map((step) => cardPlaces(recording.frame(step), undefined, aroundRing(64)).indexOf(8))
   expect(places).toEqual([3, 3])
 })
 

@@ -28,24 +28,14 @@ const stores = (recording: Recording<ChordState>, step: number, replicas: number
 describe('keys beside the nodes that store them', () => {
   test('C6 and C7 (CS162 slides 31 and 32): key 14 on 15, 20 and 32; after 15 has failed a copy comes to 35', () => {
     const recording = recordedChord(publicScenario('chord-replicas-15'))
-    expect(stores(recording, 0, 3)).toEqual([
-      '14 on 15: own plain',
-      '14 on 20: copy plain',
-      '14 on 32: copy plain',
-    ])
+    expect(stores(recording, 0, 3)).toEqual(['14 on 15: own plain', '14 on 20: copy plain', '14 on 32: copy plain'])
     expect(stores(recording, 1, 3)).toEqual(['14 on 20: copy plain', '14 on 32: copy plain'])
-    expect(stores(recording, 20, 3)).toEqual([
-      '14 on 20: own plain',
-      '14 on 32: copy plain',
-      '14 on 35: copy come',
-    ])
+    expect(stores(recording, 20, 3)).toEqual(['14 on 20: own plain', '14 on 32: copy plain', '14 on 35: copy come'])
   })
 
   test('D2, C3: at a join the keys that change hands are marked where they go from and where they come to', () => {
     const recording = recordedChord(publicScenario('chord-join-50'))
-    const moving = recording.steps
-      .map((_, i) => stores(recording, i + 1, 1))
-      .filter((marks) => marks.length > 0)
+    const moving = recording.steps.map((_, i) => stores(recording, i + 1, 1)).filter((marks) => marks.length > 0)
     expect(moving).toContainEqual(['46 on 58: own gone', '48 on 58: own gone'])
     expect(moving).toContainEqual(['46 on 50: own come', '48 on 50: own come'])
   })
@@ -111,13 +101,7 @@ describe('machines of a ring with virtual nodes', () => {
 
   test('every key counts for the machine of its owner, once', () => {
     const all = machines(recording.frame(0) as World<ChordState>, of)
-    expect(all.map(({ letter, ids }) => `${letter} ${ids.length}`)).toEqual([
-      'A 4',
-      'B 4',
-      'C 4',
-      'D 4',
-      'E 4',
-    ])
+    expect(all.map(({ letter, ids }) => `${letter} ${ids.length}`)).toEqual(['A 4', 'B 4', 'C 4', 'D 4', 'E 4'])
     expect(all.reduce((sum, { keys }) => sum + keys, 0)).toBe(200)
     expect(all.reduce((sum, { share }) => sum + share, 0)).toBeCloseTo(1)
     const [a] = all

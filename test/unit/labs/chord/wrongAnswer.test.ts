@@ -37,8 +37,7 @@ test('nothing is said of a right answer, nor after the next event', () => {
 test('compared lookups say which one was wrong: by the ring as it was when the answer came', () => {
   const scenario = chordScenario([lookup, ...crashes, lookup], { config })
   const recording = recordedChord(scenario)
-  const { lookups = [] } =
-    comparisonAt(recording.frame(recording.length), scenario.config as ChordConfig) ?? {}
+  const { lookups = [] } = comparisonAt(recording.frame(recording.length), scenario.config as ChordConfig) ?? {}
   expect(lookups).toMatchObject([
     { hops: 2, wrong: undefined },
     { hops: 1, wrong: { key: 30, owner: 38 } },

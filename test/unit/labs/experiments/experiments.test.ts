@@ -61,9 +61,7 @@ describe('the address of an experiment', () => {
     )
   }
 
-  test('law: whatever it says, there are values that can be run', { tags: ['slow'] }, () =>
-    expectRunnableValues(100),
-  )
+  test('law: whatever it says, there are values that can be run', { tags: ['slow'] }, () => expectRunnableValues(100))
 
   test('a few arbitrary addresses give values that can be run', () => expectRunnableValues(5))
 
@@ -133,9 +131,7 @@ describe('what was published', () => {
   const at = (values: object) => publishedFor(coin, { ...COIN_VALUES, ...values }, 'mean')
 
   test('stands beside a figure where a reference has a point at the value', () => {
-    expect(at({ tosses: 4 })).toEqual([
-      { value: 2.5, name: 'heads', source: 'Bernoulli 1713, part IV', differs: [] },
-    ])
+    expect(at({ tosses: 4 })).toEqual([{ value: 2.5, name: 'heads', source: 'Bernoulli 1713, part IV', differs: [] }])
     expect([at({ tosses: 5 }), publishedFor(coin, COIN_VALUES, 'variance')]).toEqual([[], []])
   })
 
@@ -175,15 +171,7 @@ describe('what was published', () => {
 
 describe('words', () => {
   test('of parameters', () => {
-    const names = [
-      'nodes',
-      'virtualNodes',
-      'stabilizeMin_s',
-      'clone_mb_s',
-      'rateW',
-      'p99Path',
-      'exactFreshAt0',
-    ]
+    const names = ['nodes', 'virtualNodes', 'stabilizeMin_s', 'clone_mb_s', 'rateW', 'p99Path', 'exactFreshAt0']
     expect(names.map(parameterTitle)).toMatchInlineSnapshot(`
       [
         "nodes",

@@ -75,9 +75,7 @@ describe('the form', () => {
     open('coin/tosses=20')
     await user.clear(ui.field('tosses'))
     await user.type(ui.field('tosses'), '5000')
-    expect(ui.field('tosses')).toHaveAccessibleDescription(
-      faultText(checkValues(coin, { tosses: 5000 }).faults[0]),
-    )
+    expect(ui.field('tosses')).toHaveAccessibleDescription(faultText(checkValues(coin, { tosses: 5000 }).faults[0]))
     expect(ui.field('tosses')).toBeInvalid()
     expect(ui.run()).toBeDisabled()
     expect(ui.runSweep(coin.sweeps[0].title)).toBeDisabled()
@@ -110,9 +108,7 @@ describe('the form', () => {
   test('what is changed goes into the address', async () => {
     open()
     await user.click(ui.increaseSeed())
-    await waitFor(() =>
-      expect(keep).toHaveBeenLastCalledWith('coin/tosses=10&side=heads&fairCoin=true&seed=2'),
-    )
+    await waitFor(() => expect(keep).toHaveBeenLastCalledWith('coin/tosses=10&side=heads&fairCoin=true&seed=2'))
   })
 })
 
@@ -238,9 +234,10 @@ describe('earlier results', () => {
       await user.click(ui.increaseSeed())
     }
     const list = ui.resultList()
-    expect(
-      within(list).getByRole('button', { name: `${runTitle(3)} ${named('seed', { seed: 3 })}` }),
-    ).toHaveAttribute('aria-pressed', 'true')
+    expect(within(list).getByRole('button', { name: `${runTitle(3)} ${named('seed', { seed: 3 })}` })).toHaveAttribute(
+      'aria-pressed',
+      'true',
+    )
     expect(ui.compareWith(runTitle(2))).toBeChecked()
     expect(screen.getByRole('img', { name: new RegExp(runTitle(2)) })).toBeInTheDocument()
     await user.click(ui.compareWith(runTitle(2)))

@@ -22,10 +22,7 @@ const SHAPES = [
 ] as const
 
 const overlaps = (a: Box, b: Box) =>
-  a.x < b.x + b.width - 0.01 &&
-  b.x < a.x + a.width - 0.01 &&
-  a.y < b.y + b.height - 0.01 &&
-  b.y < a.y + a.height - 0.01
+  a.x < b.x + b.width - 0.01 && b.x < a.x + a.width - 0.01 && a.y < b.y + b.height - 0.01 && b.y < a.y + a.height - 0.01
 
 describe('the layout', () => {
   for (const size of SIZES) {
@@ -35,9 +32,8 @@ describe('the layout', () => {
           const layout = layOut(size, 1, shape, part)
           const columns = ['split', 'map', 'partition', 'reduce', 'output'] as const
           const boxes = columns.flatMap((column) =>
-            Array.from(
-              { length: column === 'reduce' || column === 'output' ? shape.reducers : shape.maps },
-              (_, i) => boxIn(layout, column, i),
+            Array.from({ length: column === 'reduce' || column === 'output' ? shape.reducers : shape.maps }, (_, i) =>
+              boxIn(layout, column, i),
             ).filter((box) => box !== undefined),
           )
           if (layout.scale === 'tiles') expect(boxes).toEqual([])
@@ -47,9 +43,9 @@ describe('the layout', () => {
             for (const other of boxes.slice(i + 1)) expect(overlaps(box, other)).toBe(false)
           })
           if (size.width >= NARROW) {
-            expect(
-              Math.max(...columns.map((c) => layout.columns[c].x + layout.columns[c].width)),
-            ).toBeLessThanOrEqual(size.width)
+            expect(Math.max(...columns.map((c) => layout.columns[c].x + layout.columns[c].width))).toBeLessThanOrEqual(
+              size.width,
+            )
           }
         }
       })
@@ -78,8 +74,7 @@ describe('the layout', () => {
   test('alone on a projection no word is smaller than 1/40 of its height, and maps show their pairs', () => {
     for (const zoom of [2.08, 1.387]) {
       const size = { width: 900 * zoom, height: 372 * zoom }
-      const at = (maps: number, reducers: number) =>
-        layOut(size, zoom, { maps, reducers }, 'map', { presenting: true })
+      const at = (maps: number, reducers: number) => layOut(size, zoom, { maps, reducers }, 'map', { presenting: true })
       expect(at(4, 3).withPairs).toBe(true)
       for (const { letters } of [at(4, 3), at(5, 2), at(8, 3), at(40, 3)])
         expect(Math.min(...Object.values(letters))).toBeGreaterThanOrEqual(13 * zoom)
@@ -88,9 +83,7 @@ describe('the layout', () => {
 
   test('a low stage that has the actions under its columns leaves them their room', () => {
     for (const height of [280, 312, 340, 440]) {
-      expect(layOut({ width: 934, height }, 1, { maps: 4, reducers: 3 }, 'map').bottom).toBeLessThan(
-        height - 58,
-      )
+      expect(layOut({ width: 934, height }, 1, { maps: 4, reducers: 3 }, 'map').bottom).toBeLessThan(height - 58)
     }
   })
 
@@ -186,9 +179,7 @@ describe('messages on the figure', () => {
     const cursor = arrivalOf(recorded, 'piece') - 1
     const { messages } = drawingAt(recorded, cursor)
     expect(messages.at(-1)).toMatchObject({ tone: 'told', small: false })
-    expect(messages.filter(({ tone }) => tone === 'next')).toMatchObject([
-      { label: '("be", 2)', small: false },
-    ])
+    expect(messages.filter(({ tone }) => tone === 'next')).toMatchObject([{ label: '("be", 2)', small: false }])
   })
 
   test('heartbeats are dots', () => {
@@ -282,9 +273,7 @@ describe('what travels between the nodes and the columns', () => {
     expect(writing.titles.map(({ band }) => band.x)).toEqual([split.x, map.x, reduce.x, output.x])
     expect(done.titles).toHaveLength(6)
     expect(done.titles[1].name).not.toBe(writing.titles[1].name)
-    expect(
-      [writing, done].map(({ titles }) => titles.map(({ name }) => name).join(' | ')),
-    ).toMatchInlineSnapshot(`
+    expect([writing, done].map(({ titles }) => titles.map(({ name }) => name).join(' | '))).toMatchInlineSnapshot(`
       [
         "Input | Replicas | Reduce | Output",
         "Input | Map | Partition | Shuffle | Reduce | Output",

@@ -44,10 +44,7 @@ function drawingAt(recorded: Recorded, cursor: number, size = { width: 1008, hei
 }
 
 const overlaps = (a: Box, b: Box) =>
-  a.x < b.x + b.width - 0.01 &&
-  b.x < a.x + a.width - 0.01 &&
-  a.y < b.y + b.height - 0.01 &&
-  b.y < a.y + a.height - 0.01
+  a.x < b.x + b.width - 0.01 && b.x < a.x + a.width - 0.01 && a.y < b.y + b.height - 0.01 && b.y < a.y + a.height - 0.01
 
 for (const name of ['silent', 'rebalance', 'append'])
   test(`hdfs-${name}, seated: every block has one place, and has it alone`, {
@@ -59,19 +56,10 @@ for (const name of ['silent', 'rebalance', 'append'])
     const places = new Map<string, string>()
     for (let cursor = 0; cursor <= recording.length; cursor++) {
       const { picture, layout, layers } = drawingAt(recorded, cursor)
-      const { map, datanodes } = drawHdfs(
-        recording.frame(cursor),
-        picture,
-        layout,
-        layers,
-        undefined,
-        seating,
-      )
+      const { map, datanodes } = drawHdfs(recording.frame(cursor), picture, layout, layers, undefined, seating)
       const marks = [
         ...map.files.flatMap(({ blocks }) => blocks.map(({ block, x, y }) => [block.id, `${x} ${y}`])),
-        ...datanodes.flatMap((one) =>
-          one.sheets.map(({ id, x, y }) => [`${id} ${one.picture.name}`, `${x} ${y}`]),
-        ),
+        ...datanodes.flatMap((one) => one.sheets.map(({ id, x, y }) => [`${id} ${one.picture.name}`, `${x} ${y}`])),
       ]
       for (const [block, at] of marks) if (!places.has(block)) places.set(block, at)
       expect(marks.filter(([block, at]) => places.get(block) !== at)).toEqual([])
@@ -119,9 +107,9 @@ describe('the picture of HDFS', () => {
     const standing = pictureAt(silent, fallen).racks.flatMap(({ datanodes }) => datanodes)
     expect(standing.flatMap(({ name, isUp }) => (isUp ? [] : [name]))).toEqual(['w1', 'w3'])
     expect(silence(ordered)).toEqual([9, 0, 9, 0, 0, 0])
-    expect(
-      datanodeWords('w1', silent.recording.frame(ordered), pictureAt(silent, ordered)),
-    ).toMatchInlineSnapshot(`"2 blocks; no heartbeat for 9 s"`)
+    expect(datanodeWords('w1', silent.recording.frame(ordered), pictureAt(silent, ordered))).toMatchInlineSnapshot(
+      `"2 blocks; no heartbeat for 9 s"`,
+    )
   })
 
   test('what a user has read stands in the picture', () => {
@@ -145,8 +133,7 @@ describe('the picture of HDFS', () => {
     const namenode = silent.recording.frame(ordered).state(NAMENODE) as NamenodeState
     const before = namenode.nextDatanode
     const [first, , third] = pictureAt(silent, ordered).lacking.map((lack) => reasonsFor(namenode, lack))
-    const statuses = (reasons) =>
-      Object.fromEntries(reasons.map(({ datanode, status }) => [datanode, status]))
+    const statuses = (reasons) => Object.fromEntries(reasons.map(({ datanode, status }) => [datanode, status]))
     expect(statuses(first)).toEqual({
       w1: 'dead',
       w2: 'eligible',

@@ -56,11 +56,7 @@ describe('word count in key steps', () => {
   test('the sidebar lists what the reducer of the step has from each map task', () => {
     const step = keyStepsOf(wordCount)[GROUP_BY_KEY]
     const { rows } = detailsOf(pictureAt(wordCount, step), 'shuffle', wordCount.recording.step(step))
-    expect(rows.slice(0, 3).map(({ text }) => text)).toEqual([
-      '("a", 3) ("is", 2)',
-      '("be", 2)',
-      '("be", 2) ("it", 2)',
-    ])
+    expect(rows.slice(0, 3).map(({ text }) => text)).toEqual(['("a", 3) ("is", 2)', '("be", 2)', '("be", 2) ("it", 2)'])
   })
 
   test('the crash scenario counts the same text, with the same result', () => {

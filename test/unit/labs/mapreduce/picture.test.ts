@@ -85,10 +85,7 @@ describe('the picture of a job', () => {
     const first = arrivalOf(wordCount, 'write')
     const [pipeline] = pictureAt(wordCount, first - 1).pipelines
     expect(pipeline?.replicas.map(({ stored }) => stored)).toEqual([false, false])
-    expect(pictureAt(wordCount, first).pipelines[0]?.replicas.map(({ stored }) => stored)).toEqual([
-      true,
-      false,
-    ])
+    expect(pictureAt(wordCount, first).pipelines[0]?.replicas.map(({ stored }) => stored)).toEqual([true, false])
     const written = pictureAt(wordCount, markOf(wordCount, 'inputWritten()'))
     expect(written.pipelines.map(({ split }) => split)).toEqual([0, 1, 2, 3])
     expect(written.splits.every(({ hosts }) => hosts.length === 2)).toBe(true)
@@ -261,9 +258,7 @@ describe('what a worker does', () => {
   })
 
   test('says crashed, and failed once the master has noticed', () => {
-    const [crashed, noticed] = ['w3 crashes', 'workerFailed(w3)'].map((id) =>
-      at(failing, markOf(failing, id), 'w3'),
-    )
+    const [crashed, noticed] = ['w3 crashes', 'workerFailed(w3)'].map((id) => at(failing, markOf(failing, id), 'w3'))
     expect([crashed.standing, noticed.standing]).toEqual(['failed', 'failed'])
     expect(noticed.text).not.toBe(crashed.text)
     expect([crashed.text, noticed.text]).toMatchInlineSnapshot(`

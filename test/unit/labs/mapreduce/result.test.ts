@@ -79,8 +79,7 @@ describe('counting a text in pieces, on several threads', () => {
             if (countsAll) expect(found?.words).toBe(expected.length)
             expect(found?.count).toBe(counted[0]?.count ?? 0)
             const lines = text.split('\n')
-            for (const { line, text: around, at, length } of found?.splits.flatMap(({ hits }) => hits) ??
-              []) {
+            for (const { line, text: around, at, length } of found?.splits.flatMap(({ hits }) => hits) ?? []) {
               expect(around.slice(at, at + length).toLowerCase()).toBe(wanted.word.toLowerCase())
               expect(lines[line - 1]).toContain(around.slice(at, at + length))
             }
@@ -164,11 +163,7 @@ describe('the words of a text', () => {
       ['arose', 2],
       ['the', 1],
     ])
-    expect(having(inOrder(counted, 'alphabet'), ' ROSE').map(({ word }) => word)).toEqual([
-      'arose',
-      'Prose',
-      'rose',
-    ])
+    expect(having(inOrder(counted, 'alphabet'), ' ROSE').map(({ word }) => word)).toEqual(['arose', 'Prose', 'rose'])
     expect(having(inOrder(counted, 'count'), '')).toBe(counted)
   })
 

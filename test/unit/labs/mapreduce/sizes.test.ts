@@ -21,8 +21,7 @@ import { formats, protocolOf } from '../../../../src/protocols/registry.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { run, runOf } from './support.ts'
 
-const filesOf = ({ config, files }: Scenario) =>
-  inputFiles(config as MapReduceConfig, files).map(({ data }) => data)
+const filesOf = ({ config, files }: Scenario) => inputFiles(config as MapReduceConfig, files).map(({ data }) => data)
 
 describe('the number of mappers', () => {
   const files = fc.array(
@@ -50,9 +49,7 @@ describe('the number of mappers', () => {
         const ranges = splitRanges(text.length, size)
         return (
           ranges.length === 1 ||
-          ranges.every(
-            (range) => recordsIn({ ...range, fileBytes: text.length }, text.slice(range.offset)).length > 0,
-          )
+          ranges.every((range) => recordsIn({ ...range, fileBytes: text.length }, text.slice(range.offset)).length > 0)
         )
       })
     fc.assert(
@@ -63,14 +60,13 @@ describe('the number of mappers', () => {
           const part = Math.ceil(bytes / count)
           return splitsOf(texts, part) === count && hasLines(texts, part)
         })
-        const [more, fewer] = [
-          splitBytesFor(texts, now + 1, 'more'),
-          splitBytesFor(texts, now - 1, 'fewer'),
-        ].map((size) => {
-          if (size === undefined) return undefined
-          expect(hasLines(texts, size)).toBe(true)
-          return splitsOf(texts, size)
-        })
+        const [more, fewer] = [splitBytesFor(texts, now + 1, 'more'), splitBytesFor(texts, now - 1, 'fewer')].map(
+          (size) => {
+            if (size === undefined) return undefined
+            expect(hasLines(texts, size)).toBe(true)
+            return splitsOf(texts, size)
+          },
+        )
         if (more !== undefined) expect(more).toBeGreaterThan(now)
         if (fewer !== undefined) expect(fewer).toBeLessThan(now)
         for (const count of counts) {
@@ -177,16 +173,11 @@ describe('texts on the figure', () => {
 
   test('never wider or longer than asked', () => {
     fc.assert(
-      fc.property(
-        fc.string(),
-        fc.integer({ min: 1, max: 30 }),
-        fc.integer({ min: 1, max: 5 }),
-        (text, wide, most) => {
-          const lines = wrap(text, wide, most)
-          expect(lines.length).toBeLessThanOrEqual(most)
-          for (const line of lines) expect(line.length).toBeLessThanOrEqual(wide)
-        },
-      ),
+      fc.property(fc.string(), fc.integer({ min: 1, max: 30 }), fc.integer({ min: 1, max: 5 }), (text, wide, most) => {
+        const lines = wrap(text, wide, most)
+        expect(lines.length).toBeLessThanOrEqual(most)
+        for (const line of lines) expect(line.length).toBeLessThanOrEqual(wide)
+      }),
     )
   })
 

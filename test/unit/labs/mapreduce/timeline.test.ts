@@ -20,10 +20,7 @@ describe('the bars of the timeline', () => {
     const m1 = all(wordCount).find(({ id }) => id.includes('m1'))
     expect(m1).toMatchObject({ address: 'w2', tone: 'plain' })
     expect(m1?.from).toBe(arrivalOf(wordCount, 'assignMap', ({ task }) => task === 1))
-    const ended = stepWhere(
-      wordCount,
-      (step) => step.kind === 'timer' && step.node === 'w2' && step.sent.length > 0,
-    )
+    const ended = stepWhere(wordCount, (step) => step.kind === 'timer' && step.node === 'w2' && step.sent.length > 0)
     expect(m1?.to).toBe(ended)
   })
 

@@ -19,8 +19,7 @@ const wordCount = runOf('mapreduce-word-count')
 const shapeIn = ({ config }: Recorded) => settingsOf(config).shape
 const trailIn = (recorded: Recorded, word: string) =>
   trailOf(recorded.recording, recorded.recording.length, word, shapeIn(recorded))
-const journeyIn = (recorded: Recorded, word: string) =>
-  journeyOf(word, trailIn(recorded, word), shapeIn(recorded))
+const journeyIn = (recorded: Recorded, word: string) => journeyOf(word, trailIn(recorded, word), shapeIn(recorded))
 const countsOf = (journey) => Object.fromEntries(journey.map(({ kind, count }) => [kind, count]))
 const textsOf = (journey) => journey.map(({ count, words, places }) => `${count} ${words}: ${places}`)
 
@@ -42,9 +41,7 @@ describe('the steps that touch a word', () => {
       ['reduce', 'w3', undefined, [4]],
       ['output', 'w3', undefined, [4]],
     ])
-    expect(
-      trail.map((touch) => plain(sentenceOf(touch, 'rose', trail, true))).slice(2),
-    ).toMatchInlineSnapshot(`
+    expect(trail.map((touch) => plain(sentenceOf(touch, 'rose', trail, true))).slice(2)).toMatchInlineSnapshot(`
       [
         "Map task 0 on worker w1 emits ("rose", 1) three times.",
         "Map task 0 on worker w1 combines its pairs for this key into ("rose", 3), for reducer 2.",
@@ -174,12 +171,7 @@ describe('the thread on the figure', () => {
     const { splits, maps } = pictureAt(wordCount, wordCount.recording.length)
     const lines = (words: readonly { y: number }[]) => [...new Set(words.map(({ y }) => y))]
     const pairs = wordsOfMap(maps[0], layout)
-    expect(pairs.map(({ text }) => text).slice(0, 4)).toEqual([
-      '("a", 1)',
-      '("rose", 1)',
-      '("is", 1)',
-      '("a", 1)',
-    ])
+    expect(pairs.map(({ text }) => text).slice(0, 4)).toEqual(['("a", 1)', '("rose", 1)', '("is", 1)', '("a", 1)'])
     expect(lines(pairs)).toEqual(lines(wordsOfSplit(splits[0], 'words', layout)))
   })
 })

@@ -1,12 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { plain } from '../../../../src/engine/kernel/role.ts'
-import {
-  actionOf,
-  agentsFor,
-  effectOf,
-  leftOf,
-  placeTheRest,
-} from '../../../../src/labs/mesos/answer/draft.ts'
+import { actionOf, agentsFor, effectOf, leftOf, placeTheRest } from '../../../../src/labs/mesos/answer/draft.ts'
 import { sentenceOf } from '../../../../src/labs/mesos/answer/sentence.ts'
 import { openAnswers } from '../../../../src/labs/mesos/picture/answers.ts'
 import { frameworkWords } from '../../../../src/labs/mesos/words.ts'
@@ -14,8 +8,7 @@ import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { drawn, publicRun, recordedMesos } from './support.ts'
 
 const answersAtEnd = (run) => openAnswers(run.frame(run.length))
-const mine = (tasks) =>
-  recordedMesos(mesosScenario({ frameworks: [{ name: 'Mine', policy: 'manual', tasks }] }))
+const mine = (tasks) => recordedMesos(mesosScenario({ frameworks: [{ name: 'Mine', policy: 'manual', tasks }] }))
 const draft = (changes = {}) => ({
   framework: 'Mine',
   offers: '1',

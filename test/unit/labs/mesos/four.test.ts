@@ -6,8 +6,7 @@ import { formatPlace, readPlace } from '../../../../src/labs/mesos/four/place.ts
 import { sentenceAt, whyOf } from '../../../../src/labs/mesos/four/sentences.ts'
 import { runExperiment } from '../../../support/experiments.ts'
 
-const outcomesOf = (load) =>
-  ARCHITECTURES.map((scheduler) => outcomeOf(scheduler, { load, nodes: 8, seed: 1 }))
+const outcomesOf = (load) => ARCHITECTURES.map((scheduler) => outcomeOf(scheduler, { load, nodes: 8, seed: 1 }))
 
 describe('the address of the four architectures', () => {
   test('is read as it is written', () => {
@@ -61,9 +60,12 @@ describe('a moment of the four runs', () => {
     expect(sentenceAt(outcomes, 10e6)).toMatchInlineSnapshot(
       `"With static partitioning, 8 Hadoop tasks wait while 2 of MPI’s machines are idle."`,
     )
-    expect(
-      Object.fromEntries(outcomes.map(({ scheduler, figures }) => [scheduler, figures.makespan_s])),
-    ).toEqual({ global: 25, mesos: 30, sharedState: 31, static: 33 })
+    expect(Object.fromEntries(outcomes.map(({ scheduler, figures }) => [scheduler, figures.makespan_s]))).toEqual({
+      global: 25,
+      mesos: 30,
+      sharedState: 31,
+      static: 33,
+    })
     expect(sentenceAt(outcomes, 33e6)).toMatchInlineSnapshot(
       `"All tasks have finished. Total time: global scheduler 25 s, Mesos offers 30 s, shared state 31 s, static partitioning 33 s."`,
     )

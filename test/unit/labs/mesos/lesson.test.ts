@@ -22,8 +22,7 @@ describe('contended DRF (Ghodsi et al., NSDI 2011, section 4.1)', () => {
     ['priority', ['A', 'A', 'A', 'A', 'B'], [16 / 18, 3 / 9]],
   ])('%s ends with tasks of %j running and the rest waiting', (allocator, running, dominant) => {
     const { tasks, shares } = run({ ...scenario, config: { ...scenario.config, allocator } })
-    const frameworksOf = (wanted) =>
-      tasks.filter(({ state }) => state === wanted).map((task) => task.framework)
+    const frameworksOf = (wanted) => tasks.filter(({ state }) => state === wanted).map((task) => task.framework)
     expect(frameworksOf('running')).toEqual(running)
     expect(new Set(frameworksOf('waiting'))).toEqual(new Set(['A', 'B']))
     expect([shares.A.dominant, shares.B.dominant]).toEqual(dominant)
@@ -38,16 +37,7 @@ describe('contended DRF (Ghodsi et al., NSDI 2011, section 4.1)', () => {
     const tables = [...keyStepsOf(name, recording), recording.length].map(
       (step) => drawn(recording, step, LAPTOP).marks.shareTable,
     )
-    expect(tables.map(({ isEqual }) => isEqual)).toEqual([
-      false,
-      false,
-      false,
-      false,
-      false,
-      true,
-      true,
-      true,
-    ])
+    expect(tables.map(({ isEqual }) => isEqual)).toEqual([false, false, false, false, false, true, true, true])
     const dominantResources = tables.at(-1).rows.map(({ shares }) => shares.filter((one) => one.isDominant))
     expect(dominantResources).toMatchObject([[{ kind: 'mem_gb', held: 12 }], [{ kind: 'cpus', held: 6 }]])
   })

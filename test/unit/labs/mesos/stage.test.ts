@@ -27,26 +27,22 @@ const messageOf = ({ id }) => lecture.message(id).message
 describe('M7 (CS162 slide 60) on the stage', () => {
   test('the first offer is a ticket with everything; what is on offer is dashed in the bars', () => {
     const { marks } = drawn(lecture, at('offer(Hadoop)'))
-    expect(marks.tickets.map(({ framework, rows, more, tone }) => ({ framework, rows, more, tone }))).toEqual(
-      [
-        {
-          framework: 'Hadoop',
-          rows: [
-            { agent: 'S1', cpus: 8, mem_gb: 8 },
-            { agent: 'S2', cpus: 8, mem_gb: 16 },
-            { agent: 'S3', cpus: 16, mem_gb: 16 },
-          ],
-          more: 0,
-          tone: 'told',
-        },
-      ],
-    )
+    expect(marks.tickets.map(({ framework, rows, more, tone }) => ({ framework, rows, more, tone }))).toEqual([
+      {
+        framework: 'Hadoop',
+        rows: [
+          { agent: 'S1', cpus: 8, mem_gb: 8 },
+          { agent: 'S2', cpus: 8, mem_gb: 16 },
+          { agent: 'S3', cpus: 16, mem_gb: 16 },
+        ],
+        more: 0,
+        tone: 'told',
+      },
+    ])
     expect(marks.rows.map(({ identity, words, picked }) => [identity.name, words, picked])).toEqual([
       ['Hadoop', percent(0), true],
     ])
-    expect(
-      marks.agents.map(({ bars }) => bars.map(({ segments }) => segments.map(({ label }) => label))),
-    ).toEqual([
+    expect(marks.agents.map(({ bars }) => bars.map(({ segments }) => segments.map(({ label }) => label)))).toEqual([
       [['8'], ['8']],
       [['8'], ['16']],
       [['16'], ['16']],
@@ -111,8 +107,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
   test('the step that books tasks says so: fresh segments, and the share that it changes', () => {
     const booked = lecture.steps.find(
       ({ node, messageId }) =>
-        node === 'master' &&
-        (lecture.message(messageId ?? -1)?.message as { kind?: string })?.kind === 'accept',
+        node === 'master' && (lecture.message(messageId ?? -1)?.message as { kind?: string })?.kind === 'accept',
     )
     const { marks } = drawn(lecture, booked?.index ?? -1)
     expect(marks.rows.map(({ before, words }) => [before, words])).toEqual([
@@ -175,9 +170,7 @@ describe('M3 (CS162 slide 49): jobs on the stage', () => {
     const { marks } = drawn(run, launched + 2)
     const [s1] = marks.agents
     expect(s1?.bars[0]?.segments.map(({ label }) => label)).toEqual(['J1·1', 'J1·2'])
-    expect(
-      drawn(run, launched + 12).marks.agents[0].executors.map(({ tasks }) => tasks),
-    ).toMatchInlineSnapshot(`
+    expect(drawn(run, launched + 12).marks.agents[0].executors.map(({ tasks }) => tasks)).toMatchInlineSnapshot(`
       [
         "J1·1, J1·2",
       ]
@@ -187,8 +180,8 @@ describe('M3 (CS162 slide 49): jobs on the stage', () => {
 
   test('a job whose name has no number is too long for a bar', () => {
     const blue = publicRun('mesos-blue-file')
-    const labels = Array.from({ length: blue.length }, (_, i) => drawn(blue, i + 1).marks.agents).flatMap(
-      (agents) => agents.flatMap(({ bars }) => bars.flatMap(({ segments }) => segments)),
+    const labels = Array.from({ length: blue.length }, (_, i) => drawn(blue, i + 1).marks.agents).flatMap((agents) =>
+      agents.flatMap(({ bars }) => bars.flatMap(({ segments }) => segments)),
     )
     expect(new Set(labels.filter(({ kind }) => kind === 'task').map(({ label }) => label))).toEqual(
       new Set(['M1', 'M2', 'H1', 'H2']),
@@ -357,9 +350,7 @@ describe('nothing covers anything', () => {
   }
 
   test('four agents on a laptop have their capacity and tasks beside them, and keep to their columns', () => {
-    const four = recordedMesos(
-      mesosScenario({ agents: { count: 4, cpus: 4, mem_gb: 8 }, frameworks: [{ name: 'A' }] }),
-    )
+    const four = recordedMesos(mesosScenario({ agents: { count: 4, cpus: 4, mem_gb: 8 }, frameworks: [{ name: 'A' }] }))
     const { layout } = drawn(four, 0)
     const starts = layout.agents.map(({ words }) => words?.x ?? Number.NaN)
     const room = layout.agents.slice(1).map(({ frame }, i) => frame.x - (starts[i] as number))

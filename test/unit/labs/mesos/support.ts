@@ -10,8 +10,7 @@ import { focusOf } from '../../../../src/scene/focus.ts'
 import type { Box } from '../../../../src/scene/geometry.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
-export const recordedMesos = (scenario: Scenario) =>
-  recorded(mesos, scenario) as unknown as Recording<unknown>
+export const recordedMesos = (scenario: Scenario) => recorded(mesos, scenario) as unknown as Recording<unknown>
 
 /** The built-in scenario with this name, recorded. */
 export const publicRun = (name: string) => recordedMesos(publicScenario(name))

@@ -24,5 +24,4 @@ test('a recording that grows gives the same as one that is complete, and each po
   }
 })
 
-const sumOf = (shares: Readonly<Record<string, number>>) =>
-  Object.values(shares).reduce((all, one) => all + one, 0)
+const sumOf = (shares: Readonly<Record<string, number>>) => Object.values(shares).reduce((all, one) => all + one, 0)

@@ -1,11 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { documentOf } from '../../../../src/engine/scenario/scenario.ts'
 import { conditionsOf } from '../../../../src/labs/quorum/picture/chances.ts'
-import {
-  formatOverlapOutcome,
-  overlapOutcome,
-  promiseOf,
-} from '../../../../src/labs/quorum/picture/promise.ts'
+import { formatOverlapOutcome, overlapOutcome, promiseOf } from '../../../../src/labs/quorum/picture/promise.ts'
 import { shownOf } from '../../../../src/labs/quorum/picture/shown.ts'
 import { violatingGets, violationText } from '../../../../src/labs/quorum/picture/violationText.ts'
 import { withConfig, withQuorums, withReplicas } from '../../../../src/labs/quorum/sizes.ts'
@@ -27,8 +23,7 @@ const variantsOf = (old) => [
   withConfig(old, { versions: 'vectorClock' }),
 ]
 
-const verdictOf = (frame, name) =>
-  frame.verdicts[quorumProperties.properties.findIndex((one) => one.name === name)]
+const verdictOf = (frame, name) => frame.verdicts[quorumProperties.properties.findIndex((one) => one.name === name)]
 
 /** The word beside a replica, and the tint of where the sets meet, against what the replica held and answered. */
 function compareReplicas(frame, { put, get }, { replicas, overlaps }, judgement) {
@@ -45,8 +40,7 @@ function compareReplicas(frame, { put, get }, { replicas, overlaps }, judgement)
     if (answer !== undefined && look === 'value' && lines.length === 1 && age === 'current' && !standing)
       expect(covers(answer.copy, now.version), `${name} is new`).toBe(true)
     const isTinted = overlaps.some(({ left, right }) => left < at.x && at.x < right)
-    if (isTinted && now !== undefined)
-      expect(covers(answer.copy, put.version), `${name} is tinted`).toBe(true)
+    if (isTinted && now !== undefined) expect(covers(answer.copy, put.version), `${name} is tinted`).toBe(true)
   }
 }
 
@@ -54,8 +48,7 @@ function compareReplicas(frame, { put, get }, { replicas, overlaps }, judgement)
 function returnStep({ recording, operations }, id) {
   const { returned_us } = operations[id - 1]
   return recording.steps.find(
-    ({ time_us, index }) =>
-      time_us === returned_us && recording.frame(index).operations[id - 1]?.result !== undefined,
+    ({ time_us, index }) => time_us === returned_us && recording.frame(index).operations[id - 1]?.result !== undefined,
   ).index
 }
 
@@ -78,16 +71,12 @@ function compare(scenario, frame) {
   const { kept } = promiseOf(scenario.config)
   expect(missProbability(n, w, r) === 0).toBe(kept)
   if (kept && conditionsOf(scenario).length === 0)
-    expect(
-      verdictOf(frame, 'SetsOverlap').holds !== false || verdictOf(frame, 'SetsOverlap').isUndecided,
-    ).toBeTruthy()
+    expect(verdictOf(frame, 'SetsOverlap').holds !== false || verdictOf(frame, 'SetsOverlap').isUndecided).toBeTruthy()
   // A put that some replica refused is no part of the promise where too few have acked it.
   const putEnded = put && frame.operations[put.id - 1].result
-  if (kept && putEnded)
-    expect(overlapOutcome(frame, { put, get }, kept) === undefined).toBe(putEnded.status === 'ok')
+  if (kept && putEnded) expect(overlapOutcome(frame, { put, get }, kept) === undefined).toBe(putEnded.status === 'ok')
   if (judgement === undefined) return
-  const isDrawn =
-    put && judgement.newest && isSamePut(versionOf(frame.operations[put.id - 1]), judgement.newest)
+  const isDrawn = put && judgement.newest && isSamePut(versionOf(frame.operations[put.id - 1]), judgement.newest)
   if (isDrawn && marks.sets.length === 2) expect(marks.overlaps.length > 0).toBe(judgement.overlaps)
   const gets = frame.operations.filter(({ description }) => description.do === 'get')
   const place = gets.findIndex(({ id }) => id === get.id) + 1
@@ -128,9 +117,7 @@ describe('picture, verdict and sentence say what the engine found, whatever the 
           }
         }
       }
-      expect(returns > 0).toBe(
-        publicScenario(name).actions.some((action) => ['put', 'get'].includes(action.do)),
-      )
+      expect(returns > 0).toBe(publicScenario(name).actions.some((action) => ['put', 'get'].includes(action.do)))
     })
 })
 
@@ -138,9 +125,7 @@ test('the stale gets of a run are named by their positions', () => {
   const recording = recordedQuorum(publicScenario('quorum-stale-read'))
   const frame = recording.frame(recording.length)
   expect(violatingGets('FreshReads', frame)).toEqual([1, 2])
-  expect(
-    ['FreshReads', 'SetsOverlap'].map((property) => violationText(property, frame, [])),
-  ).toMatchInlineSnapshot(`
+  expect(['FreshReads', 'SetsOverlap'].map((property) => violationText(property, frame, []))).toMatchInlineSnapshot(`
     [
       "2 reads are stale",
       "Quorums do not overlap",

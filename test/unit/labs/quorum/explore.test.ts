@@ -129,8 +129,7 @@ describe('a pair of sets', () => {
     expect(leastOverlap(system(5, 4, 3, 1))).toEqual({ write: [0, 1, 2, 3], lost: [3], read: [2, 3, 4] })
     for (let n = 1; n <= 7; n++) {
       for (let w = 1; w <= n; w++) {
-        for (let r = 1; r <= n; r++)
-          expect(shared(leastOverlap(system(n, w, r)))).toHaveLength(Math.max(0, w + r - n))
+        for (let r = 1; r <= n; r++) expect(shared(leastOverlap(system(n, w, r)))).toHaveLength(Math.max(0, w + r - n))
       }
     }
   })
@@ -196,9 +195,7 @@ describe('a pair of sets', () => {
                   const { operations } = quorumResult(read({ ...scenarioOf(n, pair) }))
                   const [, put, get] = operations
                   expect(put).toMatchObject({ status: 'ok', acks: pair.write.map((i) => `N${i + 1}`) })
-                  expect(get?.answers.map(({ from }) => from).sort()).toEqual(
-                    pair.read.map((i) => `N${i + 1}`),
-                  )
+                  expect(get?.answers.map(({ from }) => from).sort()).toEqual(pair.read.map((i) => `N${i + 1}`))
                   const isStale = meeting(pair).length === 0
                   // A replica that has lost its disk does not have v1 either.
                   const old = pair.read.every((i) => pair.lost.includes(i)) ? null : 'v1'

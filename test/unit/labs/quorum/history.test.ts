@@ -19,9 +19,7 @@ function at(recording: ReturnType<typeof recordedName>, cursor = recording.lengt
   return {
     operations,
     verdict,
-    marks: historyMarks(operations, layout, verdict, cursor, (one, standing) =>
-      intervalText(one, standing, recording),
-    ),
+    marks: historyMarks(operations, layout, verdict, cursor, (one, standing) => intervalText(one, standing, recording)),
   }
 }
 
@@ -130,9 +128,7 @@ describe('what is drawn', () => {
 
   test('a put that failed may still take effect: its line goes on to the cursor', () => {
     const refuse = (node: string) => ({ do: 'refuse', node, count: 1 })
-    const recording = recordedQuorum(
-      quorumScenario([refuse('N1'), refuse('N3'), put('a'), get(['N4', 'N1'])]),
-    )
+    const recording = recordedQuorum(quorumScenario([refuse('N1'), refuse('N3'), put('a'), get(['N4', 'N1'])]))
     const { marks, verdict } = at(recording)
     expect(marks.operations.map(({ standing }) => standing)).toEqual(['unknown', 'ok'])
     expect(marks.operations.map(({ label }) => label)).toMatchInlineSnapshot(`

@@ -12,10 +12,7 @@ import { publicText } from '../../../support/scenarios.ts'
 beforeAll(() => {
   vi.stubGlobal('document', { baseURI: 'http://localhost/' })
   vi.stubGlobal('cancelAnimationFrame', () => {})
-  vi.stubGlobal(
-    'fetch',
-    async (address) => new Response(publicText(String(address).replace(/^.*\/(.*)\.json$/, '$1'))),
-  )
+  vi.stubGlobal('fetch', async (address) => new Response(publicText(String(address).replace(/^.*\/(.*)\.json$/, '$1'))))
 })
 afterAll(() => vi.unstubAllGlobals())
 

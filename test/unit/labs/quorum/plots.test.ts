@@ -37,12 +37,7 @@ describe('the delays of the plots', () => {
   })
 
   test.each([
-    [
-      'exponential legs',
-      { ...all(exponential(5)), W: exponential(40) },
-      true,
-      'fit=exponential&rateW=0.025&rateA=0.2',
-    ],
+    ['exponential legs', { ...all(exponential(5)), W: exponential(40) }, true, 'fit=exponential&rateW=0.025&rateA=0.2'],
     ['a published fit', delaysOf('YMMR', { W: 1, A: 1, R: 1, S: 1 }).legs, true, 'fit=YMMR'],
     ['constant delays', all(10), false, 'fit=exponential&rateW=0.1'],
     ['no delay at all', all(0), false, 'rateW=1000'],
@@ -50,9 +45,7 @@ describe('the delays of the plots', () => {
   ])('%s can be measured in the experiment', (_, legs, exact, words) => {
     const link = measuredElsewhere({ n: 5, w: 2, r: 3 }, legs)
     expect(link.exact).toBe(exact)
-    expect(link.href).toContain(
-      `#/quorum/experiments/pbs/n=5&w=2&r=3&${exact || words.startsWith('fit') ? words : ''}`,
-    )
+    expect(link.href).toContain(`#/quorum/experiments/pbs/n=5&w=2&r=3&${exact || words.startsWith('fit') ? words : ''}`)
     expect(link.href).toContain(words)
     const given = Object.fromEntries(new URLSearchParams(link.href.replace(/^.*\//, '')))
     expect(valuesOf(pbs, given)).toHaveProperty('values')
@@ -143,9 +136,6 @@ describe('fresh gets t ms after a put', () => {
   })
 
   test('before anything is drawn there are axes alone', () => {
-    expect([answeredPicture(undefined), freshPicture(undefined)].map(({ curves }) => curves)).toEqual([
-      [],
-      [],
-    ])
+    expect([answeredPicture(undefined), freshPicture(undefined)].map(({ curves }) => curves)).toEqual([[], []])
   })
 })

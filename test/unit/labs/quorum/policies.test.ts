@@ -14,9 +14,7 @@ const byName = <T extends { readonly name: string }>(marks: readonly T[], name: 
 describe('versions and repair', () => {
   test('siblings stand under each other, and the word beside them says both (Dynamo 2007, section 4.4)', () => {
     const { recording, draw } = run('quorum-siblings')
-    const both = recording.steps.findLastIndex(({ after }) =>
-      JSON.stringify(after ?? '').includes('"siblings"'),
-    )
+    const both = recording.steps.findLastIndex(({ after }) => JSON.stringify(after ?? '').includes('"siblings"'))
     const frames = Array.from({ length: both + 1 }, (_, cursor) => draw(cursor).replicas)
     const marks = frames.flat()
     const complete = marks.find(({ lines, age }) => lines.join() === 'pen,book' && age === 'current')
@@ -239,11 +237,6 @@ describe('who orders puts (CS162: replication brings its own problems)', () => {
   test('long lists show their end', () => {
     expect(orderText(['a', 'b'])).toBe('1 a, 2 b')
     expect(orderText(['a', 'b', 'c', 'd', 'e'])).toBe('… 3 c, 4 d, 5 e')
-    expect([[], ['1'], ['1', '2'], ['1', '2', '3', '4']].map(changesText)).toEqual([
-      '',
-      '',
-      '1 → 2',
-      '… 2 → 3 → 4',
-    ])
+    expect([[], ['1'], ['1', '2'], ['1', '2', '3', '4']].map(changesText)).toEqual(['', '', '1 → 2', '… 2 → 3 → 4'])
   })
 })

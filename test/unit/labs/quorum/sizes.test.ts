@@ -1,11 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import {
-  conditionsOf,
-  missText,
-  percentText,
-  verdictText,
-} from '../../../../src/labs/quorum/picture/chances.ts'
+import { conditionsOf, missText, percentText, verdictText } from '../../../../src/labs/quorum/picture/chances.ts'
 import { promiseOf, whyNoChances } from '../../../../src/labs/quorum/picture/promise.ts'
 import { replicaSlider } from '../../../../src/labs/quorum/replicaSlider.ts'
 import { withQuorums, withReplicas } from '../../../../src/labs/quorum/sizes.ts'
@@ -51,22 +46,18 @@ describe('moving N', () => {
     expect(marksOf(withQuorums(stale, { w: 3, r: 2 }))).toEqual(marksOf(stale))
     // A put that all must ack has another write set than the mark of the refusal says.
     const overlap = publicScenario('quorum-overlap')
-    const markedRefusals = ({ actions }: Scenario) =>
-      actions.filter((action) => action.do === 'refuse' && action.mark)
+    const markedRefusals = ({ actions }: Scenario) => actions.filter((action) => action.do === 'refuse' && action.mark)
     expect(markedRefusals(overlap)).toHaveLength(3)
     expect(markedRefusals(withQuorums(overlap, { w: 3 }))).toEqual([])
   })
 
-  test.each(publicNames.filter((name) => name.startsWith('quorum-')))(
-    '%s is right with every N, W and R',
-    (name) => {
-      for (let n = 1; n <= 7; n++) {
-        const moved = withReplicas(publicScenario(name), n)
-        expect(refusal(moved)).toEqual([])
-        for (let w = 1; w <= n; w++) expect(refusal(withQuorums(moved, { w, r: n - w + 1 }))).toEqual([])
-      }
-    },
-  )
+  test.each(publicNames.filter((name) => name.startsWith('quorum-')))('%s is right with every N, W and R', (name) => {
+    for (let n = 1; n <= 7; n++) {
+      const moved = withReplicas(publicScenario(name), n)
+      expect(refusal(moved)).toEqual([])
+      for (let w = 1; w <= n; w++) expect(refusal(withQuorums(moved, { w, r: n - w + 1 }))).toEqual([])
+    }
+  })
 })
 
 describe('the slider of N', () => {
@@ -152,9 +143,11 @@ describe('words about the sizes', () => {
   })
 
   test('the chances are shown where quorums are what counts', () => {
-    expect((['quorum', 'leader', 'everyone'] as const).map((one) => whyNoChances(one) === undefined)).toEqual(
-      [true, false, false],
-    )
+    expect((['quorum', 'leader', 'everyone'] as const).map((one) => whyNoChances(one) === undefined)).toEqual([
+      true,
+      false,
+      false,
+    ])
   })
 
   test.each([

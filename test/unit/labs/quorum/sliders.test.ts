@@ -81,8 +81,7 @@ test.each([
 ])('in $width x $height px, each outline holds its replicas and stays inside the figure', (size) => {
   for (const sizes of ALL_SIZES) {
     const { writer, reader, writeQuorum, readQuorum, centers } = layOutWorstCase(sizes, size)
-    const inside = ({ x, width }) =>
-      centers.flatMap((center, i) => (center > x && center < x + width ? [i] : []))
+    const inside = ({ x, width }) => centers.flatMap((center, i) => (center > x && center < x + width ? [i] : []))
     const { write, read } = worstCase(sizes)
     const overflowing = [writer, reader, writeQuorum, readQuorum].filter(
       ({ x, y, width, height }) => x < 0 || x + width > size.width || y + height > size.height,
@@ -102,12 +101,7 @@ test('the texts follow the sizes', () => {
     [1, 1, 1],
   ].map(([n, w, r]) => {
     const sizes = { n, w, r }
-    return [
-      plain(formatHeadline(sizes)),
-      formatOpposite(sizes),
-      formatMissCount(sizes),
-      formatMajority(sizes),
-    ]
+    return [plain(formatHeadline(sizes)), formatOpposite(sizes), formatMissCount(sizes), formatMajority(sizes)]
   })
   expect(texts).toMatchSnapshot()
 })

@@ -4,13 +4,7 @@ import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { layOut } from '../../../../src/labs/quorum/drawing/layout.ts'
 import { quorumMarks } from '../../../../src/labs/quorum/drawing/marks.ts'
 import { castOf, firstKey } from '../../../../src/labs/quorum/picture/cast.ts'
-import {
-  ageOf,
-  latestVersions,
-  readSet,
-  shownOf,
-  writeSet,
-} from '../../../../src/labs/quorum/picture/shown.ts'
+import { ageOf, latestVersions, readSet, shownOf, writeSet } from '../../../../src/labs/quorum/picture/shown.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { focusOf } from '../../../../src/scene/focus.ts'
 import { pointAt } from '../../../../src/scene/geometry.ts'
@@ -143,10 +137,7 @@ describe('what the figure shows of the put and the get', () => {
   test('a late ack is about its own put, although another one has begun', () => {
     const scenario = quorumScenario([put('old'), put('new', { at_ms: 15 })], { config: { w: 1 } })
     const recording = recordedQuorum(scenario)
-    const values = recording.steps.map((step) => [
-      step.time_us,
-      shownOf(recording.frame(step.index)).put?.value,
-    ])
+    const values = recording.steps.map((step) => [step.time_us, shownOf(recording.frame(step.index)).put?.value])
     expect(values).toContainEqual([20_000, 'old'])
     expect(values.at(-1)).toEqual([35_000, 'new'])
   })
@@ -203,8 +194,7 @@ describe('layout', () => {
               expect(a.x + a.radius).toBeLessThanOrEqual(width)
               for (const b of circles.slice(i + 1))
                 expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(a.radius + b.radius)
-              for (const box of marks.boxes)
-                expect(Math.abs(a.y - box.at.y)).toBeGreaterThan(a.radius + box.height / 2)
+              for (const box of marks.boxes) expect(Math.abs(a.y - box.at.y)).toBeGreaterThan(a.radius + box.height / 2)
             })
             for (const message of marks.messages) {
               const place = pointAt(message.curve, message.rest)
@@ -234,15 +224,12 @@ describe('layout', () => {
           const { x, y } = pointAt(message.curve, message.rest)
           const lines = [
             ...marks.boxes.map(({ at, height: high }) => at.y + (at.y < y ? high : -high) / 2),
-            ...marks.sets.flatMap(({ left, right, top, bottom }) =>
-              x > left && x < right ? [top, bottom] : [],
-            ),
+            ...marks.sets.flatMap(({ left, right, top, bottom }) => (x > left && x < right ? [top, bottom] : [])),
           ]
           for (const line of lines)
-            expect(
-              Math.abs(line - y),
-              `${message.label}, step ${cursor}, ${width} x ${height}`,
-            ).toBeGreaterThanOrEqual(CAPSULE / 2)
+            expect(Math.abs(line - y), `${message.label}, step ${cursor}, ${width} x ${height}`).toBeGreaterThanOrEqual(
+              CAPSULE / 2,
+            )
         }
       }
     }
@@ -268,11 +255,8 @@ describe('layout', () => {
               for (const message of marks.messages) {
                 const { x, y } = pointAt(message.curve, message.rest)
                 const [wide, high] = message.small ? [10, 10] : [message.width, 28]
-                const isClear =
-                  Math.abs(x - labelAt.x) >= half + wide / 2 || Math.abs(y - labelAt.y) >= 6 + high / 2
-                expect(isClear, `${message.label} on ${label}, step ${cursor}, ${width} x ${height}`).toBe(
-                  true,
-                )
+                const isClear = Math.abs(x - labelAt.x) >= half + wide / 2 || Math.abs(y - labelAt.y) >= 6 + high / 2
+                expect(isClear, `${message.label} on ${label}, step ${cursor}, ${width} x ${height}`).toBe(true)
               }
               for (const way of marks.ways.filter((one) => one.label.length > 1)) {
                 const wide = way.label.length * 8.2

@@ -36,9 +36,7 @@ describe('a stale get', () => {
     expect(get.answers).toMatchObject([{ from: 'N3', copy: { value: 'v1' } }])
     const reader = marks.boxes.find(({ name }) => name === 'reader')
     expect(reader.tone).toBe('failed')
-    expect(marks.replicas.filter((replica) => replica.missed)).toMatchObject([
-      { name: 'N2', standing: 'answeredLate' },
-    ])
+    expect(marks.replicas.filter((replica) => replica.missed)).toMatchObject([{ name: 'N2', standing: 'answeredLate' }])
     expect([whereText(missed), staleText(get, missed, recording), reader.outcome]).toMatchInlineSnapshot(`
       [
         "missed the write of v2",
@@ -53,10 +51,7 @@ describe('a stale get', () => {
     ['quorum-sloppy', '1'],
   ])('%s: the get that returns NIL has missed the put of %s', (name, value) => {
     const nilScenario = publicScenario(name)
-    const { get, missed, marks, recording } = at(
-      nilScenario,
-      findSteps(nilScenario, { milestone: 'getOk()' })[0].index,
-    )
+    const { get, missed, marks, recording } = at(nilScenario, findSteps(nilScenario, { milestone: 'getOk()' })[0].index)
     const reader = marks.boxes.find((box) => box.name === 'reader')
     expect([missed.value, reader.tone]).toEqual([value, 'failed'])
     expect([staleText(get, missed, recording), reader.outcome]).toMatchSnapshot()

@@ -42,13 +42,7 @@ describe('why no order explains some operations', () => {
     ],
     [
       'new, then old, both puts pending: the gets say which was first, and then the other',
-      [
-        put('v', '1', 0, 99),
-        put('w', '2', 1, 98),
-        get('a', '1', 2, 10),
-        get('b', '2', 11, 20),
-        get('c', '1', 21, 30),
-      ],
+      [put('v', '1', 0, 99), put('w', '2', 1, 98), get('a', '1', 2, 10), get('b', '2', 11, 20), get('c', '1', 21, 30)],
       'crossed',
     ],
     [
@@ -63,20 +57,10 @@ describe('why no order explains some operations', () => {
       ],
       'crossed',
     ],
-    [
-      'one reader who sees new, then old',
-      [put('w', '1', 0, 99), get('r', '1', 1, 10), get('r', null, 11, 20)],
-      'nil',
-    ],
+    ['one reader who sees new, then old', [put('w', '1', 0, 99), get('r', '1', 1, 10), get('r', null, 11, 20)], 'nil'],
     [
       'one reader who sees one value, another, and the first again',
-      [
-        put('v', '1', 0, 99),
-        put('w', '2', 1, 98),
-        get('r', '1', 2, 10),
-        get('r', '2', 11, 20),
-        get('r', '1', 21, 30),
-      ],
+      [put('v', '1', 0, 99), put('w', '2', 1, 98), get('r', '1', 2, 10), get('r', '2', 11, 20), get('r', '1', 21, 30)],
       'crossed',
     ],
     ['a value before its put began', [get('a', '1', 0, 10), put('w', '1', 20, 30)], 'early'],

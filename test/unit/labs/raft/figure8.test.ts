@@ -44,9 +44,7 @@ describe.each(['in', 'out'] as const)('Ongaro and Ousterhout 2014, figure 8, wit
     expect(panelOf(stories[line], 'e')).toMatchObject({ wasCommitted: true, isLost: false })
     expect(ENDINGS.map((ending) => ballotOf(stories[line][ending]).wins)).toEqual([true, false])
     expect(
-      ENDINGS.map(
-        (ending) => `${fateOf(panelOf(stories[line], ending))}: ${consequenceOf(stories[line], ending)}`,
-      ),
+      ENDINGS.map((ending) => `${fateOf(panelOf(stories[line], ending))}: ${consequenceOf(stories[line], ending)}`),
     ).toMatchSnapshot()
     expect(PARTS.map((part) => sentenceOf(stories[line], panelOf(stories[line], part)))).toMatchSnapshot()
   })

@@ -38,8 +38,8 @@ test('a line that is left out, or put back, is told in a sentence', () => {
     .listing(whole)
     .flatMap(({ lines }) => lines)
     .find(({ id }) => id === 'restart.vote')
-  const summaries = [inWords(raft, { ...bent, seed: 99 }, whole), inWords(raft, whole, bent)].map(
-    ({ summary }) => summary.replace(whole.title, '<title>'),
+  const summaries = [inWords(raft, { ...bent, seed: 99 }, whole), inWords(raft, whole, bent)].map(({ summary }) =>
+    summary.replace(whole.title, '<title>'),
   )
   expect(summaries).toEqual([expect.stringContaining(text), expect.stringContaining(text)])
   expect(summaries[0]).toContain('99')
@@ -65,9 +65,7 @@ test('the table of steps names what a client asks', () => {
 })
 
 test('a sweep draws no point for elections that were given up, and says so', async () => {
-  const results = await Promise.all(
-    [0, 50].map((spread_ms) => runExperiment(election.name, { spread_ms, trials: 2 })),
-  )
+  const results = await Promise.all([0, 50].map((spread_ms) => runExperiment(election.name, { spread_ms, trials: 2 })))
   const [{ curves }] = picturesOf(election, { sweep: 0, results }, [])
   expect(curves[0].points.map(([x]) => x)).toEqual([50])
   expect(curves.at(-1).points.map(([, y]) => y)).toEqual([10_000, 10_000])

@@ -29,10 +29,7 @@ const marked = (mark: string) => at(recording.milestones.find(({ id }) => id ===
 test('each layer notices in the step after which it no longer counts on the machine: the ring first, HDFS last', () => {
   const costs = costsOf(at(recording.length))
   for (const { layer, noticed } of costs)
-    expect([-1, 0].map((by) => countsOn(recording.frame(noticed.index + by), layer, 'w3'))).toEqual([
-      true,
-      false,
-    ])
+    expect([-1, 0].map((by) => countsOn(recording.frame(noticed.index + by), layer, 'w3'))).toEqual([true, false])
   expect(costs.toSorted((a, b) => a.blind_s - b.blind_s).map(({ layer }) => layer)).toEqual([
     'chord',
     'quorum',

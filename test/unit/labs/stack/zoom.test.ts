@@ -68,32 +68,17 @@ const at = (run: Opened, cursor: number): Opened => ({ ...run, cursor, frame: ru
 const SIZE = { width: 1008, height: 520 }
 const ALL_ON = new Proxy({}, { get: () => true }) as never
 
-const DRAW: Readonly<
-  Record<Layer, (run: Opened) => { readonly messages: readonly { readonly id: number }[] }>
-> = {
+const DRAW: Readonly<Record<Layer, (run: Opened) => { readonly messages: readonly { readonly id: number }[] }>> = {
   mapreduce({ frame, scenario }) {
     const [config, focus] = [scenario.config as MapReduceConfig, focusOf(frame)]
     const layout = jobLayout(SIZE, 1, shapeOf(frame as World<never>, config), 'map', false)
     return drawJob(frame, focus, pictureOf(frame, focus, config, true), layout, undefined, true, undefined)
   },
   mesos: ({ frame }) =>
-    mesosMarks(
-      frame,
-      focusOf(frame),
-      mesosLayout(mesosCast(frame as World<never>), SIZE, 1, 68),
-      undefined,
-      ALL_ON,
-    ),
+    mesosMarks(frame, focusOf(frame), mesosLayout(mesosCast(frame as World<never>), SIZE, 1, 68), undefined, ALL_ON),
   hdfs({ frame, scenario }) {
     const picture = hdfsPictureOf(frame, scenario.config as MapReduceConfig)
-    return drawHdfs(
-      frame,
-      picture,
-      hdfsLayout(SIZE, 1, picture.racks, false),
-      ALL_ON,
-      picture.block,
-      undefined,
-    )
+    return drawHdfs(frame, picture, hdfsLayout(SIZE, 1, picture.racks, false), ALL_ON, picture.block, undefined)
   },
   chord: ({ frame }) => ringMarks(frame, focusOf(frame), stageLayout(SIZE, 256, 1, false), undefined, ALL_ON),
   quorum({ frame, scenario }) {
@@ -144,18 +129,13 @@ describe.each(LENSES)('inside $id', (lens) => {
       expect(facts(lens.project(now).frame)).toEqual(facts(worldOf(lens.part, now.frame)))
     }
     const [followed, atOnce] = [lens.project(run).recording, projector(lens.id as Layer)(run).recording]
-    for (const list of ['messages', 'timers', 'operationRecords'] as const)
-      expect(followed[list]).toEqual(atOnce[list])
+    for (const list of ['messages', 'timers', 'operationRecords'] as const) expect(followed[list]).toEqual(atOnce[list])
   })
 
   test('stepping stops at its own news, and at the death of a machine', () => {
-    const stops = lens
-      .project(whole('stack-machine-dies'))
-      .recording.steps.filter(({ isRoutine }) => !isRoutine)
+    const stops = lens.project(whole('stack-machine-dies')).recording.steps.filter(({ isRoutine }) => !isRoutine)
     expect(
-      stops
-        .filter(({ node, kind }) => node === null || kind === 'crash')
-        .map(({ milestone }) => milestone?.id),
+      stops.filter(({ node, kind }) => node === null || kind === 'crash').map(({ milestone }) => milestone?.id),
     ).toEqual(['crashMachine(w3)'])
     expect(stops.some(({ milestone }) => milestone?.kind === 'mapsDone')).toBe(lens.id === 'mapreduce')
   })

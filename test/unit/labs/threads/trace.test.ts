@@ -6,11 +6,7 @@ import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 const recording = recorded(threads, publicScenario('threads-counter'))
 const rowsAt = (step: number, count = 10) =>
-  traceRows(pictureOf(recording.frame(step)), count).map(({ number, thread, watched }) => [
-    number,
-    thread,
-    watched,
-  ])
+  traceRows(pictureOf(recording.frame(step)), count).map(({ number, thread, watched }) => [number, thread, watched])
 
 test('the trace of the lost update shows two writes that both leave the counter at 1', () => {
   expect(rowsAt(recording.length)).toEqual([

@@ -22,9 +22,7 @@ test('S1, White: twenty years back, the rates of growth give the disk of 1990, w
 test('S1: the first year in which a pass takes longer than a day follows from size, rate and machines', () => {
   // A day reads 8.64 TB, and the data is 1, 2, 4, 8, 16 TB.
   const doubling = { ...START, data_tb: 1, data_percent: 100, rate_percent: 0 }
-  expect([1, 2, 100].map((machines) => firstYearShort(doubling, 'toRead', machines))).toEqual([
-    2014, 2015, 2020,
-  ])
+  expect([1, 2, 100].map((machines) => firstYearShort(doubling, 'toRead', machines))).toEqual([2014, 2015, 2020])
   expect(firstYearShort({ ...doubling, rate_mb_s: 10 }, 'toRead', 1)).toBe(2010)
   expect(firstYearShort({ ...doubling, data_percent: 0 }, 'toRead', 1)).toBeUndefined()
   expect(sentenceOf({ ...doubling, data_percent: 0 })).toMatchInlineSnapshot(

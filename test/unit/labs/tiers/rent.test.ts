@@ -9,9 +9,7 @@ import { breakEvenText, loadSentence, shareText } from '../../../../src/labs/tie
 
 const price = fc.integer({ min: 1, max: 20 })
 const plans = fc.record({
-  load: fc
-    .constantFrom(12, 24)
-    .chain((slots) => fc.array(fc.nat(100), { minLength: slots, maxLength: slots })),
+  load: fc.constantFrom(12, 24).chain((slots) => fc.array(fc.nat(100), { minLength: slots, maxLength: slots })),
   owned: fc.nat(100),
   own_ct: price,
   rent_ct: price,
@@ -56,10 +54,7 @@ test('no number of owned machines costs less than the cheapest', () => {
     fc.property(plans, (plan) => {
       const hours = plan.load.length === 12 ? 730 : 1
       const bills = Array.from({ length: 101 }, (_, own) =>
-        plan.load.reduce(
-          (sum, need) => sum + hours * (own * plan.own_ct + Math.max(0, need - own) * plan.rent_ct),
-          0,
-        ),
+        plan.load.reduce((sum, need) => sum + hours * (own * plan.own_ct + Math.max(0, need - own) * plan.rent_ct), 0),
       )
       expect(total_ct(costsOf(plan).cheapest)).toBe(Math.min(...bills))
     }),
@@ -84,8 +79,7 @@ test('a fast stroke fills the slots that it passes over, and no others', () => {
 })
 
 test('the card of the idle share covers no bar', () => {
-  const place = (load: number[]) =>
-    idlePlace(load, 100, 0, { width: 400, height: 100 }, { width: 200, height: 50 })
+  const place = (load: number[]) => idlePlace(load, 100, 0, { width: 400, height: 100 }, { width: 200, height: 50 })
   expect(place([0, 90, 20, 0])).toEqual({ x: 300, y: 40 })
   expect(place([0, 90, 0, 90])).toBeUndefined()
 })

@@ -27,8 +27,7 @@ test('every part has a box, stands on parts of its own stack, and leads to a run
   for (const part of PARTS) {
     expect(cellsOf(part).wide, part.id).toBeGreaterThan(0)
     for (const id of part.needs?.flat() ?? []) expect(partOf(id)?.stack, id).toBe(part.stack)
-    if (part.way)
-      expect(existsSync(`public/scenarios/${part.way.path.split('/')[1]}.json`), part.id).toBe(true)
+    if (part.way) expect(existsSync(`public/scenarios/${part.way.path.split('/')[1]}.json`), part.id).toBe(true)
   }
 })
 

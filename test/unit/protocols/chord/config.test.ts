@@ -3,13 +3,7 @@ import { RandomStream } from '../../../../src/engine/kernel/random.ts'
 import { identifiers } from '../../../../src/protocols/chord/population.ts'
 import { idOfName } from '../../../../src/protocols/dht/naming.ts'
 import { faultPaths } from '../../../support/faultPaths.ts'
-import {
-  chordDocument,
-  chordResult,
-  chordScenario,
-  type Document,
-  refusal,
-} from '../../../support/scenarios.ts'
+import { chordDocument, chordResult, chordScenario, type Document, refusal } from '../../../support/scenarios.ts'
 
 const refused = (config: Document) => refusal(chordDocument([], { config }))
 

@@ -59,11 +59,7 @@ describe('Zave 2017: how to make Chord correct', () => {
         { state },
       ),
     )
-    const told = recording.messages.map(({ from, to, message }) => [
-      from,
-      to,
-      (message as { kind: string }).kind,
-    ])
+    const told = recording.messages.map(({ from, to, message }) => [from, to, (message as { kind: string }).kind])
     expect(told.slice(-3)).toEqual([
       [8, 20, 'notify'],
       [20, 15, 'ping'],
@@ -79,11 +75,7 @@ describe('Zave 2017: how to make Chord correct', () => {
         { do: 'stabilize', node: 4, at_ms: 1 },
       ]),
     )
-    const kinds = recording.messages.map(({ from, to, message }) => [
-      from,
-      to,
-      (message as { kind: string }).kind,
-    ])
+    const kinds = recording.messages.map(({ from, to, message }) => [from, to, (message as { kind: string }).kind])
     expect(kinds.slice(0, 3)).toEqual([
       [8, 15, 'askPredecessor'],
       [4, 8, 'askPredecessor'],

@@ -13,29 +13,18 @@ describe('a node that leaves hands its keys over', () => {
     ['paper', 3],
     ['corrected', 2],
   ])('in %s with lists of %i', (variant, successors) => {
-    const { operations, properties } = run(
-      [{ do: 'leave', node: 15 }, { do: 'maintain', rounds: 2 }, get(14)],
-      {
-        variant,
-        successors,
-      },
-    )
+    const { operations, properties } = run([{ do: 'leave', node: 15 }, { do: 'maintain', rounds: 2 }, get(14)], {
+      variant,
+      successors,
+    })
     expect(operations).toMatchObject([{ owner: 20, value: 'V14', ok: true }])
     expect(properties.EveryKeyFound).toBe('holds')
   })
 
-  test.each(['lecture', 'paper', 'corrected'])(
-    'to the next node where its successor has failed (%s)',
-    (variant) => {
-      const actions = [
-        { do: 'fail', node: 20 },
-        { do: 'leave', node: 15 },
-        { do: 'maintain', rounds: 3 },
-        get(14),
-      ]
-      expect(run(actions, { variant, successors: 3 }).operations).toMatchObject([{ owner: 32, value: 'V14' }])
-    },
-  )
+  test.each(['lecture', 'paper', 'corrected'])('to the next node where its successor has failed (%s)', (variant) => {
+    const actions = [{ do: 'fail', node: 20 }, { do: 'leave', node: 15 }, { do: 'maintain', rounds: 3 }, get(14)]
+    expect(run(actions, { variant, successors: 3 }).operations).toMatchObject([{ owner: 32, value: 'V14' }])
+  })
 
   test('also those that are put while it waits', () => {
     const actions = [
@@ -119,10 +108,7 @@ test.each(['lecture', 'paper', 'corrected'])(
       const half = { do: 'failPart', percent: 50, seed }
       if (run([half], config).properties.AtLeastOneRing !== 'holds') continue
       rings++
-      expect([seed, run([half, { do: 'maintain', rounds: 6 }], config).properties.Ideal]).toEqual([
-        seed,
-        'holds',
-      ])
+      expect([seed, run([half, { do: 'maintain', rounds: 6 }], config).properties.Ideal]).toEqual([seed, 'holds'])
     }
     expect(rings).toBeGreaterThan(10)
   },

@@ -1,17 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { Kernel } from '../../../../src/engine/kernel/kernel.ts'
 import { DEFAULT_NETWORK } from '../../../../src/engine/network/network.ts'
-import {
-  centralDirectory,
-  DIRECTORY,
-  directoryPopulation,
-} from '../../../../src/protocols/chord/centralDirectory.ts'
-import {
-  moduloNode,
-  movedByHashing,
-  movedByModulo,
-  rangeOf,
-} from '../../../../src/protocols/chord/directory.ts'
+import { centralDirectory, DIRECTORY, directoryPopulation } from '../../../../src/protocols/chord/centralDirectory.ts'
+import { moduloNode, movedByHashing, movedByModulo, rangeOf } from '../../../../src/protocols/chord/directory.ts'
 import { ownerOf } from '../../../../src/protocols/dht/identifiers.ts'
 import { LECTURE_NODES } from '../../../support/scenarios.ts'
 
@@ -39,9 +30,7 @@ describe('D2 (CS162 slide 9): (key, value) on the node with the smallest identif
       const after = [...LECTURE_NODES, id].sort((a, b) => a - b)
       const before = LECTURE_NODES.filter((node) => node < id).at(-1) ?? 58
       const range =
-        id > before
-          ? keys.filter((key) => key > before && key <= id)
-          : keys.filter((key) => key > before || key <= id)
+        id > before ? keys.filter((key) => key > before && key <= id) : keys.filter((key) => key > before || key <= id)
       expect(movedByHashing(keys, LECTURE_NODES, after)).toEqual(range)
     },
   )

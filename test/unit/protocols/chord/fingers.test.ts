@@ -72,18 +72,13 @@ describe('the ring 1, 8, 14, 21, 32, 38, 42, 48, 51, 56 (Stoica et al. 2003, m =
     expect(chordResult(tonRing([])).node(8).fingers).toEqual([14, 14, 14, 21, 32, 42])
   })
 
-  test.each(['recursive', 'iterative'])(
-    'lookup(54) from 8 goes 8 → 42 → 51 and answers 56, %s (figure 4)',
-    (mode) => {
-      const { operations } = chordResult(tonRing([{ do: 'lookup', from: 8, key: 54 }], { mode }))
-      expect(operations).toMatchObject([{ owner: 56, path: [8, 42, 51, 56], hops: 3, ok: true }])
-    },
-  )
+  test.each(['recursive', 'iterative'])('lookup(54) from 8 goes 8 → 42 → 51 and answers 56, %s (figure 4)', (mode) => {
+    const { operations } = chordResult(tonRing([{ do: 'lookup', from: 8, key: 54 }], { mode }))
+    expect(operations).toMatchObject([{ owner: 56, path: [8, 42, 51, 56], hops: 3, ok: true }])
+  })
 
   test('the same lookup by successors passes every node between (figure 3)', () => {
-    const { operations } = chordResult(
-      tonRing([{ do: 'lookup', from: 8, key: 54 }], { routing: 'successor' }),
-    )
+    const { operations } = chordResult(tonRing([{ do: 'lookup', from: 8, key: 54 }], { routing: 'successor' }))
     expect(operations[0]).toMatchObject({ path: [8, 14, 21, 32, 38, 42, 48, 51, 56], hops: 8 })
   })
 
@@ -127,17 +122,13 @@ describe('the ring 1, 8, 14, 21, 32, 38, 42, 48, 51, 56 (Stoica et al. 2003, m =
   })
 
   test.each(['recursive', 'iterative'])('with a list of 4 successors it finds 38, %s', (mode) => {
-    const { operations } = chordResult(
-      tonRing([...failures, lookup30], { variant: 'paper', successors: 4, mode }),
-    )
+    const { operations } = chordResult(tonRing([...failures, lookup30], { variant: 'paper', successors: 4, mode }))
     expect(operations).toMatchObject([{ owner: 38, path: [8, 38], ok: true }])
   })
 
   test.each(['successor', 'finger'])('every key is found from every node, routing by %s', (routing) => {
     for (const mode of ['recursive', 'iterative']) {
-      const actions = TON.flatMap((from) =>
-        Array.from({ length: 64 }, (_, key) => ({ do: 'lookup', from, key })),
-      )
+      const actions = TON.flatMap((from) => Array.from({ length: 64 }, (_, key) => ({ do: 'lookup', from, key })))
       const { operations } = chordResult(tonRing(actions, { routing, mode }))
       expect(operations).toHaveLength(640)
       for (const { key, from, owner, path, ok } of operations) {

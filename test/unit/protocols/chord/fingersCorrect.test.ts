@@ -68,9 +68,7 @@ describe('FingersCorrect', () => {
       const frame = recording.frame(index)
       const live = frame.addresses.filter((id) => frame.status(id) === 'up').toSorted((a, b) => a - b)
       const isCorrect = (id: number) =>
-        [1, 2, 4, 8, 16].every(
-          (distance, i) => frame.state(id).fingers[i] === ownerOf((id + distance) % 32, live),
-        )
+        [1, 2, 4, 8, 16].every((distance, i) => frame.state(id).fingers[i] === ownerOf((id + distance) % 32, live))
       return live.every(isCorrect) ? 'holds' : 'violated'
     })
     expect(new Set(expected).size).toBe(2)
@@ -92,9 +90,7 @@ describe('FingersCorrect', () => {
     live.delete(0)
     tracker.update([0])
     expect(tracker.areAllCorrect).toBe(false)
-    expect(checked.toSorted((a, b) => b - a)).toEqual(
-      Array.from({ length: 10 }, (_, i) => 2 ** 16 - 64 * 2 ** i),
-    )
+    expect(checked.toSorted((a, b) => b - a)).toEqual(Array.from({ length: 10 }, (_, i) => 2 ** 16 - 64 * 2 ** i))
   })
 
   test('is listed on the page only if lookups use fingers', () => {
@@ -135,9 +131,7 @@ describe('the milestones of a repair', () => {
       { do: verb, node: 8 },
       { do: 'maintain', rounds: 4 },
     ]
-    expect(lastMilestone(afterJoin(3, { routing: 'successor', successors: 2 }, later))).toMatchObject(
-      expected,
-    )
+    expect(lastMilestone(afterJoin(3, { routing: 'successor', successors: 2 }, later))).toMatchObject(expected)
   })
 
   test('after a departure, an ideal ring can still have stale fingers', () => {
@@ -150,12 +144,9 @@ describe('the milestones of a repair', () => {
     expect(lastMilestone(afterJoin(3, { routing: 'successor' }))).toMatchObject(JOIN_COMPLETE)
   })
 
-  test.each(['finger', 'successor'])(
-    'a later crash replaces the repair as the last milestone (%s)',
-    (routing) => {
-      expect(lastMilestone(afterJoin(3, { routing }, [{ do: 'fail', node: 8 }])).id).toBe('crash(8)')
-    },
-  )
+  test.each(['finger', 'successor'])('a later crash replaces the repair as the last milestone (%s)', (routing) => {
+    expect(lastMilestone(afterJoin(3, { routing }, [{ do: 'fail', node: 8 }])).id).toBe('crash(8)')
+  })
 
   test('a node that recovers after the ring has closed without it makes a repair necessary again', () => {
     const later = [

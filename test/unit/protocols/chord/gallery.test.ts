@@ -56,8 +56,7 @@ describe('Zave 2012, figure "AtMostOneRing": ideal {25, 60}, r = 2', () => {
   test('corrected, from fewer than r + 1 members: the same script stays whole at every step, and becomes ideal', () => {
     const corrected = publicScenario('chord-broken-two-rings-corrected')
     expect(corrected.actions).toEqual(scenario.actions)
-    for (const property of SAFE)
-      expect([property, breaks(corrected, property)]).toEqual([property, undefined])
+    for (const property of SAFE) expect([property, breaks(corrected, property)]).toEqual([property, undefined])
     const { properties } = chordResult(continued(corrected, { do: 'maintain', rounds: 3 }))
     expect(properties.Ideal).toBe('holds')
   })
@@ -76,10 +75,7 @@ describe('Zave 2012, figure "AtLeastOneRing": 12 creates, 6 and 10 join', () => 
     const found = breaks(scenario, 'AtLeastOneRing')
     expect(found).toEqual({ kind: 'message', node: 6, index: 35 })
     const step = recordedChord(scenario).step(found?.index as number)
-    expect([step?.input, step?.after?.successor]).toMatchObject([
-      { kind: 'predecessor', predecessor: 10 },
-      10,
-    ])
+    expect([step?.input, step?.after?.successor]).toMatchObject([{ kind: 'predecessor', predecessor: 10 }, 10])
   })
 
   test('and none comes back', () => {
@@ -95,8 +91,7 @@ describe('Zave 2012, figure "AtLeastOneRing": 12 creates, 6 and 10 join', () => 
   test('corrected, from fewer than r + 1 members: the same script stays whole at every step', () => {
     const corrected = publicScenario('chord-broken-no-ring-corrected')
     expect(corrected.actions).toEqual(scenario.actions)
-    for (const property of SAFE)
-      expect([property, breaks(corrected, property)]).toEqual([property, undefined])
+    for (const property of SAFE) expect([property, breaks(corrected, property)]).toEqual([property, undefined])
     const { properties } = chordResult(continued(corrected, { do: 'maintain', rounds: 3 }))
     expect(properties.Ideal).toBe('holds')
   })
@@ -137,9 +132,7 @@ describe("Zave's base of r + 1 members, in the corrected scripts", () => {
       )
       const { initialVerdicts, steps } = recordedChord(scenario)
       expect(isBroken(property, initialVerdicts[index] as Verdict, scenario.config)).toBe(false)
-      const broken = steps.filter(({ verdicts }) =>
-        isBroken(property, verdicts[index] as Verdict, scenario.config),
-      )
+      const broken = steps.filter(({ verdicts }) => isBroken(property, verdicts[index] as Verdict, scenario.config))
       expect(broken.map(({ kind }) => kind)).toEqual(variant === 'corrected' ? ['crash'] : [])
     }
   })

@@ -2,13 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { populated, Ring } from '../../../../src/experiments/chord/ring.ts'
 import { chord } from '../../../../src/protocols/chord/protocol.ts'
-import {
-  chordResult,
-  chordRun,
-  chordScenario,
-  type Document,
-  recordedChord,
-} from '../../../support/scenarios.ts'
+import { chordResult, chordRun, chordScenario, type Document, recordedChord } from '../../../support/scenarios.ts'
 
 const lookup = (config: Document, dead: readonly number[] = [20, 32]) =>
   chordScenario([...dead.map((node) => ({ do: 'fail', node })), { do: 'lookup', from: 4, key: 40 }], {
@@ -22,15 +16,12 @@ describe('an iterative lookup with several dead nodes that one node names (Stoic
     ['finger', 2, [4, 15, 58], false],
     ['successor', 3, [4, 8, 15, 35, 44], true],
     ['finger', 3, [4, 15, 35, 44], true],
-  ])(
-    '20 and 32 are dead, %s, lists of %i: the way is %j, as of a recursive one',
-    (routing, successors, path, ok) => {
-      for (const mode of ['iterative', 'recursive']) {
-        const { operations } = chordResult(lookup({ routing, successors, mode }))
-        expect([mode, operations]).toMatchObject([mode, [{ path, owner: path.at(-1), ok }]])
-      }
-    },
-  )
+  ])('20 and 32 are dead, %s, lists of %i: the way is %j, as of a recursive one', (routing, successors, path, ok) => {
+    for (const mode of ['iterative', 'recursive']) {
+      const { operations } = chordResult(lookup({ routing, successors, mode }))
+      expect([mode, operations]).toMatchObject([mode, [{ path, owner: path.at(-1), ok }]])
+    }
+  })
 
   test('15, asked again, is told of both dead nodes, and each is asked once', () => {
     const { messages } = recordedChord(lookup({ routing: 'successor', successors: 3 }))
@@ -58,24 +49,21 @@ describe('an iterative lookup with several dead nodes that one node names (Stoic
     expect(operations).toMatchObject([{ owner: 44, ok: true }])
   })
 
-  test.each(['successor', 'finger'])(
-    'half of 64 nodes are dead, %s: each lookup settles',
-    async (routing) => {
-      for (let seed = 1; seed <= 12; seed++) {
-        const nodes = { count: 64, placement: 'random' } as const
-        const config = { nodes, successors: 6, mode: 'iterative', routing: routing as 'finger' } as const
-        const kernel = await populated(config, seed)
-        const ring = new Ring(kernel, seed)
-        await ring.crashSome(32, async () => {})
-        for (let i = 0; i < 8; i++) {
-          ring.ask(ring.someone(), ring.identifier())
-          // A question, its answer, its acknowledgement and its timeout, for each node of the ring twice.
-          for (let steps = 0; steps < 8 * 64 && !kernel.settled; steps++) kernel.step()
-          expect([seed, i, kernel.settled]).toEqual([seed, i, true])
-        }
+  test.each(['successor', 'finger'])('half of 64 nodes are dead, %s: each lookup settles', async (routing) => {
+    for (let seed = 1; seed <= 12; seed++) {
+      const nodes = { count: 64, placement: 'random' } as const
+      const config = { nodes, successors: 6, mode: 'iterative', routing: routing as 'finger' } as const
+      const kernel = await populated(config, seed)
+      const ring = new Ring(kernel, seed)
+      await ring.crashSome(32, async () => {})
+      for (let i = 0; i < 8; i++) {
+        ring.ask(ring.someone(), ring.identifier())
+        // A question, its answer, its acknowledgement and its timeout, for each node of the ring twice.
+        for (let steps = 0; steps < 8 * 64 && !kernel.settled; steps++) kernel.step()
+        expect([seed, i, kernel.settled]).toEqual([seed, i, true])
       }
-    },
-  )
+    }
+  })
 })
 
 describe('a node on the way that knows nobody', () => {

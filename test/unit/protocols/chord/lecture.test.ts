@@ -41,9 +41,7 @@ describe('D2, D3 (CS162 slides 9 and 10): keys on nodes', () => {
     const { nodes } = chordResult(chordScenario([], { config: { keys } }))
     expect(nodes.map(({ id }) => id)).toEqual([...LECTURE_NODES])
     for (const { id, keys: stored } of nodes) {
-      expect(Object.keys(stored).map(Number)).toEqual(
-        everyId.filter((key) => ownerOf(key, LECTURE_NODES) === id),
-      )
+      expect(Object.keys(stored).map(Number)).toEqual(everyId.filter((key) => ownerOf(key, LECTURE_NODES) === id))
     }
   })
 
@@ -100,9 +98,7 @@ describe('C1 (CS162 slide 13): lookup(37) by successor pointers', () => {
 
   test('each hop is one message to the successor; the last one is the answer to node 4', () => {
     const recording = recordedChord(publicScenario('chord-lookup-37'))
-    expect(
-      recording.messages.map(({ from, to, message }) => [from, to, (message as ChordMessage).kind]),
-    ).toEqual([
+    expect(recording.messages.map(({ from, to, message }) => [from, to, (message as ChordMessage).kind])).toEqual([
       [4, 8, 'query'],
       [8, 15, 'query'],
       [15, 20, 'query'],
@@ -159,13 +155,10 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
     [28, 16, [58, 44], [4, 50], [50, 35]],
   ]
 
-  test.each(slides)(
-    'slide %i, after step %i: 50 has %j, 58 has %j, 44 has %j',
-    (_, step, of50, of58, of44) => {
-      const [show50, show58, show44] = [of50, of58, of44].map(([succ, pred]) => ({ succ, pred }))
-      expect(at(step)).toEqual({ 50: show50, 58: show58, 44: show44 })
-    },
-  )
+  test.each(slides)('slide %i, after step %i: 50 has %j, 58 has %j, 44 has %j', (_, step, of50, of58, of44) => {
+    const [show50, show58, show44] = [of50, of58, of44].map(([succ, pred]) => ({ succ, pred }))
+    expect(at(step)).toEqual({ 50: show50, 58: show58, 44: show44 })
+  })
 
   test('passes through the slides’ states in order, and through no other', () => {
     const seen = Array.from({ length: recording.length }, (_, i) => JSON.stringify(at(i + 1)))
@@ -213,9 +206,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
   })
 
   test('slides 19 to 21: notify(50) goes to 58; 50 is in (44, 58), so pred of 58 is 50', () => {
-    expect(recording.frame(10).inFlight).toMatchObject([
-      { from: 50, to: 58, message: { kind: 'notify', node: 50 } },
-    ])
+    expect(recording.frame(10).inFlight).toMatchObject([{ from: 50, to: 58, message: { kind: 'notify', node: 50 } }])
     expect(recording.step(11)?.notes.find((note) => note.line === 'notify.if')).toMatchObject({
       value: '50 ∈ (44, 58)',
       outcome: true,
@@ -238,9 +229,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
   })
 
   test('slides 25 to 27: notify(44) goes to 50, whose pred is nil: it becomes 44', () => {
-    expect(recording.frame(15).inFlight).toMatchObject([
-      { from: 44, to: 50, message: { kind: 'notify', node: 44 } },
-    ])
+    expect(recording.frame(15).inFlight).toMatchObject([{ from: 44, to: 50, message: { kind: 'notify', node: 44 } }])
     expect(recording.step(16)?.notes.find((note) => note.line === 'notify.if')).toMatchObject({
       value: 'pred = nil',
       outcome: true,
@@ -283,8 +272,7 @@ describe('a lost notify (slide 19, interrupted)', () => {
     const dropped = recording.steps.find((step) => step.kind === 'drop')
     expect(dropped).toMatchObject({ input: { kind: 'notify', node: 50 }, milestone: { kind: 'mark' } })
     const predOf58 = (cursor: number) => recording.frame(cursor).state(58)?.predecessor
-    const second = recording.steps.findLast(({ kind, node }) => kind === 'command' && node === 50)
-      ?.index as number
+    const second = recording.steps.findLast(({ kind, node }) => kind === 'command' && node === 50)?.index as number
     expect([predOf58(second - 1), predOf58(second + 2), predOf58(second + 3)]).toEqual([44, 44, 50])
     const { properties, node } = chordResult(publicScenario('chord-lost-notify'))
     expect(properties.Ideal).toBe('holds')

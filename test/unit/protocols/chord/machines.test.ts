@@ -12,21 +12,18 @@ describe('virtual nodes (Stoica et al. 2003, section VI-A): the machine of each 
     expect(machines.get(idOfName('node 2/3', 10))).toBe(2)
   })
 
-  test.each(['hash', 'even', 'random'])(
-    'placed by %s: every node of the ring has its machine',
-    (placement) => {
-      const scenario = chordScenario([], {
-        seed: 9,
-        config: { bits: 12, nodes: { count: 6, placement }, virtualNodes: 5 },
-      })
-      const machines = machinesOf(scenario)
-      const ids = chordResult(scenario).nodes.map(({ id }) => id)
-      expect([...machines.keys()].sort((a, b) => a - b)).toEqual(ids)
-      for (let machine = 0; machine < 6; machine++) {
-        expect([...machines.values()].filter((one) => one === machine)).toHaveLength(5)
-      }
-    },
-  )
+  test.each(['hash', 'even', 'random'])('placed by %s: every node of the ring has its machine', (placement) => {
+    const scenario = chordScenario([], {
+      seed: 9,
+      config: { bits: 12, nodes: { count: 6, placement }, virtualNodes: 5 },
+    })
+    const machines = machinesOf(scenario)
+    const ids = chordResult(scenario).nodes.map(({ id }) => id)
+    expect([...machines.keys()].sort((a, b) => a - b)).toEqual(ids)
+    for (let machine = 0; machine < 6; machine++) {
+      expect([...machines.values()].filter((one) => one === machine)).toHaveLength(5)
+    }
+  })
 
   test('where each machine has one identifier there is nothing to tell apart', () => {
     expect(machinesOf(chordScenario([])).size).toBe(0)

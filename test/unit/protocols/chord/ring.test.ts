@@ -9,9 +9,7 @@ import { chordResult, chordRun, chordScenario, recordedChord } from '../../../su
 
 /** A ring made by hand: each node's successor, predecessor and keys; dead nodes stand in `down`. */
 function world(
-  nodes: Readonly<
-    Record<number, readonly [succ: number | null, pred: number | null, keys?: readonly number[]]>
-  >,
+  nodes: Readonly<Record<number, readonly [succ: number | null, pred: number | null, keys?: readonly number[]]>>,
   down: readonly number[] = [],
 ): World<ChordState> {
   const states = new Map<number, ChordState>(
@@ -130,10 +128,7 @@ describe('properties on rings made by hand (Zave 2017; Liben-Nowell et al. 2002)
   })
 
   test('an appendage that leads nowhere: ConnectedAppendages names it and those behind it', () => {
-    const lost = world(
-      { 4: [20, 20], 20: [4, 4], 25: [30, null], 22: [25, null], 30: [40, null], 40: [4, 20] },
-      [40],
-    )
+    const lost = world({ 4: [20, 20], 20: [4, 4], 25: [30, null], 22: [25, null], 30: [40, null], 40: [4, 20] }, [40])
     expect(where('ConnectedAppendages', lost)).toEqual([22, 25, 30])
     expect(where('AtLeastOneRing', lost)).toBeUndefined()
   })
@@ -170,8 +165,7 @@ describe('properties on rings made by hand (Zave 2017; Liben-Nowell et al. 2002)
   })
 
   test('a key that only a dead node had is not found; one with another copy is', () => {
-    const nodes = (keys: readonly number[]) =>
-      world({ 4: [20, 20], 20: [4, 4, keys], 15: [20, 4, [10]] }, [15])
+    const nodes = (keys: readonly number[]) => world({ 4: [20, 20], 20: [4, 4, keys], 15: [20, 4, [10]] }, [15])
     expect(where('EveryKeyFound', nodes([]))).toEqual([10])
     expect(where('EveryKeyFound', nodes([10]))).toBeUndefined()
   })
@@ -211,19 +205,14 @@ describe('the ring at the start', () => {
     })
   })
 
-  test.each(['even', 'random'] as const)(
-    '{count, placement: "%s"} gives that many nodes, ideal',
-    (placement) => {
-      for (const count of [0, 1, 2, 7, 64]) {
-        const { nodes, properties } = chordResult(
-          chordScenario([], { config: { nodes: { count, placement } } }),
-        )
-        expect([nodes.length, new Set(nodes.map(({ id }) => id)).size]).toEqual([count, count])
-        expect(nodes.every(({ id }) => id >= 0 && id < 64)).toBe(true)
-        expect(properties.Ideal).toBe(count === 0 ? 'undecided' : 'holds')
-      }
-    },
-  )
+  test.each(['even', 'random'] as const)('{count, placement: "%s"} gives that many nodes, ideal', (placement) => {
+    for (const count of [0, 1, 2, 7, 64]) {
+      const { nodes, properties } = chordResult(chordScenario([], { config: { nodes: { count, placement } } }))
+      expect([nodes.length, new Set(nodes.map(({ id }) => id)).size]).toEqual([count, count])
+      expect(nodes.every(({ id }) => id >= 0 && id < 64)).toBe(true)
+      expect(properties.Ideal).toBe(count === 0 ? 'undecided' : 'holds')
+    }
+  })
 
   test('even placement spreads the nodes, random placement follows the seed', () => {
     const ids = (nodes: object, seed = 1) =>
@@ -319,8 +308,7 @@ describe('who comes and goes', () => {
   })
 
   test('"all" fail, and all recover', () => {
-    const all = (...verbs: readonly string[]) =>
-      chordScenario(verbs.map((verb) => ({ do: verb, node: 'all' })))
+    const all = (...verbs: readonly string[]) => chordScenario(verbs.map((verb) => ({ do: verb, node: 'all' })))
     const recording = recordedChord(all('fail', 'recover'))
     const ideal = chordProperties.properties.findIndex(({ name }) => name === 'SuccessorsCorrect')
     const [during, after] = [7, 8].map((step) => recording.frame(step).verdicts[ideal])
@@ -520,9 +508,7 @@ describe('successor lists (slide 30; Zave 2012 and 2017)', () => {
   })
 
   test('principals are the members that no list skips, around zero too', () => {
-    expect(principals(survey(withLists({ 4: [20, 50], 20: [50, 4], 32: [50, 4], 50: [4, 20] })))).toEqual([
-      4, 20, 50,
-    ])
+    expect(principals(survey(withLists({ 4: [20, 50], 20: [50, 4], 32: [50, 4], 50: [4, 20] })))).toEqual([4, 20, 50])
     expect(principals(survey(withLists({ 2: [20, 50], 20: [50, 60], 50: [60, 20], 60: [20, 50] })))).toEqual([
       20, 50, 60,
     ])

@@ -2,13 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { narratePlainly } from '../../../../src/engine/record/narrate.ts'
 import { chord } from '../../../../src/protocols/chord/protocol.ts'
 import { ownerOf } from '../../../../src/protocols/dht/identifiers.ts'
-import {
-  chordResult,
-  chordScenario,
-  type Document,
-  LECTURE_NODES,
-  recordedChord,
-} from '../../../support/scenarios.ts'
+import { chordResult, chordScenario, type Document, LECTURE_NODES, recordedChord } from '../../../support/scenarios.ts'
 
 const withLists = (actions: readonly Document[], config: Document = {}) =>
   chordScenario(actions, { config: { successors: 3, ...config } })
@@ -134,22 +128,19 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
 describe('periodic maintenance', () => {
   const maintenance = { stabilize_ms: 100, fixFingers_ms: 50, checkPredecessor_ms: 150 }
 
-  test.each(['lecture', 'paper', 'corrected'])(
-    'repairs the ring by itself after joins and failures, %s',
-    (variant) => {
-      const { properties } = chordResult(
-        chordScenario(
-          [
-            { do: 'join', node: 50, via: 15 },
-            { do: 'fail', node: 20, at_ms: 500 },
-            { do: 'fail', node: 44, at_ms: 900 },
-          ],
-          { config: { successors: 3, variant, routing: 'finger', maintenance }, until_ms: 8000 },
-        ),
-      )
-      expect(Object.entries(properties).filter(([, outcome]) => outcome === 'violated')).toEqual([])
-    },
-  )
+  test.each(['lecture', 'paper', 'corrected'])('repairs the ring by itself after joins and failures, %s', (variant) => {
+    const { properties } = chordResult(
+      chordScenario(
+        [
+          { do: 'join', node: 50, via: 15 },
+          { do: 'fail', node: 20, at_ms: 500 },
+          { do: 'fail', node: 44, at_ms: 900 },
+        ],
+        { config: { successors: 3, variant, routing: 'finger', maintenance }, until_ms: 8000 },
+      ),
+    )
+    expect(Object.entries(properties).filter(([, outcome]) => outcome === 'violated')).toEqual([])
+  })
 
   test('the run ends when nothing is left to do, though timers go on', () => {
     const { steps, time_us } = chordResult(
@@ -167,11 +158,7 @@ describe('periodic maintenance', () => {
       .steps.filter((step) => step.kind === 'timer' && step.node === 4)
       .map((step) => step.time_us / 1000)
     const gaps = at.slice(1).map((time, i) => time - (at[i] as number))
-    expect([Math.min(...gaps) >= 100, Math.max(...gaps) <= 200, new Set(gaps).size > 20]).toEqual([
-      true,
-      true,
-      true,
-    ])
+    expect([Math.min(...gaps) >= 100, Math.max(...gaps) <= 200, new Set(gaps).size > 20]).toEqual([true, true, true])
   })
 })
 
@@ -195,9 +182,7 @@ test('slide 13 has no timeouts: a lookup that meets a dead node is lost, and the
   expect(lost(1)).toMatchInlineSnapshot(
     `"The message lookup(42) from node 80 is lost, because node 20 is down. Without successor lists, this protocol has no timeouts, so node 80 will not retry."`,
   )
-  expect(lost(2)).toMatchInlineSnapshot(
-    `"The message lookup(42) from node 80 is lost, because node 20 is down."`,
-  )
+  expect(lost(2)).toMatchInlineSnapshot(`"The message lookup(42) from node 80 is lost, because node 20 is down."`)
 })
 
 test('a node that answers in the place of a dead owner holds a copy, until it knows the key to be its own', () => {
@@ -214,9 +199,7 @@ test('a node that answers in the place of a dead owner holds a copy, until it kn
     ),
   )
   const answers = recording.steps
-    .filter(
-      ({ node, notes }) => node === 20 && notes.some(({ sends }) => JSON.stringify(sends)?.includes('V14')),
-    )
+    .filter(({ node, notes }) => node === 20 && notes.some(({ sends }) => JSON.stringify(sends)?.includes('V14')))
     .map((step) => narratePlainly(step, chord))
   expect(answers).toHaveLength(2)
   expect(answers[0]).not.toBe(answers[1])

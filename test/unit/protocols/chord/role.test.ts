@@ -1,11 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Context, Note } from '../../../../src/engine/kernel/role.ts'
-import type {
-  ChordCommand,
-  ChordMessage,
-  ChordState,
-  ChordTimer,
-} from '../../../../src/protocols/chord/messages.ts'
+import type { ChordCommand, ChordMessage, ChordState, ChordTimer } from '../../../../src/protocols/chord/messages.ts'
 import { chordNode } from '../../../../src/protocols/chord/role.ts'
 import { settingsOf } from '../../../../src/protocols/chord/settings.ts'
 import { emptyState } from '../../../../src/protocols/chord/state.ts'
@@ -54,9 +49,7 @@ const outcomes = (notes: readonly Note[]) =>
 
 describe('C2 (CS162 slide 14): n.stabilize()', () => {
   test('asks the successor for its predecessor', () => {
-    expect(on(44, { successor: 58 }).command({ do: 'stabilize' }).sent).toEqual([
-      [58, { kind: 'askPredecessor' }],
-    ])
+    expect(on(44, { successor: 58 }).command({ do: 'stabilize' }).sent).toEqual([[58, { kind: 'askPredecessor' }]])
   })
 
   test('a node without a successor cannot', () => {
@@ -65,9 +58,7 @@ describe('C2 (CS162 slide 14): n.stabilize()', () => {
 
   test('the successor answers with its predecessor, or nil', () => {
     const ask = { kind: 'askPredecessor' } as const
-    expect(on(58, { predecessor: 50 }).message(ask, 44).sent).toEqual([
-      [44, { kind: 'predecessor', predecessor: 50 }],
-    ])
+    expect(on(58, { predecessor: 50 }).message(ask, 44).sent).toEqual([[44, { kind: 'predecessor', predecessor: 50 }]])
     expect(on(58, {}).message(ask, 44).sent).toEqual([[44, { kind: 'predecessor', predecessor: null }]])
   })
 
@@ -87,10 +78,7 @@ describe('C2 (CS162 slide 14): n.stabilize()', () => {
   ]
 
   test.each(table)('n = %i, succ = %i, x = %s: succ becomes %i (%s)', (n, succ, x, then) => {
-    const after = on(n, { successor: succ, predecessor: 1 }).message(
-      { kind: 'predecessor', predecessor: x },
-      succ,
-    )
+    const after = on(n, { successor: succ, predecessor: 1 }).message({ kind: 'predecessor', predecessor: x }, succ)
     expect(after.succ).toBe(then)
     expect(after.sent).toEqual([[then, { kind: 'notify', node: n }]])
     expect(outcomes(after.notes)).toEqual([[`${x ?? 'nil'} ∈ (${n}, ${succ})`, then !== succ]])
@@ -133,15 +121,11 @@ describe('C2 (CS162 slide 14): n.notify(n′)', () => {
   })
 
   test('no message goes when there is no key to hand over', () => {
-    expect(on(58, { predecessor: 44, keys: { 55: 'x' } }).message({ kind: 'notify', node: 50 }).sent).toEqual(
-      [],
-    )
+    expect(on(58, { predecessor: 44, keys: { 55: 'x' } }).message({ kind: 'notify', node: 50 }).sent).toEqual([])
   })
 
   test('a refused candidate gets no keys', () => {
-    expect(
-      on(58, { predecessor: 50, keys: { 47: 'x' } }).message({ kind: 'notify', node: 44 }),
-    ).toMatchObject({
+    expect(on(58, { predecessor: 50, keys: { 47: 'x' } }).message({ kind: 'notify', node: 44 })).toMatchObject({
       sent: [],
       keys: { 47: 'x' },
     })
@@ -170,13 +154,12 @@ describe('join (CS162 slides 15 and 16)', () => {
     expect([after.succ, after.pred, after.sent]).toEqual([null, null, [[15, { kind: 'join', node: 50 }]]])
   })
 
-  const routes: readonly [self: number, successor: number, to: number, message: ChordMessage, why: string][] =
-    [
-      [15, 20, 20, { kind: 'join', node: 50 }, '50 ∉ (15, 20]: on to the successor'],
-      [44, 58, 50, { kind: 'joined', successor: 58 }, '50 ∈ (44, 58]: the answer goes to 50'],
-      [44, 50, 50, { kind: 'joined', successor: 44 }, '50 was there before it crashed: 44 knows nobody else'],
-      [4, 4, 50, { kind: 'joined', successor: 4 }, 'a ring of one'],
-    ]
+  const routes: readonly [self: number, successor: number, to: number, message: ChordMessage, why: string][] = [
+    [15, 20, 20, { kind: 'join', node: 50 }, '50 ∉ (15, 20]: on to the successor'],
+    [44, 58, 50, { kind: 'joined', successor: 58 }, '50 ∈ (44, 58]: the answer goes to 50'],
+    [44, 50, 50, { kind: 'joined', successor: 44 }, '50 was there before it crashed: 44 knows nobody else'],
+    [4, 4, 50, { kind: 'joined', successor: 4 }, 'a ring of one'],
+  ]
 
   test.each(routes)('at %i with succ %i, join(50) goes to %i as %j (%s)', (self, successor, to, message) => {
     expect(on(self, { successor }).message({ kind: 'join', node: 50 }).sent).toEqual([[to, message]])
@@ -213,35 +196,30 @@ describe('lookup (CS162 slide 13)', () => {
     [20, 20, 20, 5, undefined, 'a ring of one owns everything'],
   ]
 
-  test.each(asked)(
-    'at %i, between %s and %i, lookup(%i) goes to %j (%s)',
-    (self, predecessor, successor, key, to) => {
-      const after = on(self, { predecessor, successor, keys: { [key]: 'V' } }).command({ do: 'lookup', key })
-      if (to === undefined) {
-        expect([after.sent, after.replies]).toEqual([[], [{ owner: self, path: [self], value: 'V' }]])
-      } else {
-        expect(after.replies).toEqual([])
-        expect(after.sent).toEqual([
-          [
-            to[0],
-            {
-              kind: 'query',
-              owner: to[1],
-              query: { do: 'lookup', key, origin: self, operation: 1, path: [self] },
-            },
-          ],
-        ])
-      }
-    },
-  )
+  test.each(asked)('at %i, between %s and %i, lookup(%i) goes to %j (%s)', (self, predecessor, successor, key, to) => {
+    const after = on(self, { predecessor, successor, keys: { [key]: 'V' } }).command({ do: 'lookup', key })
+    if (to === undefined) {
+      expect([after.sent, after.replies]).toEqual([[], [{ owner: self, path: [self], value: 'V' }]])
+    } else {
+      expect(after.replies).toEqual([])
+      expect(after.sent).toEqual([
+        [
+          to[0],
+          {
+            kind: 'query',
+            owner: to[1],
+            query: { do: 'lookup', key, origin: self, operation: 1, path: [self] },
+          },
+        ],
+      ])
+    }
+  })
 
   const query = { do: 'get', key: 14, origin: 4, operation: 1, path: [4, 8] } as const
 
   test('the node that is told that it owns the key answers, whatever it believes itself', () => {
     const after = on(15, { predecessor: 14, successor: 20 }).message({ kind: 'query', query, owner: true })
-    expect(after.sent).toEqual([
-      [4, { kind: 'answer', query: { ...query, path: [4, 8, 15] }, owner: 15, value: null }],
-    ])
+    expect(after.sent).toEqual([[4, { kind: 'answer', query: { ...query, path: [4, 8, 15] }, owner: 15, value: null }]])
   })
 
   test('a put is stored where it ends, and a get reads it there', () => {

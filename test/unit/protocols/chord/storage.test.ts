@@ -2,9 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { chordResult, chordScenario, type Document } from '../../../support/scenarios.ts'
 
 const replicated = (actions: readonly Document[], config: Document = {}) =>
-  chordResult(
-    chordScenario(actions, { config: { successors: 3, replicas: 3, keys: { 14: 'V14' }, ...config } }),
-  )
+  chordResult(chordScenario(actions, { config: { successors: 3, replicas: 3, keys: { 14: 'V14' }, ...config } }))
 
 type Result = ReturnType<typeof replicated>
 const holders = ({ nodes }: Result, key = 14) =>
@@ -25,11 +23,7 @@ describe('C6 (CS162 slide 31): tuples are replicated on successor nodes', () => 
 
   test('a put of a key that is there changes all its copies', () => {
     const { nodes } = replicated([{ do: 'put', from: 44, key: 14, value: 'new' }])
-    expect(nodes.flatMap(({ keys }) => (keys[14] === undefined ? [] : [keys[14]]))).toEqual([
-      'new',
-      'new',
-      'new',
-    ])
+    expect(nodes.flatMap(({ keys }) => (keys[14] === undefined ? [] : [keys[14]]))).toEqual(['new', 'new', 'new'])
   })
 })
 
@@ -40,8 +34,7 @@ describe('C7 (CS162 slide 32): node 15 fails', () => {
       ...[4, 8, 44, 58].map((from) => ({ do: 'get', from, key: 14 })),
     ])
     expect(holders(result)).toEqual([20, 32])
-    for (const { owner, value, ok } of result.operations)
-      expect([owner, value, ok]).toEqual([20, 'V14', true])
+    for (const { owner, value, ok } of result.operations) expect([owner, value, ok]).toEqual([20, 'V14', true])
   })
 
   test.each(['lecture', 'paper', 'corrected'])('maintenance adds a new replica on 35, %s', (variant) => {

@@ -16,8 +16,7 @@ describe.each([
   ['chord', {}],
   ['overlays', { overlay: 'pastry' }],
 ])('names in %s', (lab, own) => {
-  const document = (config, actions = []) =>
-    chordDocument(actions, { lab, config: { bits: 8, ...own, ...config } })
+  const document = (config, actions = []) => chordDocument(actions, { lab, config: { bits: 8, ...own, ...config } })
   const sheet = (id = (name) => name, bits = 8) =>
     document({ bits, nodes: [id('ada'), id('10.0.0.2'), 7], keys: { [id('rose')]: 'red' } }, [
       { do: 'get', from: id('ada'), key: id('rose') },
@@ -48,11 +47,7 @@ describe.each([
 
   test('with other bits they are hashed anew', () => {
     expect(read(withBits(read(sheet()), 12))).toEqual(read(sheet(undefined, 12)))
-    expect(read(widened(read(sheet()), 12)).config.nodes).toEqual([
-      sha1('ada', 12),
-      sha1('10.0.0.2', 12),
-      7 * 16,
-    ])
+    expect(read(widened(read(sheet()), 12)).config.nodes).toEqual([sha1('ada', 12), sha1('10.0.0.2', 12), 7 * 16])
   })
 
   test('an accent counts the same however it is composed', () => {
@@ -78,12 +73,7 @@ describe.each([
       [{ do: 'put', from: 1, key: 'ada', value: 'B' }],
       'actions[0]',
     ],
-    [
-      'a saved file with other bits',
-      { nodes: [sha1('ada', 6)], names: { nodes: ['ada'] } },
-      [],
-      'config.names',
-    ],
+    ['a saved file with other bits', { nodes: [sha1('ada', 6)], names: { nodes: ['ada'] } }, [], 'config.names'],
   ])('refused: %s', (_, config, actions, path) => {
     expect(faultPaths(document(config, actions))).toEqual([path])
     expect(refusal(document(config, actions))).toMatchSnapshot()

@@ -27,8 +27,7 @@ import {
 const append = (bytes: number, client = 'client') => ({ do: 'append', client, file: 'log', bytes })
 
 /** Blocks of 64 bytes, which cross the network in no time. */
-const appends = (actions: readonly Document[]) =>
-  hdfs([write('log', 40), ...actions], { block_bytes: 64, costs: {} })
+const appends = (actions: readonly Document[]) => hdfs([write('log', 40), ...actions], { block_bytes: 64, costs: {} })
 
 /** What lies in a block behind what was written, on each datanode that has it: `record at offset`, null for padding. */
 const partsOf = (recording: Recording<MapReduceState>, block: string) =>
@@ -61,8 +60,7 @@ describe('record append (GFS, SOSP 2003, section 3.3)', () => {
       ['d0', 'd2'],
       ['d2', 'd3'],
     ])
-    for (const { message } of messages.filter(({ to }) => to === 'namenode'))
-      expect('data' in message).toBe(false)
+    for (const { message } of messages.filter(({ to }) => to === 'namenode')) expect('data' in message).toBe(false)
   })
 
   test('a record that does not fit pads the block on every replica and goes to the next one', () => {
@@ -166,11 +164,7 @@ describe('the 60 s lease of a primary (GFS, SOSP 2003, section 3.1)', () => {
   test('an order to delete an older copy does not touch a newer one', () => {
     const discard = (stamp: number) => {
       const disk = { blocks: { blk_1: { file: 'log', index: 0, data: 'a', stamp: 2 } }, relays: {} }
-      discardOn(
-        disk,
-        { kind: 'discard', blocks: ['blk_1'], stamps: { blk_1: stamp } },
-        {} as MapReduceContext,
-      )
+      discardOn(disk, { kind: 'discard', blocks: ['blk_1'], stamps: { blk_1: stamp } }, {} as MapReduceContext)
       return Object.keys(disk.blocks)
     }
     expect([discard(1), discard(2)]).toEqual([['blk_1'], []])
@@ -180,9 +174,7 @@ describe('the 60 s lease of a primary (GFS, SOSP 2003, section 3.1)', () => {
     const recording = record(appends([append(8), { do: 'crash', node: 'd3' }]))
     const ended = stepOnLine(recording, 'lease.back')
     expect(stepOnLine(recording, 'repair.copy').index).toBeGreaterThan(ended.index)
-    expect(resultOf(appends([append(8), { do: 'crash', node: 'd3' }])).properties.BlocksReplicated).toBe(
-      'holds',
-    )
+    expect(resultOf(appends([append(8), { do: 'crash', node: 'd3' }])).properties.BlocksReplicated).toBe('holds')
   })
 })
 
@@ -268,11 +260,7 @@ describe('properties of HDFS', () => {
     const recording = record(hdfs([write('log', 1000), { do: 'crash', node: 'd0' }]))
     const crashed = stepWhere(recording, ({ kind }) => kind === 'crash').index
     const copied = (cursor: number) => outcomes(recording, cursor).BlocksReplicated
-    expect([copied(crashed - 1), copied(crashed), copied(recording.length)]).toEqual([
-      'holds',
-      'undecided',
-      'holds',
-    ])
+    expect([copied(crashed - 1), copied(crashed), copied(recording.length)]).toEqual(['holds', 'undecided', 'holds'])
   })
 
   test('who reads a file that is not there, or not any more, is told so', () => {

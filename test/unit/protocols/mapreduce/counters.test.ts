@@ -35,8 +35,7 @@ describe('counters have Hadoop’s names with Hadoop’s numbers', () => {
   })
 
   test('Text.java: the length of a key of 128 bytes takes two, of 256 three', () => {
-    const bytes = (length: number) =>
-      resultOf(job({ input: { text: 'x'.repeat(length) } })).counters.MAP_OUTPUT_BYTES
+    const bytes = (length: number) => resultOf(job({ input: { text: 'x'.repeat(length) } })).counters.MAP_OUTPUT_BYTES
     expect([127, 128, 255, 256].map((length) => (bytes(length) ?? 0) - length - 4)).toEqual([1, 2, 2, 3])
   })
 
@@ -67,9 +66,7 @@ describe('FileInputFormat.java: a file is cut while more than 1.1 splits are lef
     expect(splitCount(bytes, 64)).toBe(lengths.length)
     const text = 'x\n'.repeat(bytes / 2)
     const scenario = job({ input: { text }, split_bytes: 64, block_bytes: 1000 })
-    expect(resultOf(scenario).attempts.filter(({ task }) => task.startsWith('m'))).toHaveLength(
-      lengths.length,
-    )
+    expect(resultOf(scenario).attempts.filter(({ task }) => task.startsWith('m'))).toHaveLength(lengths.length)
     const shape = { map: 'words', combiner: true, partitioner: 'hash', reducers: 1 } as const
     expect(countWords(Buffer.from(text), shape, 64, 1)).toMatchObject({ splits: lengths.length })
   })

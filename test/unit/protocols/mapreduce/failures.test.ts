@@ -28,9 +28,7 @@ const COUNTS = [
 
 /** The id of the first message of a kind, and the step after which it is in flight. */
 function firstMessage(scenario: Scenario, kind: string, nth = 0) {
-  const found = record(scenario).messages.filter(
-    ({ message }) => (message as { kind: string }).kind === kind,
-  )[nth]
+  const found = record(scenario).messages.filter(({ message }) => (message as { kind: string }).kind === kind)[nth]
   if (found === undefined) throw new Error(`No message is a ${kind}`)
   return { id: found.id, step: found.sentStep }
 }
@@ -38,9 +36,7 @@ function firstMessage(scenario: Scenario, kind: string, nth = 0) {
 describe('fault tolerance (OSDI 2004, section 3.3)', () => {
   test('a worker that crashes while it maps: the map runs on another worker, and the counts are right', () => {
     const calm = job()
-    const scenario = job({}, [
-      { do: 'crash', node: 'w1', at_ms: Math.ceil(timeOfLine(calm, 'map.map')) + 100 },
-    ])
+    const scenario = job({}, [{ do: 'crash', node: 'w1', at_ms: Math.ceil(timeOfLine(calm, 'map.map')) + 100 }])
     const result = resultOf(scenario)
     expect(outputPairs(result)).toEqual(COUNTS)
     expect(result.attempts.map(({ task, state }) => [task, state])).toEqual([
@@ -54,10 +50,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     const emits = stepHandling(record(job()), 'mapped')
     const result = resultOf(job({}, [{ do: 'crash', node: String(emits.node), at_step: emits.index }]))
     expect(outputPairs(result)).toEqual(COUNTS)
-    expect(result.attempts.filter(({ task }) => task === 'm0').map(({ state }) => state)).toEqual([
-      'lost',
-      'done',
-    ])
+    expect(result.attempts.filter(({ task }) => task === 'm0').map(({ state }) => state)).toEqual(['lost', 'done'])
   })
 
   test('a worker that crashes after every reducer has fetched from it: its map does not run again', () => {
@@ -89,9 +82,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     expect(r0?.node).not.toBe(attempts.find(({ task }) => task === 'r1')?.node)
     const at_ms = Math.ceil((r0?.ended_us as number) / 1000) + 1
     const result = resultOf(
-      job({ ...config, ...slow, input: { text: 'a z z z z z z\n' } }, [
-        { do: 'crash', node: r0?.node, at_ms },
-      ]),
+      job({ ...config, ...slow, input: { text: 'a z z z z z z\n' } }, [{ do: 'crash', node: r0?.node, at_ms }]),
     )
     expect([m0?.node, r0?.node]).toEqual(['w1', 'w1'])
     expect(result.attempts.filter(({ task }) => task === 'r0')).toHaveLength(1)
@@ -110,10 +101,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     ])
     const result = resultOf(scenario)
     expect(outputPairs(result)).toEqual(COUNTS)
-    expect(result.attempts.filter(({ task }) => task === 'm0').map(({ state }) => state)).toEqual([
-      'lost',
-      'done',
-    ])
+    expect(result.attempts.filter(({ task }) => task === 'm0').map(({ state }) => state)).toEqual(['lost', 'done'])
     const recording = record(scenario)
     const back = recording.steps.find(({ kind }) => kind === 'recover')?.index ?? 0
     expect(workerAt(recording, back, 'w1')).toMatchObject({ epoch: 1, maps: {} })
@@ -134,9 +122,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     const { status, why } = resultOf(scenario)
     expect(status).toBe('failed')
     expect(failureOf(scenario)).toMatchObject({ kind: 'taskFailed', task: 'm0', times: 4 })
-    expect(why).toMatchInlineSnapshot(
-      `"map task 0 failed 4 times: no live datanode has the 1st block of input"`,
-    )
+    expect(why).toMatchInlineSnapshot(`"map task 0 failed 4 times: no live datanode has the 1st block of input"`)
   })
 
   test('a dead datanode: the reader takes the next replica, and the namenode gives the datanode up', () => {
@@ -160,9 +146,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     )
     const markedDead = stepOnLine(recording, 'watch.lost')
     expect(recording.stateAt('namenode', markedDead.index).datanodes.w2.alive).toBe(false)
-    expect(narrationOf(markedDead)).toMatchInlineSnapshot(
-      `"The namenode marks w2 dead after missed heartbeats."`,
-    )
+    expect(narrationOf(markedDead)).toMatchInlineSnapshot(`"The namenode marks w2 dead after missed heartbeats."`)
   })
 
   test('a datanode that is dead before the input is written: the pipeline goes without it', () => {
@@ -194,22 +178,15 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     expect(why).toMatchInlineSnapshot(`"master crashed"`)
   })
 
-  test.each([
-    'allocate',
-    'write',
-    'stored',
-    'complete',
-    'submit',
-    'blocks',
-    'assignMap',
-    'located',
-    'mapDone',
-  ])('a lost %s is asked for again, and the counts are right', (kind) => {
-    const config = { reducers: 2, block_bytes: 8 }
-    const { id, step } = firstMessage(job(config), kind)
-    const result = resultOf(job(config, [{ do: 'drop', message: id, at_step: step }]))
-    expect(outputPairs(result)).toEqual(COUNTS)
-  })
+  test.each(['allocate', 'write', 'stored', 'complete', 'submit', 'blocks', 'assignMap', 'located', 'mapDone'])(
+    'a lost %s is asked for again, and the counts are right',
+    (kind) => {
+      const config = { reducers: 2, block_bytes: 8 }
+      const { id, step } = firstMessage(job(config), kind)
+      const result = resultOf(job(config, [{ do: 'drop', message: id, at_step: step }]))
+      expect(outputPairs(result)).toEqual(COUNTS)
+    },
+  )
 
   test.each([
     'assignReduce',
@@ -258,10 +235,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     const scenario = job(config, actions)
     const result = resultOf(scenario)
     expect(outputPairs(result)).toEqual(COUNTS)
-    expect(result.attempts.filter(({ task }) => task === 'm0').map(({ state }) => state)).toEqual([
-      'lost',
-      'done',
-    ])
+    expect(result.attempts.filter(({ task }) => task === 'm0').map(({ state }) => state)).toEqual(['lost', 'done'])
   })
 })
 
@@ -292,9 +266,7 @@ describe('users read files of HDFS', () => {
     const result = resultOf(
       job({ block_bytes: 4 }, [{ do: 'read', file: 'part-r-00000', offset: 3, length: 8, at_ms }]),
     )
-    expect(result.reads).toMatchObject([
-      { file: 'part-r-00000', text: 'be\t2\nnot\t1\nor\t1\nto\t2\n'.slice(3, 11) },
-    ])
+    expect(result.reads).toMatchObject([{ file: 'part-r-00000', text: 'be\t2\nnot\t1\nor\t1\nto\t2\n'.slice(3, 11) }])
   })
 
   test('a read past the end of the file gives what there is', () => {
@@ -308,9 +280,7 @@ describe('users read files of HDFS', () => {
       { do: 'read', file: 'input', offset: 0, length: 5, at_ms: at_ms + 1 },
     ])
     expect(resultOf(scenario).reads).toMatchObject([{ text: 'to be' }])
-    const data = messagesOf(record(scenario)).filter(
-      ({ message, to }) => message.kind === 'data' && to === 'client',
-    )
+    const data = messagesOf(record(scenario)).filter(({ message, to }) => message.kind === 'data' && to === 'client')
     expect(data.map(({ from }) => from)).toEqual(['w2'])
   })
 })

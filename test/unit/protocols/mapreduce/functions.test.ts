@@ -116,17 +116,11 @@ describe('functions of the user’s own', () => {
 
   test.each([
     ['() => {\n  while (true) {}\n}', stopped(1, 'steps')],
-    [
-      '() => {\n\n  fetch("/")\n}',
-      threw(3, 'fetch is not there: a function of a job has no network and no files'),
-    ],
+    ['() => {\n\n  fetch("/")\n}', threw(3, 'fetch is not there: a function of a job has no network and no files')],
     ['() => [["a", // 1n\n "2n" + 3n ** 330000n]]', threw(2, `3n is not there: ${NO_BIGINT}`)],
     ['() => [["a", String(BigInt(2))]]', threw(1, `BigInt is not there: ${NO_BIGINT}`)],
     ['() => [["a", Date.now()]]', threw(1, 'Date is not there: a function of a job has no clock')],
-    [
-      '() => [["a", Math.random()]]',
-      threw(1, 'random is not there: a task that runs again must give the same result'),
-    ],
+    ['() => [["a", Math.random()]]', threw(1, 'random is not there: a task that runs again must give the same result')],
     ['() => {\n  return [1 2]\n}', threw(2, "expecting ']'")],
     ['() => 5', threw(null, 'it returns a list of pairs, [[key, value], …], not 5')],
     ['function map() {\n  return map()\n}', stopped(2, 'stack')],

@@ -1,12 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Address } from '../../../../src/engine/kernel/role.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
-import {
-  freeOn,
-  placesFor,
-  surplusOf,
-  type Wanted,
-} from '../../../../src/protocols/mapreduce/hdfs/placement.ts'
+import { freeOn, placesFor, surplusOf, type Wanted } from '../../../../src/protocols/mapreduce/hdfs/placement.ts'
 import type { NamenodeState } from '../../../../src/protocols/mapreduce/hdfs/state.ts'
 import { queueOf, repair } from '../../../../src/protocols/mapreduce/hdfs/upkeep.ts'
 import { type MapReduceContext, settingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
@@ -188,9 +183,7 @@ describe('lost copies are made up for (H3; Hadoop’s LowRedundancyBlocks)', () 
     expect(properties.BlocksReplicated).toBe('holds')
     const last = recording.frame(recording.steps.length)
     for (const [i, { replicas }] of blocks.entries()) {
-      const holders = NAMES.filter(
-        (name) => `blk_${i + 1}` in (last.state(name) as { blocks: object }).blocks,
-      )
+      const holders = NAMES.filter((name) => `blk_${i + 1}` in (last.state(name) as { blocks: object }).blocks)
       expect(holders).toEqual(replicas.toSorted())
     }
   })
@@ -213,9 +206,7 @@ describe('users of HDFS (H1, H2)', () => {
       kind: 'fileExists',
       file: 'log.txt',
     })
-    expect(narrationOf(rejected)).toMatchInlineSnapshot(
-      `"The client cannot write log.txt: log.txt already exists."`,
-    )
+    expect(narrationOf(rejected)).toMatchInlineSnapshot(`"The client cannot write log.txt: log.txt already exists."`)
   })
 
   test('a deleted file is gone at once, its blocks with the next heartbeats (GFS 4.4)', () => {

@@ -104,9 +104,7 @@ describe('MapReduce as the lecture has it', () => {
     })
     const recording = record(scenario)
     const combined = ['w1', 'w2'].map((name, task) =>
-      workerAt(recording, recording.length, name).maps[`m${task}.0`]?.output.flatMap(({ data }) =>
-        pairsIn(data),
-      ),
+      workerAt(recording, recording.length, name).maps[`m${task}.0`]?.output.flatMap(({ data }) => pairsIn(data)),
     )
     expect(combined).toEqual([
       [
@@ -129,11 +127,9 @@ describe('MapReduce as the lecture has it', () => {
       const { input } = scenario.config as {
         input: { text?: string; file?: string; files?: { text: string }[] }
       }
-      const text =
-        input.text ?? input.files?.map((file) => file.text).join('\n') ?? scenario.files?.[input.file ?? '']
+      const text = input.text ?? input.files?.map((file) => file.text).join('\n') ?? scenario.files?.[input.file ?? '']
       const counts = new Map<string, number>()
-      for (const word of (text ?? '').split(/[ \t\n\r\f]+/))
-        if (word) counts.set(word, (counts.get(word) ?? 0) + 1)
+      for (const word of (text ?? '').split(/[ \t\n\r\f]+/)) if (word) counts.set(word, (counts.get(word) ?? 0) + 1)
       expect(counts.size).toBeGreaterThan(5)
       expect(outputPairs(resultOf(scenario))).toEqual([...counts].sort((a, b) => (a[0] < b[0] ? -1 : 1)))
     },
@@ -198,8 +194,7 @@ describe('MapReduce as the lecture has it', () => {
 
   test('R6: the order of the execution overview: submit, schedule, read, local write, remote read, write', () => {
     const recording = record(publicJob('word-count'))
-    const firstOf = (line: string) =>
-      recording.steps.findIndex(({ notes }) => notes.some((note) => note.line === line))
+    const firstOf = (line: string) => recording.steps.findIndex(({ notes }) => notes.some((note) => note.line === line))
     const phases = [
       'submit.job',
       'schedule.map',
@@ -240,9 +235,7 @@ describe('MapReduce as the lecture has it', () => {
     expect(job?.maps.map(({ report }) => report?.outputRecords)).toEqual([8, 6, 6, 6])
     expect(new Set(job?.maps.map(({ output }) => output?.worker)).size).toBe(4)
     const { counters } = resultOf(publicJob('word-count'))
-    expect([counters.SHUFFLED_BYTES, counters.MAP_OUTPUT_BYTES, counters.REDUCE_INPUT_RECORDS]).toEqual([
-      106, 195, 16,
-    ])
+    expect([counters.SHUFFLED_BYTES, counters.MAP_OUTPUT_BYTES, counters.REDUCE_INPUT_RECORDS]).toEqual([106, 195, 16])
     expect(counters).toMatchObject({
       REDUCE_SHUFFLE_BYTES: 226,
       COMBINE_OUTPUT_RECORDS: 16,
@@ -252,8 +245,7 @@ describe('MapReduce as the lecture has it', () => {
 })
 
 describe('HDFS below it', () => {
-  const touchesNamenode = ({ from, to }: { from: unknown; to: unknown }) =>
-    from === 'namenode' || to === 'namenode'
+  const touchesNamenode = ({ from, to }: { from: unknown; to: unknown }) => from === 'namenode' || to === 'namenode'
 
   test('H2: reading: (file name, block id) to the namenode, (block id, location) back, then a datanode gives the data', () => {
     const recording = record(publicJob('block-boundary'))

@@ -3,12 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { finder, findWord } from '../../../../src/labs/mapreduce/result/find.ts'
 import { countHere, countPieces } from '../../../../src/protocols/mapreduce/countPieces.ts'
 import { loadSandbox } from '../../../../src/protocols/mapreduce/functions/sandbox.ts'
-import {
-  endsWithinRecord,
-  lineStart,
-  rangeRead,
-  recordsIn,
-} from '../../../../src/protocols/mapreduce/records.ts'
+import { endsWithinRecord, lineStart, rangeRead, recordsIn } from '../../../../src/protocols/mapreduce/records.ts'
 import { splitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
 import { job, outputPairs, resultOf } from './support.ts'
 
@@ -27,8 +22,7 @@ function linesBySplit(text: string, splitBytes: number): string[][] {
 
 function sourceOf(text: string) {
   const data = new TextEncoder().encode(text)
-  const read = (target: Uint8Array, offset: number) =>
-    target.set(data.subarray(offset, offset + target.length))
+  const read = (target: Uint8Array, offset: number) => target.set(data.subarray(offset, offset + target.length))
   return { size: data.length, isText: true, read }
 }
 
@@ -78,31 +72,28 @@ describe('a line ends at CR, LF or CRLF', () => {
     ])
   })
 
-  test.each(['asTheyStand', 'plain'] as const)(
-    'counting in pieces agrees with the splits: %s',
-    async (words) => {
-      const texts = fc.string({
-        unit: fc.constantFrom('a', 'b', ' ', '\r', '\n'),
-        minLength: 1,
-        maxLength: 40,
-        size: 'max',
-      })
-      const sizes = fc.integer({ min: 1, max: 12 })
-      await fc.assert(
-        fc.asyncProperty(texts, sizes, sizes, async (text, splitBytes, pieceBytes) => {
-          const splits = linesBySplit(text, splitBytes)
-          const thread = countHere({ splitBytes, splits: splits.length, words })
-          const table = await countPieces(sourceOf(text), [thread], undefined, pieceBytes)
-          const distinctWords = splits.flatMap((lines) => [...new Set(lines.join(' ').match(/\S+/g))])
-          expect(table?.counters(splits.length, 1)).toMatchObject({
-            MAP_INPUT_RECORDS: splits.flat().length,
-            COMBINE_OUTPUT_RECORDS: distinctWords.length,
-          })
-        }),
-        { numRuns: 40 },
-      )
-    },
-  )
+  test.each(['asTheyStand', 'plain'] as const)('counting in pieces agrees with the splits: %s', async (words) => {
+    const texts = fc.string({
+      unit: fc.constantFrom('a', 'b', ' ', '\r', '\n'),
+      minLength: 1,
+      maxLength: 40,
+      size: 'max',
+    })
+    const sizes = fc.integer({ min: 1, max: 12 })
+    await fc.assert(
+      fc.asyncProperty(texts, sizes, sizes, async (text, splitBytes, pieceBytes) => {
+        const splits = linesBySplit(text, splitBytes)
+        const thread = countHere({ splitBytes, splits: splits.length, words })
+        const table = await countPieces(sourceOf(text), [thread], undefined, pieceBytes)
+        const distinctWords = splits.flatMap((lines) => [...new Set(lines.join(' ').match(/\S+/g))])
+        expect(table?.counters(splits.length, 1)).toMatchObject({
+          MAP_INPUT_RECORDS: splits.flat().length,
+          COMBINE_OUTPUT_RECORDS: distinctWords.length,
+        })
+      }),
+      { numRuns: 40 },
+    )
+  })
 
   test.each([2, 3, 4, 100])('a search in pieces of %i bytes numbers the lines', async (pieceBytes) => {
     const find = finder({ word: 'a', mode: 'asTheyStand', borders: [0], size: TEXT.length, countsAll: false })

@@ -1,10 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import {
-  lettersOf,
-  partitionOf,
-  stringHash,
-  textHash,
-} from '../../../../src/protocols/mapreduce/partition.ts'
+import { lettersOf, partitionOf, stringHash, textHash } from '../../../../src/protocols/mapreduce/partition.ts'
 import { toBytes } from '../../../../src/protocols/mapreduce/text.ts'
 
 describe('partitioners (R2: partition = hash(k′) mod n)', () => {
@@ -36,16 +31,12 @@ describe('partitioners (R2: partition = hash(k′) mod n)', () => {
     expect(lettersOf(0, 3)).toMatchInlineSnapshot(`"a to i"`)
     const parts = 'aijqrzAIJQRZ'.split('').map((letter) => partitionOf(letter, 'firstLetter', 3))
     expect(parts).toEqual([0, 0, 1, 1, 2, 2, 0, 0, 1, 1, 2, 2])
-    expect(['7', '_', '{', '@', toBytes('é')].map((key) => partitionOf(key, 'firstLetter', 3))).toEqual([
-      0, 0, 0, 0, 0,
-    ])
+    expect(['7', '_', '{', '@', toBytes('é')].map((key) => partitionOf(key, 'firstLetter', 3))).toEqual([0, 0, 0, 0, 0])
   })
 
   test('firstLetter: every letter has one reducer, also when there are more reducers than letters', () => {
     for (const reducers of [1, 2, 5, 26, 40, 100]) {
-      const parts = 'abcdefghijklmnopqrstuvwxyz'
-        .split('')
-        .map((key) => partitionOf(key, 'firstLetter', reducers))
+      const parts = 'abcdefghijklmnopqrstuvwxyz'.split('').map((key) => partitionOf(key, 'firstLetter', reducers))
       expect(parts).toEqual([...parts].sort((a, b) => a - b))
       expect(parts.every((part) => part >= 0 && part < reducers)).toBe(true)
       parts.forEach((part, i) => {

@@ -115,9 +115,7 @@ describe('properties see what is wrong', () => {
   test('a read that returns something else than was written', () => {
     const world = worldWith(() => {}, [], appended)
     const operations = world.operations.map((one) =>
-      (one.description as { do: string }).do === 'read'
-        ? { ...one, result: { text: 'something else' } }
-        : one,
+      (one.description as { do: string }).do === 'read' ? { ...one, result: { text: 'something else' } } : one,
     )
     expect(violated(world)).not.toContain('ReadsReturnWhatWasWritten')
     expect(violated({ ...world, operations })).toContain('ReadsReturnWhatWasWritten')

@@ -17,15 +17,12 @@ function liveReplicas({ blocks }, ...down: string[]): number[] {
 }
 
 describe('re-replication in a scenario with a job', () => {
-  test.each([{}, { until_ms: 600_000 }])(
-    'replaces the replicas of a datanode that dies after the job: %j',
-    (more) => {
-      const result = resultOf(job(CONFIG, [crash('w1', 30_000)], more))
-      expect(liveReplicas(result, 'w1')).toEqual([3, 3])
-      expect(result.properties).toMatchObject({ BlocksReplicated: 'holds', OutputIsDirectCount: 'holds' })
-      expect(result.stuck).toEqual([])
-    },
-  )
+  test.each([{}, { until_ms: 600_000 }])('replaces the replicas of a datanode that dies after the job: %j', (more) => {
+    const result = resultOf(job(CONFIG, [crash('w1', 30_000)], more))
+    expect(liveReplicas(result, 'w1')).toEqual([3, 3])
+    expect(result.properties).toMatchObject({ BlocksReplicated: 'holds', OutputIsDirectCount: 'holds' })
+    expect(result.stuck).toEqual([])
+  })
 
   test('keeps the data when all original replicas die one after another', () => {
     const result = resultOf(job(CONFIG, [crash('w1', 30_000), crash('w2', 60_000), crash('w3', 90_000)]))

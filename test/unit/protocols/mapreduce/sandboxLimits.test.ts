@@ -77,8 +77,7 @@ describe('the limits of the sandbox', () => {
   })
 
   test('a function needs exactly the same fuel, whatever ran before it', () => {
-    const source =
-      '() => { const seen = new Map(); for (let i = 0; i < 200; i++) seen.set({}, i); return [] }'
+    const source = '() => { const seen = new Map(); for (let i = 0; i < 200; i++) seen.set({}, i); return [] }'
     const finishes = (fuel: number) => finishesWithin(fuel, () => mapFailure(source))
     let [tooLittle, enough] = [0, 2 ** 20]
     while (enough - tooLittle > 1) {
@@ -156,9 +155,7 @@ describe('the limits of the sandbox', () => {
 
   test('the output is not judged when only the direct count exceeds a limit', () => {
     const map = 'const kept = []; (file, line) => { kept.push(new ArrayBuffer(3e7)); return [[line, 1]] }'
-    const result = resultOf(
-      job({ input: { text: 'a\nb\nc\nd\n' }, job: { map, reduce: SUM }, split_bytes: 2 }),
-    )
+    const result = resultOf(job({ input: { text: 'a\nb\nc\nd\n' }, job: { map, reduce: SUM }, split_bytes: 2 }))
     expect(result.status).toBe('done')
     expect(result.properties).toMatchObject({ OutputIsDirectCount: 'undecided', CountsAddUp: 'undecided' })
   })

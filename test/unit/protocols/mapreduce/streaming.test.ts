@@ -31,12 +31,7 @@ describe('pipe.sh prints the output of the run', () => {
   const allWords = 'a\t2\nbe\t2\nis\t1\nnot\t1\nor\t1\nrose\t2\nto\t2\n'
 
   test.each([
-    [
-      'a comment before a declaration',
-      { map: `// my map\nconst map = ${words}`, reduce: sum },
-      false,
-      allWords,
-    ],
+    ['a comment before a declaration', { map: `// my map\nconst map = ${words}`, reduce: sum }, false, allWords],
     [
       'a declared reduce that also combines',
       {
@@ -98,9 +93,7 @@ describe('pipe.sh prints the output of the run', () => {
       ...['union', 'intersection', 'difference', 'symmetricDifference'].map(
         (method) => `[...new Set([3, 1, 2]).${method}(new Set([2, 5, 3]))]`,
       ),
-      ...['isSubsetOf', 'isSupersetOf', 'isDisjointFrom'].map(
-        (method) => `new Set([1]).${method}(new Set([1, 2]))`,
-      ),
+      ...['isSubsetOf', 'isSupersetOf', 'isDisjointFrom'].map((method) => `new Set([1]).${method}(new Set([1, 2]))`),
       "'a1b2c3d4'.matchAll(/\\d/g).map(Number).drop(1).flatMap((n) => [n, n]).toArray()",
       '[1, 2, 3].values().take(2).toArray()',
       '[1, 2, 3].values().filter((n) => n > 1).reduce((a, b) => a * b)',
@@ -191,8 +184,6 @@ cat "../dfs/$input"/* | $mapper | sort | $combiner | $reducer > "../dfs/$output/
 
 test('hadoop.sh sets the number of reducers, and names a combiner only if the job has one', () => {
   const script = (config) => withExportedJob(job(config), ({ run }) => run('cat hadoop.sh').stdout)
-  expect(script({ combiner: true, reducers: 3 })).toMatch(
-    /-D mapreduce.job.reduces=3 .*-combiner 'node combiner.cjs'/s,
-  )
+  expect(script({ combiner: true, reducers: 3 })).toMatch(/-D mapreduce.job.reduces=3 .*-combiner 'node combiner.cjs'/s)
   expect(script({})).not.toContain('combiner')
 })

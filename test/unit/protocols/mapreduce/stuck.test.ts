@@ -37,13 +37,7 @@ describe('a job that stops says what it waits for, and how it goes on', () => {
       submitted,
       mapFailed({ kind: 'blockUnavailable', file: 'input', index: 0 }),
     ],
-    [
-      'the input was deleted before the master asks for it',
-      {},
-      deleteInput,
-      submitted,
-      { kind: 'inputMissing' },
-    ],
+    ['the input was deleted before the master asks for it', {}, deleteInput, submitted, { kind: 'inputMissing' }],
     [
       'the input was deleted before maps read it',
       {},

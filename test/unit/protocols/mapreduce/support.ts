@@ -13,11 +13,7 @@ import { formats } from '../../../../src/protocols/registry.ts'
 import { type Document, publicScenario, read, recorded } from '../../../support/scenarios.ts'
 
 /** A document of MapReduce that is right; `config` adds to a small cluster with a short text. */
-export function jobDocument(
-  config: Document = {},
-  actions: readonly Document[] = [],
-  more: Document = {},
-): Document {
+export function jobDocument(config: Document = {}, actions: readonly Document[] = [], more: Document = {}): Document {
   return {
     schema: 'clusterscope/1',
     lab: 'mapreduce',
@@ -29,8 +25,7 @@ export function jobDocument(
 }
 
 /** A scenario that submits its job first. */
-export const job = (...arguments_: Parameters<typeof jobDocument>): Scenario =>
-  read(jobDocument(...arguments_))
+export const job = (...arguments_: Parameters<typeof jobDocument>): Scenario => read(jobDocument(...arguments_))
 
 /** A scenario that comes with the page, with the texts that it names. */
 export const publicJob = (name: string): Scenario => publicScenario(`mapreduce-${name}`)
@@ -86,10 +81,7 @@ export const record = (scenario: Scenario): Recording<MapReduceState> => recorde
 type JobStep = Step<MapReduceState>
 
 /** The first step that satisfies `matches`. */
-export function stepWhere(
-  recording: Recording<MapReduceState>,
-  matches: (step: JobStep) => boolean,
-): JobStep {
+export function stepWhere(recording: Recording<MapReduceState>, matches: (step: JobStep) => boolean): JobStep {
   const found = recording.steps.find(matches)
   if (found === undefined) throw new Error(`No step satisfies ${String(matches)}`)
   return found
@@ -104,17 +96,13 @@ export const stepOnLine = (
 
 /** The first step that handles a message or timer of this kind, at `node` if one is given. */
 export const stepHandling = (recording: Recording<MapReduceState>, kind: string, node?: string) =>
-  stepWhere(
-    recording,
-    (step) => Object(step.input).kind === kind && (node === undefined || step.node === node),
-  )
+  stepWhere(recording, (step) => Object(step.input).kind === kind && (node === undefined || step.node === node))
 
 export const milestoneStep = (recording: Recording<MapReduceState>, id: string) =>
   stepWhere(recording, ({ milestone }) => milestone?.id === id)
 
 /** The time in milliseconds at which a line of the listing runs first. */
-export const timeOfLine = (scenario: Scenario, line: string) =>
-  stepOnLine(record(scenario), line).time_us / 1000
+export const timeOfLine = (scenario: Scenario, line: string) => stepOnLine(record(scenario), line).time_us / 1000
 
 export const narrationOf = (step: JobStep) => narratePlainly(step, mapreduce)
 

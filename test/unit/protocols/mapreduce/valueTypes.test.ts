@@ -27,35 +27,15 @@ test('a rounded average stays a string, and the output file has no type marks', 
 
 test('the figure does not round a string, from the step at which its file exists', () => {
   const recording = record(job({ job: { map: '() => [["pi", 1]]', reduce: '() => "3.14159"' } }))
-  const shown = recording.steps.flatMap(
-    ({ index }) => outputPictures(recording.frame(index), [false], true)[0].pairs,
-  )
+  const shown = recording.steps.flatMap(({ index }) => outputPictures(recording.frame(index), [false], true)[0].pairs)
   expect(new Set(shown.map(([, value]) => value))).toEqual(new Set(['3.14159']))
 })
 
-const values = [
-  '007',
-  '3.10',
-  '7',
-  '-1.5',
-  '1e+21',
-  'NaN',
-  'Infinity',
-  '',
-  '[1]',
-  '{}',
-  '[x',
-  '%20',
-  7,
-  0.5,
-  [1],
-  {},
-]
+const values = ['007', '3.10', '7', '-1.5', '1e+21', 'NaN', 'Infinity', '', '[1]', '{}', '[x', '%20', 7, 0.5, [1], {}]
 
 test.each([false, true])('every value reaches reduce as map emitted it, combiner %s', (combiner) => {
   const map = `() => ${JSON.stringify(values.map((value, i) => [`k${10 + i}`, value]))}`
-  const run = (reduce) =>
-    resultOf(job({ job: { map, combine: '(k, [v]) => v', reduce }, combiner, reducers: 2 }))
+  const run = (reduce) => resultOf(job({ job: { map, combine: '(k, [v]) => v', reduce }, combiner, reducers: 2 }))
   const received = run('(key, [value]) => [value]')
   expect(outputPairs(received).map(([, json]) => JSON.parse(json)[0])).toEqual(values)
 

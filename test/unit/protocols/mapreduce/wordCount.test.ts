@@ -58,27 +58,18 @@ describe('records of a split', () => {
     expect(recordsIn({ offset: 0, length: 0, fileBytes: 0 }, '')).toEqual([])
   })
 
-  test.each([1, 2, 3, 4])(
-    'the first line is read without the mark of UTF-8, in splits of %s bytes too',
-    (length) => {
-      const marked = toBytes('\uFEFFone\ntwo')
-      const split = { offset: 0, length, fileBytes: marked.length }
-      expect(endsWithinRecord(split, marked.slice(0, length))).toBe(true)
-      expect(recordsIn(split, marked)).toEqual(['one'])
-      expect(recordsIn({ offset: 0, length: 3, fileBytes: 3 }, marked.slice(0, 3))).toEqual([])
-    },
-  )
+  test.each([1, 2, 3, 4])('the first line is read without the mark of UTF-8, in splits of %s bytes too', (length) => {
+    const marked = toBytes('\uFEFFone\ntwo')
+    const split = { offset: 0, length, fileBytes: marked.length }
+    expect(endsWithinRecord(split, marked.slice(0, length))).toBe(true)
+    expect(recordsIn(split, marked)).toEqual(['one'])
+    expect(recordsIn({ offset: 0, length: 3, fileBytes: 3 }, marked.slice(0, 3))).toEqual([])
+  })
 })
 
 describe('map, combine, sort, reduce', () => {
   test('words are runs of bytes that are not space, tab, line feed, carriage return or form feed', () => {
-    expect(map(' a\tb\fc\rd  e,f\u000bg ', 'words').map(([word]) => word)).toEqual([
-      'a',
-      'b',
-      'c',
-      'd',
-      'e,f\u000bg',
-    ])
+    expect(map(' a\tb\fc\rd  e,f\u000bg ', 'words').map(([word]) => word)).toEqual(['a', 'b', 'c', 'd', 'e,f\u000bg'])
   })
 
   test('a no-break space and other spaces of Unicode separate no words: only bytes count', () => {
@@ -118,9 +109,7 @@ describe('map, combine, sort, reduce', () => {
     ])
     expect(sortAndGroup([...pieces].reverse())).toEqual(groups)
     expect(groupsIn(writeGroups(groups))).toEqual(groups)
-    const { output, report } = runReduce(
-      pieces.map((piece) => ({ ...piece, records: 2, bytes: 10, fileBytes: 15 })),
-    )
+    const { output, report } = runReduce(pieces.map((piece) => ({ ...piece, records: 2, bytes: 10, fileBytes: 15 })))
     expect(output.map(([, sum]) => sum)).toEqual([4, 13, 1])
     expect(report).toEqual({
       inputGroups: 3,

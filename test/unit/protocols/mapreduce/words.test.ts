@@ -23,24 +23,21 @@ const NAMES = [
 const KERNELS_OWN = ['lost', 'crash']
 
 describe('every step of the scenarios that come with the page', () => {
-  test.each(NAMES)(
-    '%s: says what happens, in a sentence of reasonable length, on a line of the listing',
-    (name) => {
-      const lines = new Set(LISTING.flatMap((procedure) => procedure.lines.map(({ id }) => id)))
-      const steps = record(publicJob(name)).steps.filter(({ kind }) => !KERNELS_OWN.includes(kind))
-      for (const step of steps) {
-        const words = narratePlainly(step, mapreduce)
-        expect(
-          step.notes.some(({ says, sends }) => says !== undefined || sends !== undefined),
-          words,
-        ).toBe(true)
-        expect(words).toMatch(/^[\p{L}\d][^!]*\.$/u)
-        for (const { line } of step.notes) if (line !== undefined) expect(lines).toContain(line)
-      }
-      const long = steps.map((step) => narratePlainly(step, mapreduce)).filter((words) => words.length > 150)
-      expect(long.length / steps.length).toBeLessThan(0.03)
-    },
-  )
+  test.each(NAMES)('%s: says what happens, in a sentence of reasonable length, on a line of the listing', (name) => {
+    const lines = new Set(LISTING.flatMap((procedure) => procedure.lines.map(({ id }) => id)))
+    const steps = record(publicJob(name)).steps.filter(({ kind }) => !KERNELS_OWN.includes(kind))
+    for (const step of steps) {
+      const words = narratePlainly(step, mapreduce)
+      expect(
+        step.notes.some(({ says, sends }) => says !== undefined || sends !== undefined),
+        words,
+      ).toBe(true)
+      expect(words).toMatch(/^[\p{L}\d][^!]*\.$/u)
+      for (const { line } of step.notes) if (line !== undefined) expect(lines).toContain(line)
+    }
+    const long = steps.map((step) => narratePlainly(step, mapreduce)).filter((words) => words.length > 150)
+    expect(long.length / steps.length).toBeLessThan(0.03)
+  })
 
   test('a word count has about a hundred steps to look at; heartbeats are passed over', () => {
     const { steps } = record(publicJob('word-count'))
@@ -61,9 +58,7 @@ describe('every step of the scenarios that come with the page', () => {
 
 describe('words', () => {
   test('a shuffle message in flight shows its pairs', () => {
-    const pieces = messagesOf(record(publicJob('word-count'))).filter(
-      ({ message }) => message.kind === 'piece',
-    )
+    const pieces = messagesOf(record(publicJob('word-count'))).filter(({ message }) => message.kind === 'piece')
     expect(pieces.map(({ message }) => label(message))).toContain('("be", 2), ("it", 2)')
   })
 

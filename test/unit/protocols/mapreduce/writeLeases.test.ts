@@ -3,15 +3,7 @@ import { hdfsPictureOf } from '../../../../src/labs/mapreduce/hdfs/picture/pictu
 import { textOf } from '../../../../src/protocols/mapreduce/hdfs/user.ts'
 import { type Document, read } from '../../../support/scenarios.ts'
 import { rest, write } from './hdfsSupport.ts'
-import {
-  finalState,
-  messagesOf,
-  milestoneStep,
-  narrationOf,
-  record,
-  resultOf,
-  stepOnLine,
-} from './support.ts'
+import { finalState, messagesOf, milestoneStep, narrationOf, record, resultOf, stepOnLine } from './support.ts'
 
 const WORKERS = ['d1', 'd2', 'd3', 'd4'].map((name, i) => ({ name, rack: i < 2 ? 'east' : 'west' }))
 
@@ -62,9 +54,7 @@ describe.each([
       ['refused', 0],
     ])
     expect(result.blocks.map(({ bytes }) => bytes)).toEqual(Array(8).fill(50))
-    const messages = messagesOf(record(scenario)).filter(
-      ({ message }) => Object(message).writer === 'write 2',
-    )
+    const messages = messagesOf(record(scenario)).filter(({ message }) => Object(message).writer === 'write 2')
     expect(messages.map(({ message }) => message.kind)).toEqual(['allocate', 'refused'])
     expect(messages[1]?.message).toMatchObject({ why: { kind: 'fileLeased', node: 'd1' } })
   })

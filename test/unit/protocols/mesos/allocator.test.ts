@@ -44,12 +44,7 @@ describe('the order of frameworks (sorter_tests.cpp)', () => {
     world.toEnd()
     return turnOf(world.kernel.state(MASTER)).map(({ framework }) => framework)
   }
-  const [a, b, c, d] = [
-    holding('a', [5, 5]),
-    holding('b', [6, 6]),
-    holding('c', [1, 1]),
-    holding('d', [3, 1]),
-  ]
+  const [a, b, c, d] = [holding('a', [5, 5]), holding('b', [6, 6]), holding('c', [1, 1]), holding('d', [3, 1])]
 
   test('DRF: a 5/5, b 6/6 → a b; with c 1/1 and d 3/1 → c d a b', () => {
     expect(orderOf([a, b])).toEqual(['a', 'b'])
@@ -64,11 +59,7 @@ describe('the order of frameworks (sorter_tests.cpp)', () => {
         { name: 'b 2', cpus: 4, mem_gb: 4 },
       ],
     }
-    const changes = [
-      wait,
-      { do: 'removeFramework', framework: 'a' },
-      { do: 'finish', framework: 'b', task: 'b 2' },
-    ]
+    const changes = [wait, { do: 'removeFramework', framework: 'a' }, { do: 'finish', framework: 'b', task: 'b 2' }]
     expect(orderOf([a, shrunk, c, d], changes)).toEqual(['c', 'b', 'd'])
     const e = holding('e', [1, 5])
     const fewer = { do: 'removeAgent', agent: 'S2' }
@@ -157,12 +148,7 @@ describe('who is offered an agent (hierarchical_allocator_tests.cpp)', () => {
     const decline = (framework, refuse_s) => ({ do: 'decline', framework, agents: ['S2'], refuse_s })
     const tick = { do: 'advance', seconds: 60 }
     const actions = [add('S1', 1, 512), add('S2', 1, 512), decline('f2', 1), tick, decline('f1', 0), tick]
-    expect(takers({ frameworks, allocation_interval_s: 60 }, actions).slice(0, 4)).toEqual([
-      'f1',
-      'f2',
-      'f1',
-      'f2',
-    ])
+    expect(takers({ frameworks, allocation_interval_s: 60 }, actions).slice(0, 4)).toEqual(['f1', 'f2', 'f1', 'f2'])
   })
 })
 
@@ -202,24 +188,14 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
       quota: quota(4, 2048),
     }
     const decline = { do: 'decline', framework: 'f1a', agents: ['S3'], refuse_s: 5 }
-    const actions = [
-      add('S1', 1, 512),
-      join('f1b', 'role1'),
-      add('S2', 2, 1024),
-      add('S3', 1, 512),
-      decline,
-      wait,
-    ]
+    const actions = [add('S1', 1, 512), join('f1b', 'role1'), add('S2', 2, 1024), add('S3', 1, 512), decline, wait]
     expect(takers(first, actions)).toEqual(['f1a', 'f1b', 'f1a', 'f1b'])
     const accept = (framework, ...agents) => ({
       do: 'accept',
       framework,
       launches: agents.map(({ name, ...all }) => ({ task: `on ${name}`, agent: name, ...all })),
     })
-    const launched = [
-      accept('f1a', agent('S1', 1, 512)),
-      accept('f1b', agent('S2', 2, 1024), agent('S3', 1, 512)),
-    ]
+    const launched = [accept('f1a', agent('S1', 1, 512)), accept('f1b', agent('S2', 2, 1024), agent('S3', 1, 512))]
     const { shares } = run(mesosScenario({ agents: [], ...first }, [...actions, ...launched]))
     expect(shares).toMatchObject({ f1a: { dominant: 0.25 }, f1b: { dominant: 0.75 } })
   })

@@ -54,10 +54,7 @@ describe('an agent fails', () => {
   test('one that is back before it is missed has lost its tasks, too, and joins as a new session', () => {
     const { placed } = run(mesosScenario(one(), [crash, { at_ms: 5500, do: 'recover', node: 'S1' }]))
     expect(placed[0]?.[3]).toBe('finished')
-    const recording = recorded(
-      mesos,
-      mesosScenario(one(), [crash, { at_ms: 5500, do: 'recover', node: 'S1' }]),
-    )
+    const recording = recorded(mesos, mesosScenario(one(), [crash, { at_ms: 5500, do: 'recover', node: 'S1' }]))
     expect(recording.frame(recording.length).state('S1')).toMatchObject({ session: 2, registered: true })
   })
 
@@ -124,18 +121,15 @@ describe('a message is lost', () => {
     expect(placed[0]?.[3]).toBe('finished')
   })
 
-  test.each(['suppress', 'revive'])(
-    '%s: the answer to the next heartbeat says what the framework wants',
-    (kind) => {
-      const task = { cpus: 1, mem_gb: 1, duration_s: 1 }
-      const submit = { at_ms: 2000, do: 'submit', framework: 'Hadoop', task }
-      const { messages } = recorded(mesos, mesosScenario(one(), [submit]))
-      const record = messages.find(({ message }) => (message as { kind: string }).kind === kind)
-      const drop = { do: 'drop', message: record?.id, at_step: record?.sentStep }
-      const { placed } = run(mesosScenario(one(), [submit, drop]))
-      expect(placed.map((row) => row[3])).toEqual(['finished', 'finished'])
-    },
-  )
+  test.each(['suppress', 'revive'])('%s: the answer to the next heartbeat says what the framework wants', (kind) => {
+    const task = { cpus: 1, mem_gb: 1, duration_s: 1 }
+    const submit = { at_ms: 2000, do: 'submit', framework: 'Hadoop', task }
+    const { messages } = recorded(mesos, mesosScenario(one(), [submit]))
+    const record = messages.find(({ message }) => (message as { kind: string }).kind === kind)
+    const drop = { do: 'drop', message: record?.id, at_step: record?.sentStep }
+    const { placed } = run(mesosScenario(one(), [submit, drop]))
+    expect(placed.map((row) => row[3])).toEqual(['finished', 'finished'])
+  })
 
   test('revive, of a framework that has declined: the answer to the next heartbeat says so, too', () => {
     const config = one({}, { policy: 'manual' })
@@ -285,26 +279,23 @@ describe('frameworks come, go and fail', () => {
     expect(run(mesosScenario({ ...config, frameworks }, [crash, soon])).free.S1).toEqual([3, 3])
   })
 
-  test.each([1, 3])(
-    'the next of %i masters hears of it from agents, and gives it as long anew',
-    (masters) => {
-      const endless = { name: 'server', cpus: 1, mem_gb: 1 }
-      const config = one({ masters }, { failover_timeout_s: 30 })
-      const frameworks = config.frameworks.map((framework) => ({ ...framework, tasks: [endless] }))
-      const freeAfter = (seconds: number) =>
-        run(
-          mesosScenario({ ...config, frameworks }, [
-            { at_ms: 2000, do: 'crash', node: 'Hadoop' },
-            { at_ms: 9000, do: 'failMaster' },
-            { at_ms: 25_000, do: 'recover', node: 'master' },
-            { do: 'advance', seconds },
-            { do: 'recover', node: 'Hadoop' },
-          ]),
-        ).free.S1
-      expect(freeAfter(15)).toEqual([3, 3])
-      expect(freeAfter(40)).toEqual([4, 4])
-    },
-  )
+  test.each([1, 3])('the next of %i masters hears of it from agents, and gives it as long anew', (masters) => {
+    const endless = { name: 'server', cpus: 1, mem_gb: 1 }
+    const config = one({ masters }, { failover_timeout_s: 30 })
+    const frameworks = config.frameworks.map((framework) => ({ ...framework, tasks: [endless] }))
+    const freeAfter = (seconds: number) =>
+      run(
+        mesosScenario({ ...config, frameworks }, [
+          { at_ms: 2000, do: 'crash', node: 'Hadoop' },
+          { at_ms: 9000, do: 'failMaster' },
+          { at_ms: 25_000, do: 'recover', node: 'master' },
+          { do: 'advance', seconds },
+          { do: 'recover', node: 'Hadoop' },
+        ]),
+      ).free.S1
+    expect(freeAfter(15)).toEqual([3, 3])
+    expect(freeAfter(40)).toEqual([4, 4])
+  })
 
   test('a scheduler that fails and comes back finds its task running, and hears how it ends', () => {
     const { placed } = run(

@@ -36,11 +36,7 @@ describe('what a scenario of Mesos is refused for', () => {
       'config.frameworks[0].tasks[0].prefers[1]',
     ],
     ['amounts of nothing', { agents: [{ name: 'S1', cpus: 0, mem_gb: 1 }] }, 'config.agents[0].cpus'],
-    [
-      'amounts finer than a thousandth',
-      { agents: [{ name: 'S1', cpus: 0.0005, mem_gb: 1 }] },
-      'config.agents[0].cpus',
-    ],
+    ['amounts finer than a thousandth', { agents: [{ name: 'S1', cpus: 0.0005, mem_gb: 1 }] }, 'config.agents[0].cpus'],
     ['schedulers that do not exist', { scheduler: 'monolithic' }, 'config.scheduler'],
     [
       'a quota that is above its own limit',
@@ -61,18 +57,10 @@ describe('what a scenario of Mesos is refused for', () => {
   })
 
   test.each<[string, Document, string]>([
-    [
-      'an unknown framework',
-      { do: 'submit', framework: 'MPI', task: { cpus: 1, mem_gb: 1 } },
-      'actions[0].framework',
-    ],
+    ['an unknown framework', { do: 'submit', framework: 'MPI', task: { cpus: 1, mem_gb: 1 } }, 'actions[0].framework'],
     ['an unknown node', { do: 'crash', node: 'S9' }, 'actions[0].node'],
     ['a recovery of who is up', { do: 'recover', node: 'S1' }, 'actions[0].node'],
-    [
-      'an agent that is there',
-      { do: 'addAgent', agent: { name: 'S1', cpus: 1, mem_gb: 1 } },
-      'actions[0].agent.name',
-    ],
+    ['an agent that is there', { do: 'addAgent', agent: { name: 'S1', cpus: 1, mem_gb: 1 } }, 'actions[0].agent.name'],
     [
       'a launch on nobody',
       { do: 'accept', framework: 'Hadoop', launches: [{ task: 'task 1', agent: 'S7' }] },
@@ -83,11 +71,7 @@ describe('what a scenario of Mesos is refused for', () => {
       { do: 'submit', framework: 'Hadoop', task: { name: 'task 1', cpus: 1, mem_gb: 1 } },
       'actions[0].task.name',
     ],
-    [
-      'a node twice in a group',
-      { do: 'partition', groups: [['master'], ['S1', 'S1']] },
-      'actions[0].groups[1][1]',
-    ],
+    ['a node twice in a group', { do: 'partition', groups: [['master'], ['S1', 'S1']] }, 'actions[0].groups[1][1]'],
   ])('%s', (_, action, path) => {
     expect(refused({}, [action]).map(pathOf)).toEqual([path])
     expect(refused({}, [action])[0]).toMatchSnapshot()
@@ -171,9 +155,9 @@ describe('why an action by hand cannot be done now', () => {
   })
 
   test('names that are taken, nodes that are not there, tasks that do not run', () => {
-    expect(
-      onlyObjection({ do: 'addAgent', agent: { name: 'MPI', cpus: 1, mem_gb: 1 } }),
-    ).toMatchInlineSnapshot(`"The name MPI is already in use. Choose another name."`)
+    expect(onlyObjection({ do: 'addAgent', agent: { name: 'MPI', cpus: 1, mem_gb: 1 } })).toMatchInlineSnapshot(
+      `"The name MPI is already in use. Choose another name."`,
+    )
     expect(onlyObjection({ do: 'removeAgent', agent: 'MPI' })).toMatchInlineSnapshot(
       `"There is no agent named MPI at this step."`,
     )

@@ -5,8 +5,7 @@ import { publicScenario, read, recorded } from '../../../support/scenarios.ts'
 import { findStep, hasMilestone, run } from './support.ts'
 
 const lecture = publicScenario('mesos-two-frameworks')
-const withActions = (...actions) =>
-  read(documentOf({ ...lecture, actions: [...lecture.actions, ...actions] }))
+const withActions = (...actions) => read(documentOf({ ...lecture, actions: [...lecture.actions, ...actions] }))
 const taskOf = (scenario, framework, task) =>
   run(scenario).tasks.find((one) => one.framework === framework && one.task === task)
 
@@ -55,8 +54,7 @@ test('a quota of half the cluster for MPI halves the offer to Hadoop', () => {
     frameworks: [hadoop, { ...mpi, role: 'MPI' }],
     quota: [{ role: 'MPI', cpus: 16, mem_gb: 20 }],
   }
-  const offered = (scenario) =>
-    findStep(scenario, hasMilestone('offer(Hadoop)')).master.frameworks.Hadoop.offered
+  const offered = (scenario) => findStep(scenario, hasMilestone('offer(Hadoop)')).master.frameworks.Hadoop.offered
   expect(offered(lecture)).toEqual({ cpus: 32, mem_gb: 40 })
   expect(offered(read(documentOf({ ...lecture, config })))).toEqual({ cpus: 16, mem_gb: 20 })
 })

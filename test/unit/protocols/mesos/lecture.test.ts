@@ -206,9 +206,7 @@ describe('M8 (CS162 slide 61): a framework waits for an offer that fits', () => 
       ['Hadoop', { S1: [4, 8] }, 'declined'],
       ['Hadoop', { S2: [4, 8], S3: [4, 8] }, 'accepted'],
     ])
-    expect(
-      tasks.filter(({ framework }) => framework === 'Hadoop').map(({ agent, local }) => [agent, local]),
-    ).toEqual([
+    expect(tasks.filter(({ framework }) => framework === 'Hadoop').map(({ agent, local }) => [agent, local])).toEqual([
       ['S2', true],
       ['S3', true],
     ])
@@ -262,8 +260,7 @@ describe('DRF (Ghodsi et al., NSDI 2011, section 4.1): 9 CPU and 18 GB', () => {
     const endless = structuredClone(scenario) as typeof scenario & {
       config: { frameworks: { tasks: { duration_s?: number }[] }[] }
     }
-    for (const framework of endless.config.frameworks)
-      for (const task of framework.tasks) delete task.duration_s
+    for (const framework of endless.config.frameworks) for (const task of framework.tasks) delete task.duration_s
     const { shares } = run(endless)
     expect(shares.A).toEqual({ dominant: 12 / 18, resource: 'mem_gb' })
     expect(shares.B).toEqual({ dominant: 6 / 9, resource: 'cpus' })

@@ -41,9 +41,7 @@ test('a quota keeps GPUs for a role that has no framework yet', () => {
 test('a new task by hand says what it takes of each kind', () => {
   const launches = [{ task: 'mine', agent: 'S2', ...task, duration_s: 1 }]
   const config = { agents: GPU_AGENTS, frameworks: [{ name: 'A', policy: 'manual' }] }
-  const { tasks, utilization } = run(
-    mesosScenario(config, [{ do: 'accept', framework: 'A', launches, at_ms: 1000 }]),
-  )
+  const { tasks, utilization } = run(mesosScenario(config, [{ do: 'accept', framework: 'A', launches, at_ms: 1000 }]))
   expect(tasks).toMatchObject([{ task: 'mine', agent: 'S2', gpus: 1, state: 'finished' }])
   expect(utilization).toHaveProperty('gpus')
 })

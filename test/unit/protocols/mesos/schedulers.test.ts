@@ -34,8 +34,7 @@ describe('global scheduler', () => {
     const jobs = [1, 2, 3, 4].map((n) => submit(n, 'Hadoop', { ...tasks(n, 1), job: `job ${n}` }))
     const config = { frameworks: [{ name: 'Hadoop' }], scheduler: 'global', decision_s: 1, per_task_s: 1 }
     const result = decide({ ...agents(10), ...config }, jobs)
-    const start = (job: number) =>
-      (result.tasks.find((task) => task.job === `job ${job}`)?.started_us as number) / 1e6
+    const start = (job: number) => (result.tasks.find((task) => task.job === `job ${job}`)?.started_us as number) / 1e6
     const waits = [1, 2, 3, 4].map((job) => start(job) - job - (job + 1))
     expect(waits).toEqual([0, 1, 3, 6])
   })

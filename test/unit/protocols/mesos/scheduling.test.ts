@@ -115,8 +115,7 @@ describe('what a scheduler makes of an offer', () => {
     }
   }
   const parts = ['S1', 'S2', 'S3'].map((agent) => ({ agent, cpus: 4, mem_gb: 4 }))
-  const placed = (...arguments_: Parameters<typeof plan>) =>
-    plan(...arguments_).launches.map(({ agent }) => agent)
+  const placed = (...arguments_: Parameters<typeof plan>) => plan(...arguments_).launches.map(({ agent }) => agent)
 
   test('greedy: the agent that the task prefers, where it fits', () => {
     expect(placed(planner('greedy', [['S3'], ['S3'], ['S2']]), parts)).toEqual(['S3', 'S3', 'S2'])
@@ -128,9 +127,7 @@ describe('what a scheduler makes of an offer', () => {
   })
 
   test('an agent goes to a task that has its input there, though others came first (EuroSys 2010, algorithm 1)', () => {
-    const { launches } = plan(planner('greedy', [['S9'], ['S9'], ['S1']]), [
-      { agent: 'S1', cpus: 4, mem_gb: 4 },
-    ])
+    const { launches } = plan(planner('greedy', [['S9'], ['S9'], ['S1']]), [{ agent: 'S1', cpus: 4, mem_gb: 4 }])
     expect(launches.map(({ task }) => task)).toEqual(['task 3', 'task 1'])
   })
 

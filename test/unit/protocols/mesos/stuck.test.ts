@@ -127,12 +127,7 @@ describe('tasks that wait at the end say why, and what helps brings them to thei
       { do: 'heal' },
     ],
     // Its only task runs from .03 to 5.03 s.
-    [
-      'Hadoop crashes while its task runs',
-      { do: 'crash', node: 'Hadoop', at_ms: 2000 },
-      UNNOTICED,
-      recover('Hadoop'),
-    ],
+    ['Hadoop crashes while its task runs', { do: 'crash', node: 'Hadoop', at_ms: 2000 }, UNNOTICED, recover('Hadoop')],
     [
       'the master crashes while the task runs',
       { do: 'crash', node: 'master', at_ms: 2000 },
@@ -186,9 +181,7 @@ describe('tasks that wait at the end say why, and what helps brings them to thei
     const large = { frameworks: [{ name: 'Hadoop', tasks: [{ cpus: 16, mem_gb: 1, duration_s: 1 }] }] }
     const scenario = mesosScenario(large, [{ do: 'crash', node: 'S3', at_ms: 1 }])
     expect(diagnosisOf(scenario)).toMatchObject({ claim: TASK_WAITS, remedy: [recover('S3')] })
-    expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(
-      `"Hadoop’s task 1 is waiting for agent S3, which is down"`,
-    )
+    expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(`"Hadoop’s task 1 is waiting for agent S3, which is down"`)
     expect(run(helped(scenario)).stuck).toEqual([])
   })
 
@@ -197,8 +190,6 @@ describe('tasks that wait at the end say why, and what helps brings them to thei
     const scenario = mesosScenario(large)
     expect(run(scenario).stuck).toMatchObject([{ remedy: [] }])
     expect(diagnosisOf(scenario).claim).toEqual(TASK_WAITS)
-    expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(
-      `"Hadoop’s task 1 is too large for every available agent"`,
-    )
+    expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(`"Hadoop’s task 1 is too large for every available agent"`)
   })
 })

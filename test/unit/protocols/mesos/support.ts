@@ -15,11 +15,7 @@ export const LECTURE_AGENTS = [
 ]
 
 /** A document of Mesos on the lecture's agents; `config` adds to that. */
-export function mesosDocument(
-  config: Document,
-  actions: readonly Document[] = [],
-  more: Document = {},
-): Document {
+export function mesosDocument(config: Document, actions: readonly Document[] = [], more: Document = {}): Document {
   return {
     schema: 'clusterscope/1',
     lab: 'mesos',
@@ -93,8 +89,7 @@ export function messagesOf(scenario: Scenario, without: readonly string[] = []) 
 }
 
 /** The steps of a run that are not routine. */
-export const stopsOf = (scenario: Scenario) =>
-  recorded(mesos, scenario).steps.filter((step) => !isRoutine(step))
+export const stopsOf = (scenario: Scenario) => recorded(mesos, scenario).steps.filter((step) => !isRoutine(step))
 
 export const narrationOf = (step): string => narratePlainly(step, mesos as never)
 

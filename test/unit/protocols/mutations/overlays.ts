@@ -12,11 +12,7 @@ export const overlayCases: readonly MutationCase[] = [
   violatedInRun('repair.takeover', small('can', [crash, repair]), 'ZonesTile'),
   violatedInRun('join.announce', small('pastry', [join(27)]), 'LeafSetsRight'),
   violatedInRun('repair.forget', small('pastry', [crash, repair]), 'NoDeadEntries'),
-  violatedInRun(
-    'publish.pointer',
-    small('tapestry', [{ do: 'put', from: 4, key: 20, value: 'V' }]),
-    'KeysAtOwners',
-  ),
+  violatedInRun('publish.pointer', small('tapestry', [{ do: 'put', from: 4, key: 20, value: 'V' }]), 'KeysAtOwners'),
   violatedInRun(
     'insert.multicast',
     small('tapestry', [join(27)], { nodes: [4, 8, 12, 36], backups: 0 }),

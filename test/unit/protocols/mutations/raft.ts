@@ -20,13 +20,7 @@ function findCounterexample(scenario) {
   return [property, depth]
 }
 
-const found = (
-  mutation: string,
-  scenario,
-  property: string,
-  depth: number,
-  isSlow = false,
-): MutationCase => ({
+const found = (mutation: string, scenario, property: string, depth: number, isSlow = false): MutationCase => ({
   mutation,
   scenario,
   observe: findCounterexample,

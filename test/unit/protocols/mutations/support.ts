@@ -40,9 +40,7 @@ export const modelCheck =
     const protocol = protocolOf(scenario.lab)
     const run = new Run(protocol, scenario)
     while (isStart?.(run) === false) run.step()
-    const { outcome, property, depth, counterexample } = check(
-      questionAt(protocol, scenario, run.kernel.steps, asked),
-    )
+    const { outcome, property, depth, counterexample } = check(questionAt(protocol, scenario, run.kernel.steps, asked))
     if (counterexample === null) return outcome
     expect(simulate(protocol, read(counterexample)).properties[property]).toBe('violated')
     return [property, depth]

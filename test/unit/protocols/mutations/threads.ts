@@ -3,13 +3,7 @@ import { type MutationCase, modelCheck, scenarioOf } from './support.ts'
 /** For each line, the violated property and the turns of the shortest counterexample. */
 type Effects = Readonly<Record<string, readonly [string, number] | 'holds'>>
 
-function casesOf(
-  program: string,
-  variant: string,
-  threads: number,
-  rounds: number,
-  effects: Effects,
-): MutationCase[] {
+function casesOf(program: string, variant: string, threads: number, rounds: number, effects: Effects): MutationCase[] {
   const scenario = scenarioOf('threads', { program, variant, threads, rounds })
   return Object.entries(effects).map(([mutation, mutated], i) => ({
     mutation,

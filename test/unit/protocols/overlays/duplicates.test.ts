@@ -51,9 +51,7 @@ describe.each(OVERLAY_NAMES)('%s', (overlay) => {
     const lookups = [20, 21, 22, 23].map((key) => ({ do: 'lookup', from: 36, key, at_ms: 0 }))
     const latency_ms = { kind: 'uniform', min: 1, max: 30 }
     const { recording, discarded, outcome } = record(config, lookups, { duplication, latency_ms })
-    const distinct = new Set(
-      recording.messages.map(({ from, to, message }) => JSON.stringify([from, to, message])),
-    )
+    const distinct = new Set(recording.messages.map(({ from, to, message }) => JSON.stringify([from, to, message])))
     expect(discarded.length).toBeGreaterThan(0)
     expect(outcome.handled).toBe(distinct.size)
     expect(outcome.operations.map(({ owner }) => owner)).toEqual(
@@ -62,16 +60,13 @@ describe.each(OVERLAY_NAMES)('%s', (overlay) => {
   })
 })
 
-test.each([0.3, 1])(
-  'a CAN lookup of 32 hops takes at most 4 steps per hop at duplication %d',
-  (duplication) => {
-    const config = { overlay: 'can', bits: 8, dimensions: 1, nodes: { count: 64, placement: 'even' } }
-    const { recording, outcome } = record(config, [{ do: 'lookup', from: 0, key: 128 }], { duplication })
-    expect(outcome.operations).toMatchObject([{ owner: 128, hops: 32, ok: true }])
-    // The command, a query and its acknowledgment per hop, and the answer. Each message arrives at most twice.
-    expect(recording.length).toBeLessThanOrEqual(1 + 2 * (2 * 32 + 1))
-  },
-)
+test.each([0.3, 1])('a CAN lookup of 32 hops takes at most 4 steps per hop at duplication %d', (duplication) => {
+  const config = { overlay: 'can', bits: 8, dimensions: 1, nodes: { count: 64, placement: 'even' } }
+  const { recording, outcome } = record(config, [{ do: 'lookup', from: 0, key: 128 }], { duplication })
+  expect(outcome.operations).toMatchObject([{ owner: 128, hops: 32, ok: true }])
+  // The command, a query and its acknowledgment per hop, and the answer. Each message arrives at most twice.
+  expect(recording.length).toBeLessThanOrEqual(1 + 2 * (2 * 32 + 1))
+})
 
 test('the figure does not show a node that discards a duplicate as the end of the path', () => {
   const { recording, discarded } = record(configOf('pastry'), SCRIPTS.lookup, { duplication: 1 })

@@ -28,18 +28,11 @@ describe.each(OVERLAY_NAMES)('%s', (overlay) => {
     })
     const fail = { do: 'failPart', percent: 50 }
     expect(overlayResult(config, [fail]).violated).toContain('NoDeadEntries')
-    expect(overlayResult(config, [fail, { ...repair, at_ms: 1 }, { ...repair, at_ms: 1e6 }]).stuck).toEqual(
-      [],
-    )
+    expect(overlayResult(config, [fail, { ...repair, at_ms: 1 }, { ...repair, at_ms: 1e6 }]).stuck).toEqual([])
   })
 
   test('halves that have forgotten each other during a cut meet again by the remedy', () => {
-    const script = [
-      { do: 'partition', groups: [NODES.slice(0, 4), NODES.slice(4)] },
-      repair,
-      repair,
-      { do: 'heal' },
-    ]
+    const script = [{ do: 'partition', groups: [NODES.slice(0, 4), NODES.slice(4)] }, repair, repair, { do: 'heal' }]
     const [{ remedy }] = overlayResult(small(overlay), script).stuck
     expect(remedy[0]).toEqual({ do: 'repair', node: 'all', via: 4 })
     expect(overlayResult(small(overlay), [...script, ...remedy])).toMatchObject({ violated: [], stuck: [] })

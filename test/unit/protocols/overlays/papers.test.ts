@@ -5,14 +5,12 @@ import { overlayResult, overlayScenario } from '../../../support/overlays.ts'
 import { recorded } from '../../../support/scenarios.ts'
 
 const lookup = (from, key) => ({ do: 'lookup', from, key })
-const holders = ({ nodes }, key) =>
-  nodes.filter(({ alive, keys }) => alive && key in keys).map(({ id }) => id)
+const holders = ({ nodes }, key) => nodes.filter(({ alive, keys }) => alive && key in keys).map(({ id }) => id)
 
 describe('CAN (Ratnasamy et al. 2001)', () => {
   const [A, B, C, D, E] = [0, 32, 16, 48, 56]
   const five = { overlay: 'can', bits: 6, nodes: [A, B, C, D, E] }
-  const zonesOf = (node) =>
-    node.zones.map(({ low, high }) => [low[0], high[0], low[1], high[1]].map((at) => at / 64))
+  const zonesOf = (node) => node.zones.map(({ low, high }) => [low[0], high[0], low[1], high[1]].map((at) => at / 64))
 
   test('figure 1: five joins leave three quarters and two eighths', () => {
     const { node } = overlayResult(five)
@@ -32,29 +30,21 @@ describe('CAN (Ratnasamy et al. 2001)', () => {
     [2, 16],
     [3, 64],
     [4, 256],
-  ])(
-    'section 2.1: with equal zones in %i dimensions, 2d neighbours and (d/4)·N^(1/d) hops',
-    (dimensions, count) => {
-      const everyZone = Array.from({ length: count }, (_, i) => lookup(0, (i * 256) / count))
-      const { nodes, operations } = overlayResult(
-        { overlay: 'can', bits: 8, dimensions, nodes: { count, placement: 'even' } },
-        everyZone,
-      )
-      expect(new Set(nodes.map(({ entries }) => entries))).toEqual(new Set([2 * dimensions]))
-      expect(operations.reduce((sum, { hops }) => sum + hops, 0) / count).toBeCloseTo(
-        (dimensions / 4) * count ** (1 / dimensions),
-      )
-    },
-  )
+  ])('section 2.1: with equal zones in %i dimensions, 2d neighbours and (d/4)·N^(1/d) hops', (dimensions, count) => {
+    const everyZone = Array.from({ length: count }, (_, i) => lookup(0, (i * 256) / count))
+    const { nodes, operations } = overlayResult(
+      { overlay: 'can', bits: 8, dimensions, nodes: { count, placement: 'even' } },
+      everyZone,
+    )
+    expect(new Set(nodes.map(({ entries }) => entries))).toEqual(new Set([2 * dimensions]))
+    expect(operations.reduce((sum, { hops }) => sum + hops, 0) / count).toBeCloseTo(
+      (dimensions / 4) * count ** (1 / dimensions),
+    )
+  })
 
   test('section 2.3: the smallest neighbour takes over, and merges what can be merged', () => {
     const without = (node) =>
-      overlayResult(five, [
-        { do: 'crash', node },
-        lookup(A, node),
-        { do: 'repair', node: B },
-        lookup(A, node),
-      ])
+      overlayResult(five, [{ do: 'crash', node }, lookup(A, node), { do: 'repair', node: B }, lookup(A, node)])
     expect(zonesOf(without(E).node(D))).toEqual([[0.5, 1, 0.5, 1]])
     expect(without(E).operations.map(({ owner }) => owner)).toEqual([null, D])
     const { node } = overlayResult(five, [
@@ -90,9 +80,7 @@ describe('Pastry (Rowstron and Druschel 2001)', () => {
   const ids = (text) => text.split(' ').map((digits) => Number.parseInt(digits, 4))
   const [self] = ids('10233102')
   const leaves = ids('10233120 10233122 10233230 10233232 10233000 10233001 10233021 10233033')
-  const rows = ['02212102 22301203 31203203', '11301233 12230203 13021022', '10031203 10132102 10323302'].map(
-    ids,
-  )
+  const rows = ['02212102 22301203 31203203', '11301233 12230203 13021022', '10031203 10132102 10323302'].map(ids)
   const config = { overlay: 'pastry', bits: 16, nodes: [...rows.flat(), ...leaves, self] }
 
   test('figure 1: node 10233102 gets its leaf set and its first rows by joining', () => {
@@ -179,9 +167,9 @@ describe('Kademlia (Maymounkov and Mazières 2002)', () => {
         .node(1)
         .buckets[5].toSorted((a, b) => a - b),
     ).toEqual([32, 36])
-    expect(
-      overlayResult(withNeighbor, [{ do: 'crash', node: 32 }, lookup(1, 33)]).node(1).buckets[5],
-    ).toSatisfy((bucket) => bucket.length === 2 && !bucket.includes(32))
+    expect(overlayResult(withNeighbor, [{ do: 'crash', node: 32 }, lookup(1, 33)]).node(1).buckets[5]).toSatisfy(
+      (bucket) => bucket.length === 2 && !bucket.includes(32),
+    )
   })
 
   test.each([1, 2, 3])('section 2.3: a lookup has α = %i requests under way', (alpha) => {
@@ -192,9 +180,9 @@ describe('Kademlia (Maymounkov and Mazières 2002)', () => {
   test('sections 2.3 and 2.5: the k nearest store a key, and again after one has failed', () => {
     const put = { do: 'put', from: 1, key: 47, value: 'V' }
     expect(holders(overlayResult(config, [put]), 47)).toEqual([40, 44])
-    expect(
-      holders(overlayResult(config, [put, { do: 'crash', node: 44 }, { do: 'maintain', rounds: 1 }]), 47),
-    ).toEqual([36, 40])
+    expect(holders(overlayResult(config, [put, { do: 'crash', node: 44 }, { do: 'maintain', rounds: 1 }]), 47)).toEqual(
+      [36, 40],
+    )
   })
 
   test('section 2.4: of the only node in its half, all of the other half hear, though they are more than k', () => {
@@ -203,12 +191,7 @@ describe('Kademlia (Maymounkov and Mazières 2002)', () => {
   })
 
   test('section 4.1: a node that is cut off for a while does not empty its buckets', () => {
-    const script = [
-      { do: 'partition', groups: [config.nodes.slice(1)] },
-      lookup(1, 47),
-      { do: 'heal' },
-      lookup(1, 47),
-    ]
+    const script = [{ do: 'partition', groups: [config.nodes.slice(1)] }, lookup(1, 47), { do: 'heal' }, lookup(1, 47)]
     expect(overlayResult(config, script).operations.map(({ owner }) => owner)).toEqual([1, 44])
   })
 
@@ -222,8 +205,9 @@ describe('Kademlia (Maymounkov and Mazières 2002)', () => {
       ...start.state(id),
       ...(id === 40 && { buckets: start.state(id).buckets.with(0, [1]) }),
     })
-    expect(
-      overlays.suite.judge({ addresses: start.addresses, status: () => 'up', state }, 'BucketsInRange'),
-    ).toEqual({ holds: false, where: [40] })
+    expect(overlays.suite.judge({ addresses: start.addresses, status: () => 'up', state }, 'BucketsInRange')).toEqual({
+      holds: false,
+      where: [40],
+    })
   })
 })

@@ -20,9 +20,7 @@ test('a newcomer receives the key that it should hold, so the key survives the c
   expect(ascending(node(1).buckets[5])).toEqual([32, 40, 60, 62])
   expect(node(32).keys).toEqual({ 0: 'V' })
   expect(violated).toEqual([])
-  expect(overlayResult(config, [...joins, ...crashAndGet]).operations).toMatchObject([
-    { value: 'V', ok: true },
-  ])
+  expect(overlayResult(config, [...joins, ...crashAndGet]).operations).toMatchObject([{ value: 'V', ok: true }])
 })
 
 test('without the line seen.relax the newcomer misses the key, and two invariants report it', () => {
@@ -53,9 +51,7 @@ test('a bucket shrinks to k contacts when a nearer node joins', () => {
 test('the listing shows the steps at which a bucket of node 1 grows beyond k and shrinks again', () => {
   const { steps } = recorded(overlays, overlayScenario(config, [...joins, join(2)]))
   const sendersAt = (line) =>
-    steps
-      .filter(({ node, notes }) => node === 1 && notes.some((note) => note.line === line))
-      .map(({ from }) => from)
+    steps.filter(({ node, notes }) => node === 1 && notes.some((note) => note.line === line)).map(({ from }) => from)
   expect(sendersAt('seen.relax')).toEqual([40, 32])
   expect(sendersAt('seen.trim')).toEqual([2])
 })
@@ -68,11 +64,7 @@ test('computed tables contain the whole nearest subtree', () => {
 test('the figure counts every contact of a bucket that has grown beyond k', () => {
   const recording = recorded(overlays, overlayScenario(config, joins))
   const box = { x: 0, y: 0, width: 900, height: 500 }
-  const { bands, marks } = kademliaPlan(
-    pictureOf(recording.frame(recording.length), 1),
-    box,
-    kademliaColumns(box),
-  )
+  const { bands, marks } = kademliaPlan(pictureOf(recording.frame(recording.length), 1), box, kademliaColumns(box))
   expect(bands).toMatchObject([{ bucket: 5, known: 4, live: 4 }])
   expect([...marks.values()].filter(({ isStranger }) => isStranger)).toEqual([])
 })

@@ -12,13 +12,10 @@ test('5 Tapestry nodes can need one hop for each of 4 digits, although log4 5 is
   expect(operations).toMatchObject([{ path: nodes, hops: 4, ok: true }])
 })
 
-test.each([16, 4096])(
-  "Tapestry's published bounds follow from the namespace of 2^32, with %i nodes",
-  (nodes) => {
-    const published = (experiment, figure) =>
-      publishedFor(experiment, { ...defaultsOf(experiment), nodes }, figure).map(({ value }) => value)
-    expect(published(pathLength, 'tapestryHops')).toEqual([16])
-    expect(published(state, 'tapestryEntries')).toEqual([3 * 4 * 16])
-    expect(published(pathLength, 'pastryHops')).toEqual([Math.log2(nodes) / 2])
-  },
-)
+test.each([16, 4096])("Tapestry's published bounds follow from the namespace of 2^32, with %i nodes", (nodes) => {
+  const published = (experiment, figure) =>
+    publishedFor(experiment, { ...defaultsOf(experiment), nodes }, figure).map(({ value }) => value)
+  expect(published(pathLength, 'tapestryHops')).toEqual([16])
+  expect(published(state, 'tapestryEntries')).toEqual([3 * 4 * 16])
+  expect(published(pathLength, 'pastryHops')).toEqual([Math.log2(nodes) / 2])
+})

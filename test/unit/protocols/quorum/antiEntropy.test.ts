@@ -3,16 +3,7 @@ import type { ReplicaState } from '../../../../src/protocols/quorum/messages.ts'
 import { quorum } from '../../../../src/protocols/quorum/protocol.ts'
 import { leafOf, merkleTree } from '../../../../src/protocols/quorum/sync/merkle.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import {
-  findSteps,
-  linesOf,
-  narrate,
-  put,
-  quorumResult,
-  quorumScenario,
-  recordedQuorum,
-  valuesOf,
-} from './support.ts'
+import { findSteps, linesOf, narrate, put, quorumResult, quorumScenario, recordedQuorum, valuesOf } from './support.ts'
 
 const compare = (node: string, other: string) => ({ do: 'antiEntropy', node, with: other })
 const keys = Array.from({ length: 40 }, (_, i) => `K${i}`)
@@ -40,9 +31,7 @@ describe('a Merkle tree', () => {
     const [before, after] = [merkleTree(all, 3), merkleTree(changed, 3)]
     const leaf = leafOf('K7', 3)
     const onTheWay = [0, 1, 2, 3].map((level) => leaf.slice(0, 1 + level))
-    expect(Object.keys(before).filter((path) => before[path] !== after[path])).toEqual(
-      expect.arrayContaining(onTheWay),
-    )
+    expect(Object.keys(before).filter((path) => before[path] !== after[path])).toEqual(expect.arrayContaining(onTheWay))
     expect(Object.keys(before).filter((path) => before[path] !== after[path])).toHaveLength(4)
   })
 })
@@ -204,9 +193,7 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     const actions = [cut, put('V14', { client: 'w' }), { do: 'advance', seconds: 1.5 }, { do: 'heal' }]
     const agreed = (seconds: number) =>
       valuesOf(
-        quorumResult(
-          quorumScenario([...actions, { do: 'advance', seconds }], { config: { ...config, r: 1 } }),
-        ),
+        quorumResult(quorumScenario([...actions, { do: 'advance', seconds }], { config: { ...config, r: 1 } })),
         'K14',
       ).N3
     expect([agreed(3), agreed(6)]).toEqual([null, 'V14'])
@@ -230,9 +217,7 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
   })
 
   test('every line that runs is on the listing', () => {
-    const lines = new Set(
-      quorum.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id)),
-    )
+    const lines = new Set(quorum.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id)))
     const run = recordedQuorum(scenario).steps.flatMap(({ notes }) => notes.flatMap(({ line }) => line ?? []))
     expect(run).toContain('sync.merge')
     expect(run.filter((line) => !lines.has(line))).toEqual([])

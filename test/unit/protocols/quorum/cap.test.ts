@@ -1,15 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { publicScenario } from '../../../support/scenarios.ts'
-import {
-  findSteps,
-  get,
-  narrate,
-  narrationOf,
-  put,
-  quorumResult,
-  quorumScenario,
-  valuesOf,
-} from './support.ts'
+import { findSteps, get, narrate, narrationOf, put, quorumResult, quorumScenario, valuesOf } from './support.ts'
 
 describe('K6, CAP: the same cut, and one client on each side', () => {
   test('units in stock: bob is refused, and every answer is right', () => {

@@ -6,15 +6,12 @@ import { get, put, quorumDocument } from './support.ts'
 
 const withConfig = (config: Document, actions: readonly Document[] = []) =>
   scenarioErrors(quorumDocument(actions, { config }))
-const withAction = (action: Document, ...before: Document[]) =>
-  scenarioErrors(quorumDocument([...before, action]))
+const withAction = (action: Document, ...before: Document[]) => scenarioErrors(quorumDocument([...before, action]))
 
 describe('what is right is read', () => {
   test('the least that a scenario needs', () => {
     const config = { nodes: ['a'], n: 1, w: 1, r: 1 }
-    expect(
-      scenarioErrors({ schema: 'clusterscope/1', lab: 'quorum', title: '', config, actions: [] }),
-    ).toEqual([])
+    expect(scenarioErrors({ schema: 'clusterscope/1', lab: 'quorum', title: '', config, actions: [] })).toEqual([])
   })
 
   test('every field and every action', () => {
@@ -113,11 +110,7 @@ describe('faults of the configuration', () => {
     ['r above n', { r: 4 }, [['config.r', 1, 3, 4]]],
     ['w of 0', { w: 0 }, [['config.w', 1, 50, 0]]],
     ['a name twice', { nodes: ['N1', 'N3', 'N4', 'N1'] }, [['config.nodes[3]', 'N1']]],
-    [
-      'a placement on an unknown node',
-      { placement: { K14: ['N1', 'N3', 'N9'] } },
-      [['config.placement.K14[2]', 'N9']],
-    ],
+    ['a placement on an unknown node', { placement: { K14: ['N1', 'N3', 'N9'] } }, [['config.placement.K14[2]', 'N9']]],
     ['a placement that is too short', { placement: { K14: ['N1', 'N3'] } }, [['config.placement.K14', 3]]],
     [
       'a placement that names a node twice',
@@ -163,16 +156,8 @@ describe('faults of actions', () => {
     ['refuse of a client', { do: 'refuse', node: 'writer' }, ['actions[3].node', 'writer']],
     ['a crash of nobody', { do: 'crash', node: 'N9' }, ['actions[3].node', 'N9']],
     ['a recovery of a node that is up', { do: 'recover', node: 'N1' }, ['actions[3].node', 'N1']],
-    [
-      'a group with a stranger',
-      { do: 'partition', groups: [['N1', 'N9']] },
-      ['actions[3].groups[0][1]', 'N9'],
-    ],
-    [
-      'a node twice in a group',
-      { do: 'partition', groups: [['N2'], ['N1', 'N1']] },
-      ['actions[3].groups[1][1]', 'N1'],
-    ],
+    ['a group with a stranger', { do: 'partition', groups: [['N1', 'N9']] }, ['actions[3].groups[0][1]', 'N9']],
+    ['a node twice in a group', { do: 'partition', groups: [['N2'], ['N1', 'N1']] }, ['actions[3].groups[1][1]', 'N1']],
     ['a side that no replica names', { ...put('x'), beside: 'writer' }, ['actions[3].beside', 'writer']],
     ['the clock of a replica', { do: 'clockSkew', node: 'N1', ms: 1 }, ['actions[3].node', 'N1']],
   ])('%s', (_, action, line) => {
@@ -180,9 +165,7 @@ describe('faults of actions', () => {
   })
 
   test('a client that has crashed cannot ask', () => {
-    expectErrors(withAction(put('x'), put('w'), { do: 'crash', node: 'writer' }), [
-      ['actions[2].client', 'writer'],
-    ])
+    expectErrors(withAction(put('x'), put('w'), { do: 'crash', node: 'writer' }), [['actions[2].client', 'writer']])
   })
 
   test('nothing is assumed of a node that an intervention names', () => {
@@ -199,9 +182,7 @@ describe('faults of actions', () => {
       ],
       at_step: 2,
     }
-    expect(scenarioErrors(quorumDocument([put('x'), put('y', { client: 'late', at_step: 1 }), cut]))).toEqual(
-      [],
-    )
+    expect(scenarioErrors(quorumDocument([put('x'), put('y', { client: 'late', at_step: 1 }), cut]))).toEqual([])
   })
 
   test('too many operations, and too many for so many replicas', () => {

@@ -26,17 +26,9 @@ describe('the live verdict', () => {
   })
 
   test('agrees with the result at the end', () => {
-    for (const name of [
-      'quorum-new-then-old',
-      'quorum-write-back',
-      'quorum-stale-read',
-      'quorum-lost-update',
-    ]) {
+    for (const name of ['quorum-new-then-old', 'quorum-write-back', 'quorum-stale-read', 'quorum-lost-update']) {
       const run = quorumResult(publicScenario(name))
-      expect([name, run.properties.Linearizable]).toEqual([
-        name,
-        run.linearizable.verdict ? 'holds' : 'violated',
-      ])
+      expect([name, run.properties.Linearizable]).toEqual([name, run.linearizable.verdict ? 'holds' : 'violated'])
     }
   })
 })

@@ -2,16 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import type { Document } from '../../../support/scenarios.ts'
 import { publicNames, publicScenario } from '../../../support/scenarios.ts'
-import {
-  get,
-  linesOf,
-  narrate,
-  put,
-  quorumResult,
-  quorumScenario,
-  recordedQuorum,
-  valuesOf,
-} from './support.ts'
+import { get, linesOf, narrate, put, quorumResult, quorumScenario, recordedQuorum, valuesOf } from './support.ts'
 
 /** Every set of `size` names. */
 function sets(names: readonly string[], size: number): string[][] {
@@ -200,8 +191,7 @@ describe('the scenarios that come with the lab', () => {
     expect(operations.slice(2).map(({ value }) => value)).toEqual(['v1', 'v1', 'v2'])
     expect(operations[1]?.returned_us).toBeLessThan(operations[2]?.invoked_us ?? 0)
     for (let w = 1; w <= 5; w++) {
-      for (let r = 6 - w; r <= 5; r++)
-        expect([w, r, withSizes(w, r).properties.FreshReads]).toEqual([w, r, 'holds'])
+      for (let r = 6 - w; r <= 5; r++) expect([w, r, withSizes(w, r).properties.FreshReads]).toEqual([w, r, 'holds'])
     }
   })
 })

@@ -7,8 +7,5 @@ test('a get has one milestone id in every scheme, and keeps the released label o
     findSteps(quorumScenario([put(value), get()], { config: { scheme } }), {
       milestone: `getOk(${value})`,
     })[0].milestone.releasedLabel
-  expect(['quorum', 'leader'].map(releasedLabel)).toEqual([
-    `get returns ${value}`,
-    'get returns abcdefghijklmno…',
-  ])
+  expect(['quorum', 'leader'].map(releasedLabel)).toEqual([`get returns ${value}`, 'get returns abcdefghijklmno…'])
 })

@@ -142,9 +142,7 @@ describe('put', () => {
 
 describe('get', () => {
   test('returns the newest version of R answers, whatever their order', () => {
-    const run = quorumResult(
-      quorumScenario([put('old'), { do: 'refuse', node: 'N3' }, put('new'), get(['N3', 'N4'])]),
-    )
+    const run = quorumResult(quorumScenario([put('old'), { do: 'refuse', node: 'N3' }, put('new'), get(['N3', 'N4'])]))
     expect(run.operations[2]).toMatchObject({
       value: 'new',
       answers: [
@@ -186,32 +184,24 @@ describe('get', () => {
     expect(operations[0]?.answers).toEqual([{ from: 'N3', value: null }])
   })
 
-  test.each(['strict', 'everyone'] as const)(
-    '%s: asks the others on one line, gives up on the next',
-    (kind) => {
-      const crashes = ['N1', 'N4'].map((node) => ({ do: 'crash', node }))
-      const scenario = quorumScenario([...crashes, get(['N1', 'N3'])], {
-        config: { timeout_ms: 200, ...(kind === 'everyone' ? { scheme: kind } : {}) },
-      })
-      const lines = recordedQuorum(scenario)
-        .steps.filter(({ kind: what }) => what === 'timer')
-        .map(({ notes }) => notes.flatMap(({ line }) => line ?? []))
-      expect(lines).toEqual([['get.timeout'], ['get.unavailable']])
-      const listed = quorum.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id))
-      expect(listed).toEqual(expect.arrayContaining(lines.flat()))
-    },
-  )
+  test.each(['strict', 'everyone'] as const)('%s: asks the others on one line, gives up on the next', (kind) => {
+    const crashes = ['N1', 'N4'].map((node) => ({ do: 'crash', node }))
+    const scenario = quorumScenario([...crashes, get(['N1', 'N3'])], {
+      config: { timeout_ms: 200, ...(kind === 'everyone' ? { scheme: kind } : {}) },
+    })
+    const lines = recordedQuorum(scenario)
+      .steps.filter(({ kind: what }) => what === 'timer')
+      .map(({ notes }) => notes.flatMap(({ line }) => line ?? []))
+    expect(lines).toEqual([['get.timeout'], ['get.unavailable']])
+    const listed = quorum.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id))
+    expect(listed).toEqual(expect.arrayContaining(lines.flat()))
+  })
 })
 
 describe('crashes', () => {
   test('what a replica stored survives its crash', () => {
     const run = quorumResult(
-      quorumScenario([
-        put('V14'),
-        { do: 'crash', node: 'N1' },
-        { do: 'recover', node: 'N1' },
-        get(['N1', 'N3']),
-      ]),
+      quorumScenario([put('V14'), { do: 'crash', node: 'N1' }, { do: 'recover', node: 'N1' }, get(['N1', 'N3'])]),
     )
     expect(run.operations[1]?.answers[0]).toEqual({ from: 'N1', value: 'V14' })
   })
@@ -287,9 +277,7 @@ describe('time', () => {
 
 describe('properties', () => {
   test('a get that runs beside the put may return either value', () => {
-    const { properties, operations } = quorumResult(
-      quorumScenario([put('V14'), get(undefined, { at_ms: 5 })]),
-    )
+    const { properties, operations } = quorumResult(quorumScenario([put('V14'), get(undefined, { at_ms: 5 })]))
     expect(operations[1]?.invoked_us).toBeLessThan(operations[0]?.returned_us ?? 0)
     expect(properties.FreshReads).toBe('holds')
   })

@@ -52,9 +52,7 @@ describe('what a get does for replicas with older copies', () => {
   })
 
   test('asyncRepair repairs an answer that comes late, too', () => {
-    const run = quorumResult(
-      withRead('asyncRepair', [{ do: 'refuse', node: 'N4' }, put('V14'), get()], { r: 1 }),
-    )
+    const run = quorumResult(withRead('asyncRepair', [{ do: 'refuse', node: 'N4' }, put('V14'), get()], { r: 1 }))
     expect(run.operations.at(-1)?.answers.map(({ from }) => from)).toEqual(['N1'])
     expect(valuesOf(run, 'K14').N4).toBe('V14')
   })
@@ -131,9 +129,7 @@ describe('what a get does for replicas with older copies', () => {
 describe('the listing', () => {
   test.each(['none', 'asyncRepair', 'blockingRepair', 'writeBack'])('%s has every line that runs', (read) => {
     const scenario = withRead(read, [...MISSED, put('V15'), get()])
-    const lines = new Set(
-      quorum.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id)),
-    )
+    const lines = new Set(quorum.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id)))
     const run = recordedQuorum(scenario).steps.flatMap(({ notes }) => notes.flatMap(({ line }) => line ?? []))
     expect(run).toContain('get.return')
     expect(run.filter((line) => !lines.has(line))).toEqual([])
@@ -146,11 +142,7 @@ describe('new, then old again: put(1) over [0,100], get → 1 over [10,30], get 
   test('without write-back the history is not linearizable, although W + R > N', () => {
     const run = quorumResult(publicScenario('quorum-new-then-old'))
     expect(
-      run.operations.map(({ value, invoked_us, returned_us }) => [
-        value,
-        invoked_us / 1000,
-        (returned_us ?? 0) / 1000,
-      ]),
+      run.operations.map(({ value, invoked_us, returned_us }) => [value, invoked_us / 1000, (returned_us ?? 0) / 1000]),
     ).toEqual([
       ['1', 0, 100],
       ['1', 10, 30],
@@ -185,9 +177,7 @@ describe('new, then old again: put(1) over [0,100], get → 1 over [10,30], get 
   ])('write-back needs puts in the order of their clocks (ABD has one writer): %s', (_, before, more) => {
     // With several writers, a put of Lynch and Shvartsman (1997) asks for the newest version first; here it does not.
     const puts = [put('1', { client: 'writer' }), put('2', { client: 'bob' })]
-    const run = quorumResult(
-      quorumScenario([...before, ...puts, get()], { config: { read: 'writeBack' }, ...more }),
-    )
+    const run = quorumResult(quorumScenario([...before, ...puts, get()], { config: { read: 'writeBack' }, ...more }))
     expect(run.operations.map(({ value, status }) => [value, status])).toEqual([
       ['1', 'ok'],
       ['2', 'ok'],

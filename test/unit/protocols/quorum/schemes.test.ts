@@ -61,8 +61,7 @@ describe('K5: what if the leader replies to the user and then crashes?', () => {
 
 describe('a leader', () => {
   test('answers before it forwards, or after so many followers have stored the put', () => {
-    const took = (ackAfter: number) =>
-      quorumResult(led([put('V14')], { ackAfter })).operations[0]?.returned_us
+    const took = (ackAfter: number) => quorumResult(led([put('V14')], { ackAfter })).operations[0]?.returned_us
     expect([0, 1, 2].map(took)).toEqual([20_000, 40_000, 40_000])
   })
 
@@ -172,11 +171,7 @@ describe('a leader', () => {
   })
 
   test('that loses its disk forwards nothing of what was on it', () => {
-    const actions = [
-      put('V14', { at_ms: 0 }),
-      { do: 'wipe', node: 'N1', at_ms: 60 },
-      get(undefined, { at_ms: 300 }),
-    ]
+    const actions = [put('V14', { at_ms: 0 }), { do: 'wipe', node: 'N1', at_ms: 60 }, get(undefined, { at_ms: 300 })]
     const run = quorumResult(led(actions, { forward_ms: 100 }))
     expect(run.operations).toMatchObject([{ status: 'ok', acks: ['N1'] }, { value: null }])
     expect(valuesOf(run, 'K14')).toEqual({ N1: null, N3: null, N4: null })
@@ -246,9 +241,7 @@ describe('faults', () => {
       ['config.versions', 'vectorClock'],
     ])
     expectErrors(refused({ scheme: 'everyone', sloppy: true }), ['config.sloppy'])
-    expectErrors(refused({ scheme: 'leader' }, [{ do: 'antiEntropy', node: 'N1', with: 'N3' }]), [
-      'actions[0].do',
-    ])
+    expectErrors(refused({ scheme: 'leader' }, [{ do: 'antiEntropy', node: 'N1', with: 'N3' }]), ['actions[0].do'])
     expectErrors(refused({ scheme: 'leader' }, [get(['N1'])]), ['actions[0].from'])
   })
 

@@ -2,16 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { PutState, ReplicaState } from '../../../../src/protocols/quorum/messages.ts'
 import { standInsOf } from '../../../../src/protocols/quorum/placement.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import {
-  get,
-  narrate,
-  narrationOf,
-  put,
-  quorumResult,
-  quorumScenario,
-  recordedQuorum,
-  valuesOf,
-} from './support.ts'
+import { get, narrate, narrationOf, put, quorumResult, quorumScenario, recordedQuorum, valuesOf } from './support.ts'
 
 const SLOPPY = { sloppy: true, standIn_ms: 100, hintedHandoff: true, handoff_ms: 300 }
 const down = (...nodes: string[]) => nodes.map((node) => ({ do: 'crash', node }))
@@ -58,9 +49,7 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
     expect((end.state('writer') as { operations: PutState[] }).operations[0]?.standIns).toEqual([
       { home: 'N3', node: 'N2' },
     ])
-    expect((end.state('N2') as ReplicaState).hints).toMatchObject([
-      { home: 'N3', key: 'K14', copy: { value: 'V14' } },
-    ])
+    expect((end.state('N2') as ReplicaState).hints).toMatchObject([{ home: 'N3', key: 'K14', copy: { value: 'V14' } }])
     expect((end.state('N2') as ReplicaState).copies).toEqual({})
   })
 
@@ -69,9 +58,7 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
     const config = { nodes: ['N1', 'N2', 'N3', 'N4', 'N5'], ...SLOPPY, w: 3 }
     const one = quorumScenario([...refuse('N3'), put('V14')], { config })
     expect(quorumResult(one).operations[0]).toMatchObject({ status: 'ok', acks: ['N1', 'N4', 'N2'] })
-    expect(
-      narrationOf(one, { milestone: 'putSloppy()', from: 'N3', message: 'refused' }),
-    ).toMatchInlineSnapshot(
+    expect(narrationOf(one, { milestone: 'putSloppy()', from: 'N3', message: 'refused' })).toMatchInlineSnapshot(
       `"The writer learns that node N3 refused the write. It sends the write to N2 as a fallback, with a hint (sloppy quorum)."`,
     )
     // It is up, and takes the copy back.
@@ -158,10 +145,7 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
       config: { ...SLOPPY, w: 3 },
       network: { latency_ms: 10, loss: 1, duplication: 0 },
     })
-    expect(quorumResult(scenario).operations.map(({ status }) => status)).toEqual([
-      'unavailable',
-      'unavailable',
-    ])
+    expect(quorumResult(scenario).operations.map(({ status }) => status)).toEqual(['unavailable', 'unavailable'])
   })
 })
 

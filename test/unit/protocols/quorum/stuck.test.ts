@@ -36,9 +36,7 @@ describe('a run says what it leaves undone', () => {
         { do: 'get', client: 'reader', key: 'K14' },
       ],
     })
-    expect(stuck[0].says).toMatchInlineSnapshot(
-      `"The call get(K14) by the reader did not succeed, because N3 is down"`,
-    )
+    expect(stuck[0].says).toMatchInlineSnapshot(`"The call get(K14) by the reader did not succeed, because N3 is down"`)
   })
 
   test('a put whose ack was lost, though a replica that had acked went down later', () => {
@@ -107,13 +105,7 @@ test('whatever crashes, refuses, is lost or cut off: what is undone is said, and
   let stuckRuns = 0
   fc.assert(
     fc.property(inputs, ({ before, during, at_ms, lost, config }) => {
-      const actions = [
-        before,
-        put('V14'),
-        { do: 'drop', message: lost, at_step: 2 },
-        { ...during, at_ms },
-        get(),
-      ]
+      const actions = [before, put('V14'), { do: 'drop', message: lost, at_step: 2 }, { ...during, at_ms }, get()]
       const more = { config: { timeout_ms: 100, ...config } }
       const runWith = (remedies) => quorumResult(quorumScenario([...actions, ...remedies], more))
       let run = runWith([])

@@ -44,8 +44,7 @@ describe('write sets against read sets', () => {
   test('the table is symmetric in W and R', () => {
     for (let n = 1; n <= 50; n++) {
       for (let w = 1; w <= n; w++) {
-        for (let r = w; r <= n; r++)
-          expect(missProbability(n, w, r)).toBeCloseTo(missProbability(n, r, w), 12)
+        for (let r = w; r <= n; r++) expect(missProbability(n, w, r)).toBeCloseTo(missProbability(n, r, w), 12)
       }
     }
   })
@@ -97,9 +96,7 @@ describe('lost copies (CS162 slide 3: why W + R > N + 1?)', () => {
             expect(stale).toBe(choose(n, w) * choose(n - w + lost, r))
             expect([writeSets.length, readSets.length]).toEqual([choose(n, w), choose(n, r)])
             expect(
-              held.every(
-                (bits, i) => membersOf(bits).length === w - lost && (bits & ~(writeSets[i] ?? 0)) === 0,
-              ),
+              held.every((bits, i) => membersOf(bits).length === w - lost && (bits & ~(writeSets[i] ?? 0)) === 0),
             ).toBe(true)
           }
         }

@@ -28,8 +28,7 @@ export function quorumDocument(
   }
 }
 
-export const quorumScenario = (...arguments_: Parameters<typeof quorumDocument>) =>
-  read(quorumDocument(...arguments_))
+export const quorumScenario = (...arguments_: Parameters<typeof quorumDocument>) => read(quorumDocument(...arguments_))
 
 /** The parts of the lab's result, by the names of the file format. */
 export interface QuorumResult {
@@ -67,9 +66,7 @@ export function quorumResult(scenario: Scenario) {
 
 /** The value that each replica of a key holds at the end; `null` is NIL. */
 export function valuesOf({ replicas }: Pick<QuorumResult, 'replicas'>, key: string) {
-  return Object.fromEntries(
-    Object.entries(replicas[key] ?? {}).map(([name, copy]) => [name, copy?.value ?? null]),
-  )
+  return Object.fromEntries(Object.entries(replicas[key] ?? {}).map(([name, copy]) => [name, copy?.value ?? null]))
 }
 
 export const recordedQuorum = (scenario: Scenario) => recorded(quorum, scenario)
@@ -103,8 +100,7 @@ export function findSteps(scenario: Scenario, filter: StepFilter) {
 }
 
 /** The narration of the first step that matches. */
-export const narrationOf = (scenario: Scenario, filter: StepFilter): string =>
-  narrate(findSteps(scenario, filter)[0])
+export const narrationOf = (scenario: Scenario, filter: StepFilter): string => narrate(findSteps(scenario, filter)[0])
 
 /** What the steps of a run say, in plain words. */
 export const told = (scenario: Scenario): string[] =>

@@ -10,16 +10,7 @@ import {
   versionsIn,
 } from '../../../../src/protocols/quorum/versions.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
-import {
-  findSteps,
-  get,
-  narrate,
-  put,
-  quorumResult,
-  quorumScenario,
-  recordedQuorum,
-  valuesOf,
-} from './support.ts'
+import { findSteps, get, narrate, put, quorumResult, quorumScenario, recordedQuorum, valuesOf } from './support.ts'
 
 const version = (writer: string, timestamp_us: number, clock?: Record<string, number>): Version => ({
   timestamp_us,
@@ -79,12 +70,7 @@ describe('puts and gets with vector clocks', () => {
   test('a put follows what its client got last: no siblings', () => {
     const run = quorumResult(
       quorumScenario(
-        [
-          put('a', { client: 'alice' }),
-          get(undefined, { client: 'bob' }),
-          put('b', { client: 'bob' }),
-          get(),
-        ],
+        [put('a', { client: 'alice' }), get(undefined, { client: 'bob' }), put('b', { client: 'bob' }), get()],
         vector,
       ),
     )
@@ -95,12 +81,7 @@ describe('puts and gets with vector clocks', () => {
   test('a clock that is behind loses no update: the two versions stay', () => {
     const run = quorumResult(
       quorumScenario(
-        [
-          { do: 'clockSkew', node: 'bob', ms: -500 },
-          put('a', { client: 'alice' }),
-          put('b', { client: 'bob' }),
-          get(),
-        ],
+        [{ do: 'clockSkew', node: 'bob', ms: -500 }, put('a', { client: 'alice' }), put('b', { client: 'bob' }), get()],
         vector,
       ),
     )

@@ -29,11 +29,10 @@ test.each([
 
 function compareWithCommandLine(_, scenario, property, bounds) {
   const options = Object.entries(bounds).flatMap(([name, value]) => [`--${name}`, String(value)])
-  const { stdout } = spawnSync(
-    process.execPath,
-    [inject('cli'), 'check', '-', '--property', property, ...options],
-    { input: JSON.stringify(documentOf(scenario)), encoding: 'utf8' },
-  )
+  const { stdout } = spawnSync(process.execPath, [inject('cli'), 'check', '-', '--property', property, ...options], {
+    input: JSON.stringify(documentOf(scenario)),
+    encoding: 'utf8',
+  })
   const { counterexample: _way, summary, bounds: printedBounds, ...printed } = JSON.parse(stdout)
   const { way: _shown, bounds: shownBounds, ...shown } = found(scenario, property, { bounds })
   expect(printed).toEqual(shown)

@@ -80,9 +80,7 @@ function inLanes(
     const isFree = ({ x, y }: { x: number; y: number }) =>
       x - width / 2 >= 4 &&
       x + width / 2 <= size.width - 4 &&
-      taken.every(
-        (other) => other.y !== y || Math.abs(other.x - x) >= (other.width + width) / 2 + CAPSULE.gap * zoom,
-      )
+      taken.every((other) => other.y !== y || Math.abs(other.x - x) >= (other.width + width) / 2 + CAPSULE.gap * zoom)
     const isClear = ({ x }: { x: number }) =>
       upright.every((other) => other.id === id || other.xs.every((at) => Math.abs(at - x) > width / 2 + 2))
     const free = isRoutine || !hasRoom ? [] : places.filter(isFree)

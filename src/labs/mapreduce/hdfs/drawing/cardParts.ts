@@ -54,10 +54,7 @@ export function cardParts(card: Box, longest: string, zoom: number, layers: Laye
     : 2 * Math.min(19 * zoom, card.height * 0.3, Math.max(13, card.width * 0.14))
   const letter = Math.max(13, Math.min(16 * zoom, height * 0.45))
   const width = Math.min(
-    Math.max(
-      hasRole ? ROLE_WIDTH * Math.max(1, zoom) : height,
-      textWidth(longest, letter) + (isTiny ? 2 : 10) * zoom,
-    ),
+    Math.max(hasRole ? ROLE_WIDTH * Math.max(1, zoom) : height, textWidth(longest, letter) + (isTiny ? 2 : 10) * zoom),
     0.6 * card.width,
   )
   const head = isNarrow ? height + 8 * zoom : 0
@@ -68,8 +65,7 @@ export function cardParts(card: Box, longest: string, zoom: number, layers: Laye
     width: card.width - left - inset,
     height: card.height - head - inset - (hasBeats ? 24 * zoom : inset),
   }
-  const { daemons, disk } =
-    layers.daemons && !isTiny ? withDaemons(area, zoom) : { daemons: undefined, disk: area }
+  const { daemons, disk } = layers.daemons && !isTiny ? withDaemons(area, zoom) : { daemons: undefined, disk: area }
   const id = {
     x: card.x + margin,
     y: isNarrow ? card.y + inset : area.y + (area.height - height) / 2,
@@ -107,9 +103,7 @@ function withDaemons({ x, y, width, height }: Box, zoom: number): { daemons: Dae
       datanode: { x: x + trackerWidth + gap, y, width: datanodeWidth, height: row },
       files,
       isNamed: isWide,
-      label: isWide
-        ? { x: x + width - 6 * zoom, y: files.y + (isHigh ? 10 * zoom : files.height / 2) }
-        : undefined,
+      label: isWide ? { x: x + width - 6 * zoom, y: files.y + (isHigh ? 10 * zoom : files.height / 2) } : undefined,
     },
     disk: {
       x: x + gap,

@@ -43,18 +43,11 @@ export function clientLines({ client, letters, zoom }: HdfsLayout, use: Use | un
   const data =
     use?.text === undefined
       ? []
-      : wrapText(
-          use.text.replaceAll(PADDING, ''),
-          width,
-          letters.small * 0.6,
-          Math.max(1, most - first.length),
-        )
+      : wrapText(use.text.replaceAll(PADDING, ''), width, letters.small * 0.6, Math.max(1, most - first.length))
   const detail = use === undefined ? [] : wrapText(use.detail, width, letters.small * 0.52)
   const hasDetail = first.length + data.length + detail.length <= most
   const lines = [
-    ...first.map(
-      (text) => ({ text, look: use === undefined ? 'plain' : 'ink', size: letters.text }) as const,
-    ),
+    ...first.map((text) => ({ text, look: use === undefined ? 'plain' : 'ink', size: letters.text }) as const),
     ...(hasDetail ? detail : []).map((text) => ({ text, look: 'plain', size: letters.small }) as const),
     ...data.map((text) => ({ text, look: 'data', size: letters.small }) as const),
   ]

@@ -63,8 +63,7 @@ export function placeDatanodes(
     ? undefined
     : grids.find(
         ({ columns, rows, width, label }) =>
-          columns * rows >= Math.max(most, FEWEST) &&
-          ids.every((id) => textWidth(label(id) ?? '', 13) <= width),
+          columns * rows >= Math.max(most, FEWEST) && ids.every((id) => textWidth(label(id) ?? '', 13) <= width),
       )
   return datanodes.map((picture, i): DatanodeMark => {
     const card = cards[i] as CardPlace

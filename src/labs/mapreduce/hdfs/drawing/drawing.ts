@@ -48,18 +48,14 @@ export function drawHdfs(
     layout,
     layers,
     block,
-    map:
-      (seating && seatFiles(layout, picture, seating)) ?? placeFiles(layout, picture.files, picture.wanted),
+    map: (seating && seatFiles(layout, picture, seating)) ?? placeFiles(layout, picture.files, picture.wanted),
     queue: placeQueue(picture.lacking, layout),
     datanodes,
     messages: capsulesOf(frame, layout, datanodes, layers),
   }
 }
 
-function placeQueue(
-  lacking: readonly Lacking[],
-  { queue, letters, zoom, isLow }: HdfsLayout,
-): HdfsDrawing['queue'] {
+function placeQueue(lacking: readonly Lacking[], { queue, letters, zoom, isLow }: HdfsLayout): HdfsDrawing['queue'] {
   const rowHeight = isLow ? letters.text + 6 * zoom : 31 * zoom
   const top = queue.y + letters.text + (isLow ? 9 : 22) * zoom
   const fits = Math.max(1, Math.floor((queue.y + queue.height - top - (isLow ? 0 : 4 * zoom)) / rowHeight))

@@ -95,9 +95,7 @@ function withCopies(
   inRow: number,
   { letters, zoom }: HdfsLayout,
 ): NamenodeMap | undefined {
-  const names = files.flatMap(({ blocks }) =>
-    blocks.flatMap(({ places }) => places.map((place) => place.datanode)),
-  )
+  const names = files.flatMap(({ blocks }) => blocks.flatMap(({ places }) => places.map((place) => place.datanode)))
   const usual = Math.min(wanted, 3)
   // A longer row than usual closes up, and gets no more room for the words over it.
   const isTight = inRow > usual
@@ -163,13 +161,9 @@ function inColumns(
   { letters, zoom }: HdfsLayout,
 ): NamenodeMap | undefined {
   const [height, sheet, gap] = [20 * zoom, 26 * zoom, 2 * zoom]
-  const lines = Math.min(
-    Math.max(4, Math.ceil(files.length / 2)),
-    Math.floor((area.height + gap) / (height + gap)),
-  )
+  const lines = Math.min(Math.max(4, Math.ceil(files.length / 2)), Math.floor((area.height + gap) / (height + gap)))
   if (files.length < 3 || lines < 1 || files.some(({ blocks }) => blocks.length > 1)) return undefined
-  const widest = (names: readonly string[], size: number) =>
-    Math.max(0, ...names.map((name) => textWidth(name, size)))
+  const widest = (names: readonly string[], size: number) => Math.max(0, ...names.map((name) => textWidth(name, size)))
   const datanodes = files.flatMap(({ blocks }) => blocks[0]?.places.map(({ datanode }) => datanode) ?? [])
   const chip = widest(datanodes, letters.small) + 2 * gap
   const marks: MapFile[] = []
@@ -223,20 +217,14 @@ const SQUARES = [
 ] as const
 
 /** Each file with its name and its blocks beside it if they fit, else how many there are. */
-function inLines(
-  area: Box,
-  files: readonly FilePicture[],
-  { letters, zoom, isLow }: HdfsLayout,
-): NamenodeMap {
+function inLines(area: Box, files: readonly FilePicture[], { letters, zoom, isLow }: HdfsLayout): NamenodeMap {
   const textHeight = letters.text + (isLow ? 5 : 8) * zoom
   const most = Math.max(1, Math.floor(area.height / textHeight))
   const shown = files.length <= most ? files : files.slice(0, most - 1)
   const names = shown.map(({ name }) => textWidth(name, letters.text))
   const nameWidth = Math.min(0.45 * area.width, Math.max(0, ...names) + 10 * zoom)
   const sizes = SQUARES.map((square) => {
-    const columns = Math.floor(
-      (area.width - nameWidth + square.gap * zoom) / ((square.width + square.gap) * zoom),
-    )
+    const columns = Math.floor((area.width - nameWidth + square.gap * zoom) / ((square.width + square.gap) * zoom))
     const lineHeight = (square.height + square.gap) * zoom
     const heights = shown.map(({ blocks }) =>
       Math.max(textHeight, Math.ceil(blocks.length / Math.max(1, columns)) * lineHeight),
@@ -244,8 +232,7 @@ function inLines(
     return { ...square, columns, lineHeight, heights }
   })
   const square = sizes.find(
-    ({ columns, heights }) =>
-      columns > 0 && heights.reduce((sum, height) => sum + height, 0) <= area.height + 2,
+    ({ columns, heights }) => columns > 0 && heights.reduce((sum, height) => sum + height, 0) <= area.height + 2,
   )
   let y = area.y
   const marks = shown.map((file, i): MapFile => {

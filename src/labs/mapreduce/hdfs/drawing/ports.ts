@@ -83,9 +83,7 @@ function datanodePort(
 ): readonly Point[] {
   if (isOnTop) {
     const sheet = sheets.find(({ id, label }) => id === block && label !== undefined)
-    return [
-      sheet ? { x: sheet.x + sheet.width / 2, y: sheet.y } : { x: x + width * (isReceiver ? 0.4 : 0.6), y },
-    ]
+    return [sheet ? { x: sheet.x + sheet.width / 2, y: sheet.y } : { x: x + width * (isReceiver ? 0.4 : 0.6), y }]
   }
   const isBusy = (side: number) => busy.some((taken) => Math.abs(taken - side) < BESIDE * zoom)
   const far = (side: number) => Math.abs(side - within(side, other)) + (isBusy(side) ? DETOUR * zoom : 0)

@@ -6,17 +6,7 @@ import styles from './figure.module.css'
 const BEATS = 5
 
 /** The heartbeats that the namenode has heard last; where they stopped, for how long it has heard none. */
-export function Beats({
-  mark,
-  y,
-  zoom,
-  letter,
-}: {
-  mark: DatanodeMark
-  y: number
-  zoom: number
-  letter: number
-}) {
+export function Beats({ mark, y, zoom, letter }: { mark: DatanodeMark; y: number; zoom: number; letter: number }) {
   const { missed, silent_s, isUp } = mark.picture
   const start = mark.x + 12 * zoom
   const end = mark.x + mark.width - 12 * zoom

@@ -23,12 +23,7 @@ export function Datanode({ mark, drawing }: { mark: DatanodeMark; drawing: HdfsD
       <rect className={styles.frame} x={x} y={y} width={width} height={height} rx={9 * zoom} />
       {!mark.isTiny && <rect className={styles.id} {...id} rx={mark.hasRole ? 8 * zoom : id.height / 2} />}
       {mark.hasRole && (
-        <text
-          className={styles.fill}
-          x={id.x + id.width / 2}
-          y={id.y + id.height * 0.4}
-          fontSize={letters.small}
-        >
+        <text className={styles.fill} x={id.x + id.width / 2} y={id.y + id.height * 0.4} fontSize={letters.small}>
           datanode
         </text>
       )}
@@ -46,19 +41,12 @@ export function Datanode({ mark, drawing }: { mark: DatanodeMark; drawing: HdfsD
           {Math.round((100 * picture.used) / picture.disk)}%
         </text>
       )}
-      {mark.daemons && (
-        <DaemonBoxes daemons={mark.daemons} tasks={picture.tasks} size={letters.small} zoom={zoom} />
-      )}
+      {mark.daemons && <DaemonBoxes daemons={mark.daemons} tasks={picture.tasks} size={letters.small} zoom={zoom} />}
       {free.map((box, i) => (
         <Sheet key={i} box={box} look="free" />
       ))}
       {sheets.map((sheet) => (
-        <g
-          key={sheet.id}
-          data-node={sheet.id}
-          data-block={`${sheet.id} ${picture.name}`}
-          data-look={sheet.standing}
-        >
+        <g key={sheet.id} data-node={sheet.id} data-block={`${sheet.id} ${picture.name}`} data-look={sheet.standing}>
           <Sheet
             box={sheet}
             look={lookOf(sheet, block)}
@@ -68,13 +56,7 @@ export function Datanode({ mark, drawing }: { mark: DatanodeMark; drawing: HdfsD
         </g>
       ))}
       {count !== undefined && (
-        <text
-          className={styles.plain}
-          x={disk.x}
-          y={disk.y + disk.height / 2}
-          dy="0.35em"
-          fontSize={letters.text}
-        >
+        <text className={styles.plain} x={disk.x} y={disk.y + disk.height / 2} dy="0.35em" fontSize={letters.text}>
           {mark.isTiny || disk.width < 70 * zoom ? count : counted(count, 'block')}
         </text>
       )}

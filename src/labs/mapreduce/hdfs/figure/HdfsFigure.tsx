@@ -36,12 +36,7 @@ export const HdfsFigure = memo(function HdfsFigure({
       {layout.racks.map(({ name, x, y, width, height }) => (
         <g key={name} data-rack={name}>
           <rect className={styles.rack} x={x} y={y} width={width} height={height} rx={12 * zoom} />
-          <text
-            className={styles.rackName}
-            x={x + width / 2}
-            y={y + height - 7 * zoom}
-            fontSize={letters.text}
-          >
+          <text className={styles.rackName} x={x + width / 2} y={y + height - 7 * zoom} fontSize={letters.text}>
             {hasRoles ? rackWords(name) : `${name} datanodes`}
           </text>
         </g>

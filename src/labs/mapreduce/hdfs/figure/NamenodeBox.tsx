@@ -34,20 +34,13 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boo
         <FileRow key={file.file.name} mark={file} drawing={drawing} />
       ))}
       {map.files.length + map.more === 0 && (
-        <text
-          className={styles.faint}
-          x={map.moreAt.x}
-          y={map.moreAt.y + letters.text}
-          fontSize={letters.text}
-        >
+        <text className={styles.faint} x={map.moreAt.x} y={map.moreAt.y + letters.text} fontSize={letters.text}>
           No files yet
         </text>
       )}
       {map.more > 0 && (
         <text className={styles.plain} {...map.moreAt} fontSize={letters.text}>
-          {map.files.length === 0
-            ? `${map.more} files`
-            : `and ${map.more} more ${map.more === 1 ? 'file' : 'files'}`}
+          {map.files.length === 0 ? `${map.more} files` : `and ${map.more} more ${map.more === 1 ? 'file' : 'files'}`}
         </text>
       )}
       <Queue drawing={drawing} />
@@ -90,8 +83,7 @@ function Block({ mark, drawing, isOpen }: { mark: MapBlock; drawing: HdfsDrawing
   const live = block.places.filter(({ standing }) => standing === 'live').length
   // Without its places it says itself whether it lacks copies.
   const isMissing = copies.length === 0 && !isOpen && live < drawing.picture.wanted
-  const look =
-    block.id === chosen ? 'chosen' : isOpen && live === 0 ? 'coming' : isMissing ? 'missing' : 'plain'
+  const look = block.id === chosen ? 'chosen' : isOpen && live === 0 ? 'coming' : isMissing ? 'missing' : 'plain'
   return (
     <g data-node={block.id} data-live={live}>
       <title>{`${block.id}, ${live} live ${live === 1 ? 'replica' : 'replicas'}`}</title>

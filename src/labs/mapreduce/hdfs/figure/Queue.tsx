@@ -47,12 +47,7 @@ export function Queue({ drawing }: { drawing: HdfsDrawing }) {
               height={queue.rowHeight}
               rx={6 * zoom}
             />
-            <Sheet
-              box={sheet}
-              look={chosen ? 'chosen' : 'plain'}
-              label={lack.block}
-              size={Math.max(13, 14 * zoom)}
-            />
+            <Sheet box={sheet} look={chosen ? 'chosen' : 'plain'} label={lack.block} size={Math.max(13, 14 * zoom)} />
             {hasCopies && <Copies lack={lack} x={left} y={middle} zoom={zoom} />}
             <text
               className={chosen ? styles.strong : styles.ink}

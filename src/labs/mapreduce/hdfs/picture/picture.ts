@@ -85,11 +85,7 @@ export interface HdfsPicture {
   readonly active: ReadonlySet<Address>
 }
 
-export function hdfsPictureOf(
-  frame: Frame<unknown>,
-  config: Sizes,
-  focus: Focus = focusOf(frame),
-): HdfsPicture {
+export function hdfsPictureOf(frame: Frame<unknown>, config: Sizes, focus: Focus = focusOf(frame)): HdfsPicture {
   const cluster = clusterOf(frame as World<MapReduceState>)
   const { namenode } = cluster
   const coming = copiesComing(cluster)
@@ -117,8 +113,7 @@ type Coming = ReadonlyMap<BlockId, readonly string[]>
 function copiesComing({ namenode, client, workers }: Cluster): Coming {
   const coming = new Map<BlockId, readonly string[]>()
   for (const { block, copy } of namenode.lacking ?? []) if (copy !== null) coming.set(block, [copy.to])
-  for (const { block, phase, to } of namenode.balancing?.moves ?? [])
-    if (phase === 'copying') coming.set(block, [to])
+  for (const { block, phase, to } of namenode.balancing?.moves ?? []) if (phase === 'copying') coming.set(block, [to])
   for (const user of [client, ...workers.map(({ state }) => state)]) {
     for (const { phase, block, pipeline } of Object.values(user.writes ?? {})) {
       if (phase === 'send' && block !== null) coming.set(block, pipeline)

@@ -6,12 +6,7 @@ import type { HdfsMessage } from '../../../../protocols/mapreduce/hdfs/messages.
 import { placesFor, type Wanted } from '../../../../protocols/mapreduce/hdfs/placement.ts'
 import { formatMoveReason, formatPlacementReason } from '../../../../protocols/mapreduce/hdfs/reasonTexts.ts'
 import { liveOf } from '../../../../protocols/mapreduce/hdfs/replicas.ts'
-import type {
-  BlockId,
-  Lacking,
-  NamenodeState,
-  PlacementReason,
-} from '../../../../protocols/mapreduce/hdfs/state.ts'
+import type { BlockId, Lacking, NamenodeState, PlacementReason } from '../../../../protocols/mapreduce/hdfs/state.ts'
 import { NAMENODE } from '../../../../protocols/mapreduce/state.ts'
 
 /** Why a datanode gets a copy, or does not get it. */

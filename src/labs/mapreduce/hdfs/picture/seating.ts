@@ -17,9 +17,7 @@ const MOST = 5000
 /** Undefined where the run is too long. */
 export function seatingOf(recording: Recording<unknown>, config: MapReduceConfig): Seating | undefined {
   const { length } = recording
-  const stops = Array.from({ length: Math.ceil(recording.placeOf(length)) + 1 }, (_, i) =>
-    recording.stopAt(i),
-  )
+  const stops = Array.from({ length: Math.ceil(recording.placeOf(length)) + 1 }, (_, i) => recording.stopAt(i))
   if (stops.length * recording.addressesAt(length).length > MOST) return undefined
   const pictures = stops.map((stop) => hdfsPictureOf(recording.frame(stop), config))
   const files = byName(pictures.flatMap((picture) => picture.files))

@@ -27,10 +27,7 @@ export interface Use {
  * Of everything that users asked for, what was asked last: operations are numbered as they begin. What was done to a file
  * that is gone is over.
  */
-export function lastUse(
-  { client, workers, namenode }: Cluster,
-  operations: readonly Operation[],
-): Use | undefined {
+export function lastUse({ client, workers, namenode }: Cluster, operations: readonly Operation[]): Use | undefined {
   const users: [Address, User][] = [
     [CLIENT, client],
     ...workers.map(({ name, state }): [Address, User] => [name, state]),
@@ -47,20 +44,13 @@ export function lastUse(
       text: undefined,
     }
   // The input of a job is no operation of its own.
-  if (uses.length === 0 && client.write)
-    return usesOf(CLIENT, { writes: { input: client.write } }, namenode)[0]?.use
+  if (uses.length === 0 && client.write) return usesOf(CLIENT, { writes: { input: client.write } }, namenode)[0]?.use
   const isThere = ({ use }: (typeof uses)[number]) => !use.isOver || Object.hasOwn(namenode.files, use.file)
   return [...uses.filter(isThere), ...deletions].sort((a, b) => b.number - a.number)[0]?.use
 }
 
 /** A client forgets a deletion once it has ended, so only the list of operations has it. */
-function finishedDeletion({
-  id,
-  node,
-  description,
-  result,
-  returned_us,
-}: Operation): { number: number; use: Use }[] {
+function finishedDeletion({ id, node, description, result, returned_us }: Operation): { number: number; use: Use }[] {
   const { do: action, file } = description as { do: string; file: string }
   if (action !== 'delete' || returned_us === undefined) return []
   const { why } = result as { why?: string | null }

@@ -54,12 +54,7 @@ export const prefixSketch: Sketcher = (trip, step, { width, height }) => {
   }
 }
 
-function digitsOf(
-  { key, workload }: Trip,
-  id: Id,
-  y: number,
-  width: number,
-): Pick<Sketch, 'shapes' | 'words'> {
+function digitsOf({ key, workload }: Trip, id: Id, y: number, width: number): Pick<Sketch, 'shapes' | 'words'> {
   const boxes = digitBoxes(id, key, workload, workload.bits)
   const each = width / boxes.length
   const around = (count: number) =>
@@ -87,18 +82,14 @@ function rowOf(trip: Trip, leg: Leg, row: Box, next: Point | undefined): Partial
     { kind: 'cell', path: boxPath(row) },
     { kind: leg.isSilent ? 'cross' : 'chosen', path: boxPath(chosen) },
   ]
-  const words: Word[] = [
-    { kind: 'plain', text: title, at: { x: row.x + row.width, y: row.y - 8 }, anchor: 'end' },
-  ]
+  const words: Word[] = [{ kind: 'plain', text: title, at: { x: row.x + row.width, y: row.y - 8 }, anchor: 'end' }]
   for (const [i, id] of cells.entries()) {
     const at = centreOf(boxAt(i))
     if (id === undefined) words.push({ kind: 'plain', text: '–', at })
     else if (width >= widthOf(2 ** trip.workload.bits) + 2) words.push(nameOf(trip, id, at))
     else
       shapes.push(
-        trip.testbed.failed.has(id)
-          ? { kind: 'cross', path: crossPath(at) }
-          : { kind: 'dot', path: circlePath(at, 2) },
+        trip.testbed.failed.has(id) ? { kind: 'cross', path: crossPath(at) } : { kind: 'dot', path: circlePath(at, 2) },
       )
   }
   if (next === undefined || leg.isSilent) return { shapes, words }

@@ -4,18 +4,7 @@ import type { Size } from '../../../../ui/useSize.ts'
 import type { Leg, Trip } from '../race.ts'
 
 export interface Shape {
-  readonly kind:
-    | 'band'
-    | 'line'
-    | 'mesh'
-    | 'cell'
-    | 'chosen'
-    | 'owned'
-    | 'keyWay'
-    | 'key'
-    | 'dot'
-    | 'vacant'
-    | 'cross'
+  readonly kind: 'band' | 'line' | 'mesh' | 'cell' | 'chosen' | 'owned' | 'keyWay' | 'key' | 'dot' | 'vacant' | 'cross'
   readonly path: string
 }
 

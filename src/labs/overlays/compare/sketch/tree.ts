@@ -13,9 +13,7 @@ export const treeSketch: Sketcher = (trip, step, { width, height }, isNamed) => 
   const { workload, testbed, legs, from, owner } = trip
   const asked = legs.toSorted((a, b) => Math.abs(a.step - step) - Math.abs(b.step - step)).map(({ to }) => to)
   const ids = ascending(
-    isNamed
-      ? testbed.tables.keys()
-      : [...new Set([from, owner ?? from, ...asked])].slice(0, Math.max(2, height / ROW)),
+    isNamed ? testbed.tables.keys() : [...new Set([from, owner ?? from, ...asked])].slice(0, Math.max(2, height / ROW)),
   )
   const label = widthOf(2 ** workload.bits) + 16
   const box = { x: 2, y: 4, width: 0.68 * width - label, height: height - 8 }

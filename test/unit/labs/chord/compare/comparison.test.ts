@@ -18,8 +18,7 @@ import { survey } from '../../../../../src/protocols/chord/survey.ts'
 import { publicScenario } from '../../../../support/scenarios.ts'
 import { comparisonOf } from './support.ts'
 
-const actionAt = ({ script, alignment }: Comparison, position: number) =>
-  script[alignment.partAt(position) - 1]
+const actionAt = ({ script, alignment }: Comparison, position: number) => script[alignment.partAt(position) - 1]
 
 /** What each column says at a position. */
 function at(comparison: Comparison, position: number) {
@@ -69,11 +68,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
     const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
     expect(at(comparison, comparison.alignment.length)[1]?.ringsBroken).toBe(true)
     const paper = at(comparison, comparison.columns[1]?.broken[0]?.from)[1]
-    expect([paper?.cycles.length, paper?.ringsBroken, paper?.violated]).toEqual([
-      1,
-      false,
-      ['ValidSuccessorList'],
-    ])
+    expect([paper?.cycles.length, paper?.ringsBroken, paper?.violated]).toEqual([1, false, ['ValidSuccessorList']])
     expect(paper?.broken).toMatchInlineSnapshot(`"violates “Successor lists skip no live node”"`)
   })
 
@@ -146,13 +141,9 @@ test('at the last position every run is at its end, routine included', async () 
 test('the moves by actions lead to the first step of each', async () => {
   const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
   const starts = actionStarts(comparison)
-  expect(starts.map((start) => comparison.alignment.partAt(start))).toEqual(
-    Array.from({ length: 10 }, (_, i) => i + 1),
-  )
+  expect(starts.map((start) => comparison.alignment.partAt(start))).toEqual(Array.from({ length: 10 }, (_, i) => i + 1))
   for (const start of starts) {
-    const steps = comparison.columns.map(({ recording }, index) =>
-      recording.step(cursorOf(comparison, index, start)),
-    )
+    const steps = comparison.columns.map(({ recording }, index) => recording.step(cursorOf(comparison, index, start)))
     for (const step of steps) expect(['command', 'crash']).toContain(step?.kind)
   }
 })

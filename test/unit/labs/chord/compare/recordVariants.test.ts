@@ -18,19 +18,11 @@ describe('a scenario under the three variants', () => {
       expect({ ...configOf(run), variant: 'paper' }).toEqual(scenario.config)
       expect([run.scenario.actions, run.notes]).toEqual([scenario.actions, []])
     }
-    expect([lecture, paper, corrected].map((run) => configOf(run).variant)).toEqual([
-      'lecture',
-      'paper',
-      'corrected',
-    ])
+    expect([lecture, paper, corrected].map((run) => configOf(run).variant)).toEqual(['lecture', 'paper', 'corrected'])
   })
 
   test('corrected gets lists of two, and says so: the format demands them', async () => {
-    const [, paper, corrected] = (await runsOf(publicScenario('chord-join-50'))) as [
-      VariantRun,
-      VariantRun,
-      VariantRun,
-    ]
+    const [, paper, corrected] = (await runsOf(publicScenario('chord-join-50'))) as [VariantRun, VariantRun, VariantRun]
     expect([configOf(paper).successors, configOf(corrected).successors]).toEqual([1, 2])
     expect([paper.notes.length, corrected.notes.length]).toEqual([0, 1])
     expect(corrected.notes[0]).toMatchInlineSnapshot(`"the successor list has length 2 instead of 1"`)
@@ -88,9 +80,7 @@ describe('what was done by hand', () => {
     // The corrected version differs only by background events, so the page shows the same step number and no note.
     expect(runs[2].recording.placeOf(15)).toBe(runs[0].recording.placeOf(10))
     expect(runs.map(({ notes }) => notes.length)).toEqual([0, 1, 1])
-    expect(runs[1]?.notes.at(-1)).toMatchInlineSnapshot(
-      `"drop notify(50) happens after step 15 instead of step 10"`,
-    )
+    expect(runs[1]?.notes.at(-1)).toMatchInlineSnapshot(`"drop notify(50) happens after step 15 instead of step 10"`)
   })
 
   test('the run with it is the run of the scenario that is opened in the lab', async () => {
