@@ -8,28 +8,34 @@ import { type Path, takeWritten, undone, valueAt, watched } from './reads.ts'
 
 type AnyStep = Step<unknown>
 
-/** An earlier step that wrote something without which a step would have gone otherwise. */
+/** An earlier step whose write to the node's state changed the outcome of the step that is being explained. */
 export interface Writer {
   readonly step: AnyStep
   readonly paths: readonly Path[]
-  /** The state in which they were read. */
+  /** The node state from which the handler read `paths`. */
   readonly state: unknown
-  /** What the node would have said without it; undefined where later steps have built on it. */
+  /**
+   * The notes that the handler would have produced without this write. Undefined if unknown, for example because later
+   * steps changed the same fields.
+   */
   readonly otherwise: readonly Note[] | undefined
 }
 
-/** A message that had not reached a node, and what the node would have said after it. */
+/** A message that had not reached a node before a step, with the notes that the step would have produced if it had. */
 export interface Missed {
   readonly record: MessageRecord
   readonly otherwise: readonly Note[]
 }
 
-/** So many writers, and so many missing messages, are tried for a step: the latest ones. */
+/**
+ * Only this many of the latest writes, and this many of the latest missing messages, are tested as causes of a step.
+ */
 const MOST_TRIED = 12
 
 /**
- * What made a step go as it went. Its handler runs again on a state that notes what is read; each step that wrote some
- * of that is then undone, and counts if the handler says something else without it. So counters drop out.
+ * Finds the causes of a step's outcome. It reruns the step's handler on a state that records which fields are read.
+ * Then it undoes each earlier step that wrote one of those fields. An earlier step counts as a cause only if the
+ * handler's notes change without it, so irrelevant writes such as counters are ignored.
  */
 export class Causes {
   readonly #recording: Recording<unknown>
@@ -40,7 +46,10 @@ export class Causes {
     this.#behaviour = behaviour
   }
 
-  /** The step that sent a step's message or set its timer, beyond routine. One round is not the cause of the next. */
+  /**
+   * Returns the step that sent this step's message or set its timer, skipping routine steps. One round of a periodic
+   * timer does not count as the cause of the next round.
+   */
   trigger(step: AnyStep): AnyStep | undefined {
     for (let effect = step; ; ) {
       const cause = this.#recording.step(effect.causedBy ?? 0)
@@ -53,13 +62,16 @@ export class Causes {
     }
   }
 
-  /** The command that sent the step's message, even if `trigger` skips that command as routine. */
+  /** Returns the command that sent the step's message, even if `trigger` skips that command as routine. */
   sendingCommand(step: AnyStep): AnyStep | undefined {
     const cause = step.kind === 'message' ? this.#recording.step(step.causedBy ?? 0) : undefined
     return cause?.kind === 'command' ? cause : undefined
   }
 
-  /** The latest first. An answer that routine gave, as memory does to a thread, brings its own writers along. */
+  /**
+   * Returns the earlier writes that affected the step, latest first. If the step receives a reply from a routine step
+   * (such as a memory read in the threads lab), the writes that affected that reply are included.
+   */
   writers(step: AnyStep): Writer[] {
     const sender = step.kind === 'message' ? this.#recording.step(step.causedBy ?? 0) : undefined
     const isAnswer = sender?.kind === 'message' && isRoutine(sender)
@@ -67,7 +79,10 @@ export class Causes {
     return [...afar, ...this.#writers(step, 'notes')]
   }
 
-  /** The step that tells of what routine did: the one that hears its answer before `until`, or that set it off. */
+  /**
+   * Returns the step to show in place of a routine step: the step that receives its reply before step `until`, or else
+   * the step that triggered it.
+   */
   #teller(routine: AnyStep, until: number): AnyStep | undefined {
     const heard = routine.sent
       .map((id) => this.#recording.step(this.#recording.message(id)?.endStep ?? 0))
@@ -104,7 +119,10 @@ export class Causes {
     return writers
   }
 
-  /** Lost messages, and late ones of another errand: that answers to one question overtake each other is no news. */
+  /**
+   * Returns the lost or late messages that would have changed the step. Late messages of the same request are ignored,
+   * because it is normal for replies to one request to overtake each other.
+   */
   missed(step: AnyStep): Missed[] {
     const real = this.#try(step, step.before)
     if (real === undefined) return []
@@ -122,7 +140,7 @@ export class Causes {
       })
   }
 
-  /** The crash or the partition that kept a step's message from its receiver. */
+  /** Returns the crash or partition step that prevented a step's message from reaching its receiver. */
   obstacle({ lost, node, index }: AnyStep): AnyStep | undefined {
     if (lost !== 'partition' && lost !== 'receiverDown') return undefined
     return this.#last(index - 1, (one) =>
@@ -130,7 +148,9 @@ export class Causes {
     )
   }
 
-  /** The step that made a value what it is after `cursor` steps; undefined where it was so from the start. */
+  /**
+   * Returns the last step up to `cursor` that changed the value at `path`, or undefined if the value has never changed.
+   */
   lastWrite(node: Address, path: Path, cursor: number): AnyStep | undefined {
     return this.#last(
       cursor,
@@ -148,7 +168,10 @@ export class Causes {
     return step?.index ?? 0
   }
 
-  /** A role may refuse a message that comes out of turn. */
+  /**
+   * Returns the state after delivering the message, or undefined if the role throws because it does not expect the
+   * message now.
+   */
   #after({ from, to, message }: MessageRecord, state: unknown): unknown {
     try {
       return nextState(
@@ -160,7 +183,10 @@ export class Causes {
     }
   }
 
-  /** Undefined where the handler cannot run on that state. */
+  /**
+   * Reruns the handler on `state` and returns its notes, sent messages and reads. Returns undefined if the handler
+   * throws.
+   */
   #try(event: Handled, state: unknown) {
     if (state === undefined) return undefined
     const { copy, reads } = watched(state)

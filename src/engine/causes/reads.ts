@@ -1,9 +1,12 @@
 import { isSameData } from '../record/difference.ts'
 
-/** The names that lead from a node's state to one of its values. */
+/** The field names that lead from a node's state to a nested value. */
 export type Path = readonly string[]
 
-/** What a handler has read of a value: its parts by name, and whether it asked which parts there are. */
+/**
+ * The parts of a value that a handler has read. `parts` holds the fields by name; `listed` is true if the handler
+ * enumerated the keys.
+ */
 export interface Reads {
   readonly parts: Map<string, Reads>
   listed: boolean
@@ -18,12 +21,15 @@ export const isCompound = (value: unknown): value is Compound =>
 export const valueAt = (state: unknown, path: Path): unknown =>
   path.reduce((value, name) => (isCompound(value) && Object.hasOwn(value, name) ? value[name] : undefined), state)
 
-/** On a state that never was, a handler need not come to an end. */
+/** A handler might loop forever on an artificial state, so it is stopped after this many reads. */
 const MOST_READS = 300_000
 
 const nothingRead = (): Reads => ({ parts: new Map(), listed: false })
 
-/** A copy of a state that notes what is read of it before it is written. The state itself stays as it is. */
+/**
+ * Returns a copy of the state that records every field that is read before it is written. The original state is not
+ * modified.
+ */
 export function watched(state: unknown): { readonly copy: unknown; readonly reads: Reads } {
   let left = MOST_READS
   const watch = (value: unknown, reads: Reads): unknown => {
@@ -58,7 +64,10 @@ export function watched(state: unknown): { readonly copy: unknown; readonly read
   return { copy: watch(state, reads), reads }
 }
 
-/** Of what was read, what a change has written. It is taken out of `reads`: earlier changes of it were overwritten. */
+/**
+ * Returns the paths in `reads` that changed between `before` and `after`. Removes them from `reads`, because this
+ * change overwrote any earlier write to them.
+ */
 export function takeWritten(reads: Reads, before: unknown, after: unknown, path: Path = []): Path[] {
   if (before === after) return []
   if (!isCompound(before) || !isCompound(after)) return [path]
@@ -75,7 +84,7 @@ export function takeWritten(reads: Reads, before: unknown, after: unknown, path:
   return written
 }
 
-/** A value without what is left in it of an earlier change. */
+/** Reverts the change from `before` to `after` in the current value, and keeps all later changes. */
 export function undone(now: unknown, before: unknown, after: unknown): unknown {
   if (before === after) return now
   if (now === after) return before

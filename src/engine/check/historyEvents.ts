@@ -5,7 +5,7 @@ import type { Placed } from '../text/readValues.ts'
 import type { GivenOperation, PlacedOperation, Scalar } from './historyOperation.ts'
 import type { LineFault } from './lineFault.ts'
 
-/** What happens to an operation, in the words of Jepsen and of others. */
+/** Maps the event types of Jepsen and other tools to Jepsen's four types. */
 const TYPES = {
   invoke: 'invoke',
   call: 'invoke',
@@ -18,7 +18,7 @@ const TYPES = {
 
 const VERBS = { read: 'get', get: 'get', write: 'put', put: 'put', cas: 'cas' } as const
 
-/** An event: an operation is called, or completes. */
+/** The invocation or completion of an operation. */
 interface Event {
   readonly line: number
   readonly process: Scalar
@@ -30,19 +30,20 @@ interface Event {
   readonly time: number | LongNumber | undefined
 }
 
-/** Whether a record is one of two events of an operation. */
+/** Whether a record is an invocation or completion event, rather than a whole operation. */
 export function isEvent(record: unknown): boolean {
   return isObject(record) && 'type' in record
 }
 
 /**
- * The operations of a history that has two events for each: a process calls one, then it completes (`:ok`), does not happen
- * (`:fail`), or nobody knows (`:info`, or nothing more of it). A process has one operation at a time.
+ * Combines invocation and completion events into operations. After a process invokes an operation, the operation
+ * succeeds (`:ok`), has no effect (`:fail`), or has an unknown outcome (`:info`, or no completion event). A process
+ * runs one operation at a time.
  */
 export function pairEvents(records: readonly Placed[], faults: LineFault[]): PlacedOperation[] {
   const events = inTime(records.flatMap((record) => eventsIn(record, faults)))
   const found: PlacedOperation[] = []
-  /** The operations that have not completed, by process: their places in `found`, and their calls. */
+  /** The pending operation of each process: its index in `found` and its invocation event. */
   const open = new Map<string, { readonly place: number; readonly event: Event }>()
   events.forEach((event, moment) => {
     const process = JSON.stringify(event.process)
@@ -80,7 +81,7 @@ function operationOf(called: Event, done: Event | undefined, call: number, end: 
   return { line: called.line, given, call, return: type === 'info' ? null : end, isVoid: type === 'fail' }
 }
 
-/** In the order of their times, where all have one; else, and where times are equal, as they stand in the file. */
+/** Sorts the events by time if all of them have a time. Otherwise, and for equal times, keeps the order of the file. */
 function inTime(events: readonly Event[]): readonly Event[] {
   const times = events.flatMap(({ time }) => (time === undefined ? [] : [time]))
   if (times.length < events.length) return events
@@ -89,7 +90,10 @@ function inTime(events: readonly Event[]): readonly Event[] {
   return order.map((i) => events[i] as Event)
 }
 
-/** The event of a record; none where that is one of Jepsen's nemesis, or is wrong. */
+/**
+ * Returns the record's event as a one-item list. The list is empty if the record is invalid or comes from Jepsen's
+ * nemesis.
+ */
 function eventsIn({ line, value: record }: Placed, faults: LineFault[]): Event[] {
   const wrong = (field: string, expected: string, got: unknown, known?: readonly string[]) => {
     faults.push({ line, ...fault(field, expected, got, known) })
@@ -126,8 +130,8 @@ function eventsIn({ line, value: record }: Placed, faults: LineFault[]): Event[]
 }
 
 /**
- * Key and values of an event. Jepsen's tests of several registers have `[key value]` as the value; a compare-and-set has
- * `[old new]`, or `[key [old new]]`.
+ * Extracts the key and the values of an event. In Jepsen's tests with several registers, the value is `[key value]`.
+ * For a compare-and-set, it is `[old new]` or `[key [old new]]`.
  */
 function partsOf(verb: Event['do'], record: Record<string, unknown>) {
   const { key, expect, value = null } = record

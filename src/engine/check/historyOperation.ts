@@ -1,14 +1,14 @@
 import { type LongNumber, numberFrom } from '../text/longNumber.ts'
 
-/** A client, a key or a value: what is written differently is different. */
+/** A client, key or value in a history. Types matter: the string "1" differs from the number 1. */
 export type Scalar = string | number | boolean | LongNumber
 
-/** An operation as a file gives it. */
+/** An operation as it is written in a history file. */
 export interface GivenOperation {
   readonly client?: Scalar
   readonly do: 'put' | 'get' | 'cas'
   readonly key: Scalar
-  /** Of a compare-and-set: the value that it replaces. */
+  /** The value that a compare-and-set expects to replace. */
   readonly expect?: Scalar | null
   readonly value: Scalar | null
   readonly ok?: boolean
@@ -16,19 +16,22 @@ export interface GivenOperation {
   readonly return: number | LongNumber | null
 }
 
-/** An operation of a file, and its place in time. */
+/** An operation from a history file, with its line number and its position in time. */
 export interface PlacedOperation {
-  /** The line that it begins in. */
+  /** The line of the file on which the operation starts. */
   readonly line: number
   readonly given: GivenOperation
-  /** When it was called and when it returned, as places among all such moments; `null`: nobody knows what became of it. */
+  /**
+   * The positions of the call and the return in the time order of the history. `return` is `null` if the outcome is
+   * unknown.
+   */
   readonly call: number
   readonly return: number | null
-  /** It is known to have changed nothing, and says nothing: Jepsen's `:fail`. */
+  /** Whether the operation is known to have had no effect, so the checker ignores it (Jepsen's `:fail`). */
   readonly isVoid: boolean
 }
 
-/** What somebody types as a value: `0` is a number, `a` a text, `null` or `nil` is NIL. */
+/** Parses a value typed by the user: `0` is a number, `a` is a string, and `null` or `nil` is NIL. */
 export function scalarFrom(typed: string): Scalar | null {
   if (/^-?\d+(?:\.\d+)?$/.test(typed)) return numberFrom(typed)
   if (typed === 'true' || typed === 'false') return typed === 'true'

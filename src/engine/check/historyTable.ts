@@ -11,7 +11,7 @@ const ERROR_COLUMN = 4
 
 export const isHistoryTable = (text: string): boolean => FIRST_ROW.test(text)
 
-/** The events of the clients, as the records that `history.edn` has for them. */
+/** Parses the clients' events into records of the same form as those in `history.edn`. */
 export function readHistoryTable(text: string, faults: LineFault[]): Placed[] {
   const records: Placed[] = []
   let isInErrorText = false
@@ -31,7 +31,8 @@ export function readHistoryTable(text: string, faults: LineFault[]): Placed[] {
     isInErrorText = row.split('\t').length > ERROR_COLUMN
     if (process === ':nemesis') continue
     try {
-      // The bracket makes the columns a list, of which only the first item is read: the error need not be EDN.
+      // The bracket turns the columns into a list. Only the first item is parsed, because the error column may not be
+      // valid EDN.
       const value = readFirst(`[${rest}`, 'edn')
       records.push({ line, value: { process: readFirst(process, 'edn'), type, f, value } })
     } catch (error) {

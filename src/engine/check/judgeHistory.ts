@@ -2,19 +2,19 @@ import { LongNumber } from '../text/longNumber.ts'
 import type { PlacedOperation, Scalar } from './historyOperation.ts'
 import { type HistoryEntry, type Judging, linearizability } from './linearizability.ts'
 
-/** What is true of a history that somebody brought. */
+/** The result of checking a user's history for linearizability. */
 export interface HistoryJudgement {
-  /** `null`: there is nothing to judge, or the search gave up. */
+  /** Whether the history is linearizable. `null` if there is nothing to check or the search reached its limit. */
   readonly verdict: boolean | null
-  /** An order that explains every answer, or the operations that no order explains. */
+  /** A valid linearization if the history is linearizable. Otherwise, a set of operations that cannot be linearized. */
   readonly witness: readonly PlacedOperation[]
-  /** Why there is no verdict. */
+  /** The reason why `verdict` is `null`. */
   readonly why?: string
 }
 
 /**
- * Judges a history of registers, each of which holds `initial` before its first put.
- * @param bound How many configurations of one key are tried.
+ * Checks a history of registers for linearizability. Each register holds `initial` before its first put.
+ * @param bound The maximum number of search states for each key.
  */
 export function judgeHistory(
   operations: readonly PlacedOperation[],
@@ -43,7 +43,7 @@ export function judgeHistory(
   }
 }
 
-/** For the checker every register begins with `null`. */
+/** Converts an operation for the checker, which represents the initial value of every register as `null`. */
 function entryOf({ given, call, return: end }: PlacedOperation, initial: string): HistoryEntry {
   const registerValue = (value: Scalar | null) => (contentOf(value) === initial ? null : contentOf(value))
   const key = contentOf(given.key)
@@ -53,7 +53,7 @@ function entryOf({ given, call, return: end }: PlacedOperation, initial: string)
   return { do: 'cas', key, expect: registerValue(given.expect ?? null), value, call, return: end, ok }
 }
 
-/** What is written differently is different: the text "1" is not the number 1. */
+/** Returns a string for comparing values. The string "1" and the number 1 give different results. */
 export function contentOf(value: Scalar | null): string {
   return value instanceof LongNumber ? value.text : JSON.stringify(value)
 }

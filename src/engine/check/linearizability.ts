@@ -2,36 +2,35 @@ import type { RegisterOperation } from './registerOperation.ts'
 import { RegisterSearch } from './registerSearch.ts'
 import { smallestViolation } from './smallestViolation.ts'
 
-/** One operation of a history. Times may have any unit; only their order counts. */
+/** One operation of a history. Times may have any unit, because only their order matters. */
 export type HistoryEntry = RegisterOperation & { readonly key: string }
 
-/** What the checker finds. The witness names entries of the history by their index. */
+/** The result of a linearizability check. The witness refers to history entries by index. */
 export interface Linearizability {
-  /** `null`: not decided within the bound. */
+  /** Whether the history is linearizable. `null` if the search reached its limit first. */
   readonly verdict: boolean | null
   /**
-   * Of a linearizable history: an order of its operations that explains every answer, key by key; those whose
-   * outcome is unknown stand in it where they are needed. Else: a few operations that no order explains.
+   * For a linearizable history, a valid linearization, one key after another. It includes operations with an unknown
+   * outcome only if they are needed. For any other history, a small set of operations that cannot be linearized.
    */
   readonly witness: readonly number[]
 }
 
-/** How far the checker is. */
 export interface Judging {
-  /** Keys that are judged, of how many. */
+  /** The number of keys checked so far, out of `keys`. */
   readonly done: number
   readonly keys: number
-  /** Tried so far for the next one. */
+  /** The number of search states tried so far for the current key. */
   readonly configurations: number
 }
 
-/** Configurations that are tried for each key before the checker gives up. */
+/** The number of search states tried for each key before the checker reports an unknown result. */
 const DEFAULT_BOUND = 50_000
 
 /**
- * Decides whether a history of registers is linearizable (Herlihy and Wing 1990): whether each operation can
- * take effect at one instant between its call and its return, so that every answer is right. Keys are judged
- * apart, which is the same thing (locality). Registers start as NIL (`null`).
+ * Decides whether a history of registers is linearizable (Herlihy and Wing 1990): whether each operation can take
+ * effect at one instant between its call and its return, so that every result is correct. Each key is checked
+ * separately, which is equivalent because linearizability is a local property. Registers start as NIL (`null`).
  */
 export function linearizability(
   history: readonly HistoryEntry[],
@@ -69,7 +68,7 @@ function byKey(history: readonly HistoryEntry[]): readonly number[][] {
   return [...groups.values()]
 }
 
-/** An answer with a value that nobody ever put: no search is needed. -1 where there is none. */
+/** Returns the index of a get that returned a value that was never written, or -1. Such a violation needs no search. */
 function inventedAnswer(operations: readonly RegisterOperation[]): number {
   const put = new Set<string | null>([null])
   for (const one of operations) if (one.do !== 'get') put.add(one.value)

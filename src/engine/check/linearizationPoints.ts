@@ -1,16 +1,16 @@
-/** When an operation was called, and when it returned; `null` where that is unknown. In any unit. */
+/** The call and return times of an operation, in any unit. `return` is `null` if it is unknown. */
 export interface Interval {
   readonly call: number
   readonly return: number | null
 }
 
 /**
- * An instant for each operation of an order that explains a history: within its interval, and none before that of the
- * operation before it (Herlihy and Wing 1990: the linearization points). Each stands in the middle of what is open to it.
- * The order must respect the intervals: nothing stands in it after what was called when it had returned.
+ * Chooses a linearization point (Herlihy and Wing 1990) for each operation of a linearization. Each point lies within
+ * the operation's interval, in the middle of the possible range, and not before the previous point. `order` must
+ * respect real time: an operation that returned before another was called must come first.
  */
 export function linearizationPoints(order: readonly Interval[]): number[] {
-  // The latest that each may be: the earliest return among it and what comes after it.
+  // The latest possible point of each operation: the earliest return time among that operation and all later ones.
   const latest: number[] = []
   let least = Number.POSITIVE_INFINITY
   for (const one of order.toReversed()) {
@@ -23,7 +23,8 @@ export function linearizationPoints(order: readonly Interval[]): number[] {
   return order.map(({ call }, i) => {
     earliest = Math.max(earliest, call)
     const end = latest[i] as number
-    // Without an end there is no middle: it follows the operation before it, which may stand later than it could.
+    // An unbounded range has no middle. The point must still not precede the previous point, which may be later than
+    // `earliest`.
     point = end === Number.POSITIVE_INFINITY ? Math.max(point, earliest) : (earliest + end) / 2
     return point
   })

@@ -9,7 +9,7 @@ import type { GivenOperation, PlacedOperation } from './historyOperation.ts'
 import { isHistoryTable, readHistoryTable } from './historyTable.ts'
 import { formatLineFaults, type LineFault } from './lineFault.ts'
 
-/** The largest history: it is held in memory. */
+/** Size limits for a history, which must fit in memory. */
 export const HISTORY_LIMITS = { bytes: 64_000_000, operations: 200_000 } as const
 
 export type ReadHistory =
@@ -17,8 +17,8 @@ export type ReadHistory =
   | { readonly ok: false; readonly faults: readonly Fault[] }
 
 /**
- * Reads a history of registers: a JSON object an operation, or two events an operation, in JSON, in EDN or as the table
- * in `history.txt`. All faults are reported at once.
+ * Parses a history of registers. The text has either one JSON object per operation, or two events per operation in
+ * JSON, EDN or the table format of `history.txt`. Reports all validation errors at once.
  */
 export function readHistory(text: string): ReadHistory {
   const faults: LineFault[] = []
@@ -35,7 +35,7 @@ export function readHistory(text: string): ReadHistory {
   return faults.length > 0 ? { ok: false, faults: formatLineFaults(faults) } : { ok: true, operations }
 }
 
-/** Whether a text is meant as a history, by its first record. */
+/** Guesses from the first record whether a text is a history. */
 export function looksLikeHistory(text: string): boolean {
   if (isHistoryTable(text)) return true
   try {
@@ -46,18 +46,18 @@ export function looksLikeHistory(text: string): boolean {
   }
 }
 
-/** After brackets and comments, EDN has a keyword or a tag, and JSON neither. */
+/** Detects EDN: after opening brackets and comments, EDN has a keyword or a tag, and JSON has neither. */
 const EDN = /^(?:[\s,[({]|;.*)*[:#]\S/
 
-/** A number that may have more digits than JavaScript's. */
+/** Matches a number that may have more digits than a JavaScript number can hold. */
 const LONG = /\d[\d.]{15}/
 
-/** The objects of a text, one after the other. */
+/** Parses the text into a list of records with their line numbers. */
 function recordsIn(text: string, faults: LineFault[]): Placed[] {
   if (isHistoryTable(text)) return readHistoryTable(text, faults)
   try {
     if (EDN.test(text)) return readValues(text, 'edn')
-    // A list of objects, or objects that go on over several lines.
+    // The text is a JSON array, or its objects span several lines.
     if (/^\s*(?:\[|\{\s*\n)/.test(text)) return readValues(text, 'json')
   } catch (error) {
     if (!(error instanceof ReadError)) throw error
@@ -101,7 +101,7 @@ const common = {
   return: about('The time at which the operation returned, or null if its outcome is unknown.', v.nullable(time)),
 }
 
-/** Files that have every field in every line have this one, too, where nothing is expected. */
+/** Some files write every field on every line, so `expect: null` is allowed for puts and gets. */
 const nothing = v.optional(v.null('null, because only a cas operation has an expected value'))
 
 const operationSchema = choice(
@@ -116,7 +116,7 @@ const operationSchema = choice(
   (value) => (isObject(value) ? 0 : undefined),
 )
 
-/** Operations that stand in one record each. */
+/** Parses a history that has one record per operation. */
 function placed(records: readonly Placed[], faults: LineFault[]): PlacedOperation[] {
   const found = records.flatMap(({ line, value }) => {
     const parsed = v.safeParse(operationSchema, value)
@@ -131,14 +131,14 @@ function placed(records: readonly Placed[], faults: LineFault[]): PlacedOperatio
     given,
     call: places[2 * i] as number,
     return: given.return === null ? null : (places[2 * i + 1] as number),
-    // A compare-and-set that failed says that the value was another one.
+    // A failed compare-and-set still gives information: the register did not hold the expected value.
     isVoid: given.ok === false && given.return !== null && given.do !== 'cas',
   }))
 }
 
 const hasLongNumber = (times: readonly unknown[]) => times.some((time) => time instanceof LongNumber)
 
-/** What is wrong between the times of a line, whatever else is wrong with it. */
+/** Checks that an operation does not return before its call. This check runs even if the record has other errors. */
 function timeFaults(document: unknown): Fault[] {
   if (!isObject(document)) return []
   const { call, return: end } = document

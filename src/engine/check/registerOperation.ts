@@ -1,11 +1,13 @@
 /**
- * An operation on one register. `return` is null where the outcome is unknown: it may have taken effect. A value that is
- * null is the one that the register begins with.
+ * An operation on one register. `return` is null if the outcome is unknown, so the operation may or may not have taken
+ * effect. A null `value` means the register's initial value.
  */
 export type RegisterOperation = { readonly call: number; readonly return: number | null } & (
   | { readonly do: 'put'; readonly value: string | null }
   | { readonly do: 'get'; readonly value: string | null }
-  /** Compare and set; `ok` says whether the value was as expected; only an operation without a return may leave that open. */
+  /**
+   * Compare-and-set. `ok` says whether the register held the expected value. It may be absent only if `return` is null.
+   */
   | {
       readonly do: 'cas'
       readonly expect: string | null

@@ -1,52 +1,59 @@
 import type { RegisterOperation } from './registerOperation.ts'
 import { ValueDemand } from './valueDemand.ts'
 
-/** Places of the list that may be looked at for each configuration of the bound: it bounds time and memory. */
+/**
+ * The average number of list entries that the search may visit per allowed search state. This limits time and memory.
+ */
 const LOOKS_EACH = 64
-/** Configurations between two words to who watches: some milliseconds. */
+/** The number of search states between two progress reports, which takes a few milliseconds. */
 const BETWEEN_WORDS = 4096
 
-/** A choice that the search has made. Its alternatives are found when they are wanted: there may be many. */
+/** A branching point of the search. Its alternatives are found lazily, because there may be many. */
 interface Choice {
   /** The register's value before the choice. */
   readonly value: string | null
   readonly furthest: number
-  /** How long `order` was before the choice. */
+  /** The length of `order` before the choice. */
   readonly length: number
-  /** The place that was tried last; the list's head before the first. */
+  /** The list position that was tried last. Initially the head of the list. */
   place: number
-  /** The earliest return of the places up to it. */
+  /** The earliest return time among the positions tried so far. */
   earliest: number
 }
 
 /**
- * Looks for an order of the operations on one register that explains every answer: the search of Wing and Gong
- * (1993) with Lowe's memory of configurations (2017). What changes nothing is put into the order as soon as it
- * fits, because it fits no better later; so the search branches on puts alone. Of these, one whose value nobody will
- * see comes right before another one, and none replaces a value that is still to be seen and cannot come back.
+ * Searches for a linearization of the operations on one register. This is the algorithm of Wing and Gong (1993) with
+ * Lowe's cache of visited configurations (2017).
+ *
+ * An operation that does not change the register is linearized as soon as it is valid, because delaying it never helps.
+ * So the search branches only on writes. A put whose value is never read goes directly before another put. No write may
+ * replace a value that must still be read and cannot be written again.
  */
 export class RegisterSearch {
-  /** The order that was found, as indices of the operations. */
+  /** The linearization that was found, as indices of the operations. */
   readonly order: number[] = []
-  /** What was called later than this had no part in any attempt that failed. */
+  /** Operations called after this time played no part in any failed attempt. */
   blocked = Number.NEGATIVE_INFINITY
   #tried = 1
   #looked = 0
   readonly #operations: readonly RegisterOperation[]
   readonly #bound: number
   readonly #seen = new Set<string>()
-  /** The same order, as places in the list. */
+  /** The same linearization as `order`, as positions in the linked list. */
   readonly #places: number[] = []
-  /** The operations that are not in the order yet, by their calls: a doubly linked list with its head at the end. */
+  /**
+   * The operations that are not yet linearized, sorted by call time. They form a doubly linked list whose head is the
+   * last array entry.
+   */
   readonly #next: number[]
   readonly #previous: number[]
   readonly #byCall: readonly number[]
   readonly #head: number
-  /** Of the operations that are not in the order yet. */
+  /** The values that the remaining operations read and write. */
   readonly #demand: ValueDemand
   #required: number
 
-  /** @param bound How many configurations, of some dozens of operations each, are tried before the search gives up. */
+  /** @param bound The maximum number of search states, assuming a few dozen operations per state. */
   constructor(operations: readonly RegisterOperation[], bound: number) {
     this.#operations = operations
     this.#bound = bound
@@ -63,12 +70,12 @@ export class RegisterSearch {
     this.#required = this.#byCall.filter((_, place) => this.#at(place).return !== null).length
   }
 
-  /** What the search has cost, in configurations; at least one. */
+  /** The cost of the search so far, in search states. It is at least 1. */
   get spent(): number {
     return Math.max(this.#tried, Math.ceil(this.#looked / LOOKS_EACH))
   }
 
-  /** True when there is such an order, false when there is none, undefined when the bound was reached. */
+  /** Returns true if a linearization exists, false if none exists, and undefined if the search reached its limit. */
   run(watch?: (spent: number) => void): boolean | undefined {
     const choices: Choice[] = []
     const absorbed = this.#absorb(null, -1)
@@ -122,8 +129,8 @@ export class RegisterSearch {
   }
 
   /**
-   * The next operation that can take effect where a choice is open: called before every return that is still to be
-   * explained. The list must be as it was when the choice was made.
+   * Returns the next write that can take effect at a choice point. It must have been called before every remaining
+   * operation returned. The list must be in the same state as when the choice point was created.
    */
   #nextCandidate(choice: Choice): number | undefined {
     for (;;) {
@@ -138,17 +145,25 @@ export class RegisterSearch {
     }
   }
 
-  /** Whether an operation is a put that perhaps never was, and whose value nobody will see: it needs no place. */
+  /**
+   * Whether an operation is a put with an unknown outcome whose value is never read. Such a put need not be linearized.
+   */
   #isIdle(one: RegisterOperation): boolean {
     return one.return === null && one.do === 'put' && !this.#demand.isWanted(one.value)
   }
 
-  /** Puts everything into the order that fits now and changes nothing. Returns the furthest place taken. */
+  /**
+   * Linearizes every operation that is valid now and does not change the register. Returns the furthest list position
+   * taken.
+   */
   #absorb(value: string | null, from: number): number {
     return this.#takeAll((one) => observes(one, value), from)
   }
 
-  /** Puts whose values nobody will see take effect right before the next put: it hides them, and nowhere do they fit better. */
+  /**
+   * Linearizes the puts whose values are never read directly before the next put. That put overwrites them, so no other
+   * position is better.
+   */
   #takeUnseen(next: number, from: number): number {
     return this.#takeAll(
       (one, place) => place !== next && one.do === 'put' && one.return !== null && !this.#demand.isWanted(one.value),
@@ -156,7 +171,10 @@ export class RegisterSearch {
     )
   }
 
-  /** Puts into the order what fits, and what fits once that is there. Returns the furthest place taken. */
+  /**
+   * Repeatedly linearizes all eligible operations that satisfy `fits`, until none is left. Returns the furthest list
+   * position taken.
+   */
   #takeAll(fits: (one: RegisterOperation, place: number) => boolean, from: number): number {
     let furthest = from
     while (!this.#isOverspent()) {
@@ -170,7 +188,10 @@ export class RegisterSearch {
     return furthest
   }
 
-  /** Places that fit, of operations that were called before every return that is still to be explained. */
+  /**
+   * Returns the positions of the operations that satisfy `fits` and were called before every remaining operation
+   * returned.
+   */
   #fitting(fits: (one: RegisterOperation, place: number) => boolean): number[] {
     const places: number[] = []
     let earliest = Number.POSITIVE_INFINITY
@@ -195,7 +216,7 @@ export class RegisterSearch {
     this.order.push(this.#byCall[place] as number)
   }
 
-  /** Takes operations out of the order again, back to its first `length`, in the reverse of how they came. */
+  /** Backtracks: removes operations from `order` in reverse until it has `length` entries. */
   #undo(length: number): void {
     while (this.order.length > length) {
       this.order.pop()
@@ -207,7 +228,10 @@ export class RegisterSearch {
     }
   }
 
-  /** Names what is in the order: all up to the furthest place but those that are left, and the value if it is wanted. */
+  /**
+   * Returns the cache key of the current configuration: the furthest position taken, the remaining positions before it,
+   * and the register's value if a remaining operation depends on it.
+   */
   #configuration(value: string | null, furthest: number): string {
     const left: number[] = []
     for (let place = this.#next[this.#head] as number; place < furthest; place = this.#next[place] as number) {
@@ -219,18 +243,18 @@ export class RegisterSearch {
   }
 }
 
-/** An answer that nobody got says nothing. */
+/** A get that never returned puts no constraint on the linearization. */
 function saysSomething({ do: verb, return: end }: RegisterOperation): boolean {
   return end !== null || verb !== 'get'
 }
 
-/** Whether an operation fits a register with this value and leaves it as it is. */
+/** Whether an operation is valid on a register with this value and leaves the value unchanged. */
 function observes(one: RegisterOperation, value: string | null): boolean {
   if (one.do === 'get') return one.value === value
   return one.do === 'cas' && one.ok === false && one.expect !== value
 }
 
-/** Whether an operation can take effect on a register with this value. */
+/** Whether an operation can write to a register that holds this value. */
 function changes(one: RegisterOperation, value: string | null): boolean {
   return one.do === 'put' || (one.do === 'cas' && one.ok !== false && one.expect === value)
 }

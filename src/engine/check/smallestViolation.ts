@@ -3,15 +3,16 @@ import { RegisterSearch } from './registerSearch.ts'
 import { ValueDemand } from './valueDemand.ts'
 
 /**
- * The smallest part of a history of one register that no order explains by itself: none of its operations can be left
- * out, as far as the bound lets that be seen. What may be left out is an answer, because the rest is no easier to
- * explain with it, and a put whose value no answer that is left has seen; a put that was seen stays, so that what is
- * left does not look like an answer out of nowhere. Given as indices of the operations, which must violate.
- * @param blocked What was called later than this has no part in it (`RegisterSearch.blocked`).
- * @param bound Configurations that are tried in all before the set is left as it is.
+ * Shrinks a non-linearizable history of one register to a minimal subset that is still not linearizable, as far as
+ * `bound` allows. Returns the indices of that subset.
+ *
+ * Reads may be removed, because removing a read never makes a history harder to linearize. A put may be removed only if
+ * no remaining read returns its value. Otherwise that read would appear to return a value that was never written.
+ * @param blocked Operations called after this time are not part of the violation (`LinearizationSearch.blocked`).
+ * @param bound The total number of search states to try before returning the current subset.
  */
 export function smallestViolation(operations: readonly RegisterOperation[], blocked: number, bound: number): number[] {
-  // No attempt failed because of anything that was called later.
+  // Operations that were called later did not cause any attempt to fail.
   let kept = operations.flatMap(({ call }, i) => (call <= blocked ? [i] : []))
   let left = bound
   const fails = (some: readonly number[]) => {

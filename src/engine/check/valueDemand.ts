@@ -1,21 +1,23 @@
 import type { RegisterOperation } from './registerOperation.ts'
 
-/** What some operations have to do with one value of a register. */
+/** How the remaining operations use one value of a register. */
 interface Counts {
-  /** May see it, or depend on it. */
+  /** The number of operations that may read or depend on the value. */
   wanted: number
-  /** Must see it: their answers are known. */
+  /** The number of operations that must read the value, because their results are known. */
   needed: number
-  /** May write it. */
+  /** The number of operations that may write the value. */
   given: number
-  /** When the last that must see it was called. */
+  /** The call time of the last operation that must read the value. */
   lastNeed: number
 }
 
-/** Which values the operations that are left still want, and which they can still write. */
+/**
+ * Counts which values the remaining operations of a linearization search still read, and which they can still write.
+ */
 export class ValueDemand {
   readonly #counts = new Map<string | null, Counts>()
-  /** A failed compare-and-set depends on all values but one, so that every value is wanted. */
+  /** A failed compare-and-set depends on all values except one, so every value counts as possibly read. */
   readonly #isAnyWanted: boolean
 
   constructor(operations: readonly RegisterOperation[]) {
@@ -35,7 +37,10 @@ export class ValueDemand {
     return this.#isAnyWanted || (this.#counts.get(value)?.wanted ?? 0) > 0
   }
 
-  /** Whether an operation would replace a value that another one must still see, and that none can bring back. */
+  /**
+   * Whether `next` would overwrite a value that another operation must still read and that no remaining operation
+   * writes.
+   */
   isLostWith(next: RegisterOperation, value: string | null): boolean {
     const counts = this.#counts.get(value)
     if (counts === undefined || next.value === value) return false
@@ -43,7 +48,7 @@ export class ValueDemand {
     return counts.needed > own && counts.given === 0
   }
 
-  /** When the last operation that must see a value was called, whether it is left or not. */
+  /** Returns the call time of the last operation that must read the value, including operations that were removed. */
   lastNeedOf(value: string | null): number {
     return this.#counts.get(value)?.lastNeed ?? Number.NEGATIVE_INFINITY
   }

@@ -11,7 +11,7 @@ const LIMIT_REASONS: Readonly<Record<Limit, string>> = {
   timers: 'the search reached its limit on the number of timeouts',
 }
 
-/** The result of a search that has found no violation. It claims no more than the search has checked. */
+/** Describes the result of a search that found no violation. The text claims no more than the search has checked. */
 export function formatNoViolation(explored: Explored): string {
   const { outcome, states, limit, temporarilyFalse, waitsForTimers } = explored
   if (outcome !== 'holds') {

@@ -6,81 +6,84 @@ import type { Exploring } from './exploring.ts'
 import { Interned } from './interned.ts'
 import { BYTES, type MemoryBudget } from './memoryBudget.ts'
 
-/** A message that is on its way. */
+/** A message in flight. */
 export interface MessageInput<M> {
   readonly kind: 'message'
-  /** Places of nodes in the row. */
+  /** The index of the sending node. `to` is the index of the receiving node. */
   readonly from: number
   readonly to: number
   readonly message: M
 }
 
-/** A timer that is set. */
+/** A pending timer. */
 export interface TimerInput<T> {
   readonly kind: 'timer'
   readonly to: number
   readonly timer: T
   readonly isForeground: boolean
-  /** Its name in the state of the node, where it was set before the exploration began. */
+  /** The timer's id in the node's state, if the timer was set before the search started. */
   readonly handle?: TimerId
 }
 
-/** What a handler is called with. */
+/** An event that a node's handler receives. */
 export type Input<M, T, C> =
   | MessageInput<M>
   | TimerInput<T>
   | { readonly kind: 'command'; readonly to: number; readonly command: C }
   | { readonly kind: 'recover'; readonly to: number }
 
-/** A node with all that is its own: its state, whether it is there, and the timers that it has set. */
+/** Everything that belongs to one node in a model checker state: its status, its state and its pending timers. */
 export interface Cell<S> {
   readonly status: NodeStatus | 'absent'
   readonly state: S | undefined
-  /** Inputs by their numbers, ascending. */
+  /** The interned ids of the pending timers, in ascending order. */
   readonly timers: readonly number[]
-  /** How many operations were begun here. */
+  /** The number of operations that this node has started. */
   readonly begun: number
 }
 
-/** What a handler did to the operations of users. */
+/** A handler's effect on a user operation: starting it or replying to it. */
 export type Deed =
   | { readonly do: 'begin'; readonly operation: OperationId; readonly description: unknown }
   | { readonly do: 'reply'; readonly operation: OperationId; readonly result: unknown }
 
-/** What becomes of a node by one input, with one way to choose. */
+/** The result of one input at one node, for one combination of random choices. */
 export interface LocalStep {
-  /** Each has its own. */
+  /** A unique id of this transition. */
   readonly number: number
-  /** The node afterwards. */
+  /** The interned id of the node's snapshot after the transition. */
   readonly cell: number
-  /** The messages that it sends, in their order. */
+  /** The interned ids of the sent messages, in sending order. */
   readonly sent: readonly number[]
   readonly deeds: readonly Deed[]
-  /** The outcomes of `choose`, in their order. */
+  /** The outcomes of `choose`, in call order. */
   readonly choices: readonly number[]
 }
 
-/** Handles of timers that were set in an exploration begin here. */
+/** Timers that are set during a search get ids from this number upward. */
 const TIMERS = 2 ** 32
-/** The names of operations that are begun in an exploration are greater than all other numbers in states. */
+/** Operations that start during a search get ids that are greater than every other number in a state. */
 const OPERATIONS = 2 ** 40
 const OPERATIONS_OF_NODE = 2 ** 20
 /**
- * The name of an operation that is begun in an exploration: whatever has happened at other nodes, the `count`th of a node
- * is the same.
+ * Returns the id of the `count`th operation that a node starts during a search. The id does not depend on events at
+ * other nodes.
  */
 export const operationName = (place: number, count: number): OperationId =>
   OPERATIONS + place * OPERATIONS_OF_NODE + count
 
 export const isOperationName = (value: unknown): boolean => typeof value === 'number' && value > OPERATIONS
 
-/** Of a choice among more, only the first is tried: so many ways are delays, which an exploration has none of. */
+/**
+ * If a random choice has more outcomes than this, only the first is tried. Such choices are delays, and the model
+ * checker does not model time.
+ */
 export const MOST_CHOICES = 12
 const INPUTS = 2 ** 23
 
 /**
- * The steps of single nodes. A handler depends on nothing but its node and its input, so what it did once is known for
- * all the states of the world in which the same happens to the same node: it runs once for all of them.
+ * Computes and caches the transitions of single nodes. A handler depends only on its node's snapshot and its input, so
+ * it runs once for each such pair, and the result is reused in every global state.
  */
 export class Cells<S, M, T, C> {
   readonly cells: Interned<Cell<S>>
@@ -108,7 +111,7 @@ export class Cells<S, M, T, C> {
     this.#exploring = exploring
   }
 
-  /** Where a node stands in the row; undefined where nobody has heard of it. */
+  /** Returns the node's index in a state vector, or undefined for an unknown address. */
   placeOf(address: Address): number | undefined {
     return this.#places.get(address)
   }
@@ -125,7 +128,9 @@ export class Cells<S, M, T, C> {
     return this.#exploring.timing?.(input.timer) === 'never'
   }
 
-  /** All that may become of a node when this happens to it; nothing where the node cannot take it. */
+  /**
+   * Returns every possible transition of a node for this input. The list is empty if the node cannot receive the input.
+   */
   steps(cell: number, input: number): readonly LocalStep[] {
     const key = cell * INPUTS + input
     let steps = this.#steps.get(key)
@@ -242,7 +247,7 @@ function handle<S, M, T, C>(
   }
 }
 
-/** The ways to choose in their order, as an odometer turns; undefined after the last one. */
+/** Returns the next combination of choices, counting like an odometer, or undefined after the last combination. */
 function nextChoices(choices: readonly number[], counts: readonly number[]): number[] | undefined {
   const last = choices.findLastIndex((choice, i) => choice + 1 < (counts[i] as number))
   return last < 0 ? undefined : [...choices.slice(0, last), (choices[last] as number) + 1]

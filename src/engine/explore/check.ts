@@ -9,21 +9,21 @@ import { replayOf } from './replay.ts'
 import type { Question } from './space.ts'
 import { type StatedBounds, statedBoundsOf } from './statedBounds.ts'
 
-/** What an exploration comes to, as `check` prints it. */
+/** The result of a model check, as the `check` command prints it. */
 export interface Checked extends Explored {
   /** The outcome and the bounds within which it is valid, in one line. */
   readonly summary: string
   readonly bounds: StatedBounds['values']
-  /** What was tried and what was left out, a sentence each. */
+  /** Describes which runs the search covers and which it omits, one sentence per rule. */
   readonly rules: readonly string[]
-  /** A scenario that runs into the broken property, event by event; null where none is broken. */
+  /** A scenario that reproduces the violation event by event, or null if no violation was found. */
   readonly counterexample: ReturnType<typeof documentOf> | null
 }
 
 /** Called often during a search. It may throw a MemoryLimitError to end the search with `bounded`. */
 export type ProgressListener = (progress: Pick<Explored, 'states' | 'depth'>) => void
 
-/** Tries every order of what may happen until it is known whether a property can be broken. */
+/** Searches all orders of events until it finds a violation, covers every reachable state, or reaches a limit. */
 export function check<S, M, T, C>(question: Question<S, M, T, C>, onProgress?: ProgressListener): Checked {
   const { explored, counterexample = null } = search(question, onProgress)
   const { outcome, ...details } = explored
@@ -64,7 +64,9 @@ function search<S, M, T, C>(
   return { explored, counterexample: documentOf(counterexampleOf(question, explorer, explored)) }
 }
 
-/** The scenario that runs into a property that an exploration has found broken, and expects it to be. */
+/**
+ * Builds a scenario that reproduces the violation found by the model checker and expects the property to be violated.
+ */
 export function counterexampleOf<S, M, T, C>(
   question: Question<S, M, T, C>,
   explorer: Explorer<S, M, T, C>,
@@ -80,7 +82,7 @@ export function counterexampleOf<S, M, T, C>(
   }
 }
 
-/** What an exploration tries, and what it leaves out. */
+/** Returns sentences that describe which runs a search covers and which it omits. */
 export function rulesOf<S, M, T, C>({
   protocol,
   scenario,
@@ -130,6 +132,6 @@ export function rulesOf<S, M, T, C>({
   ]
 }
 
-/** `stabilize of any node`, `join of 31`. */
+/** For example `stabilize (any node)` or `join (node 31)`. */
 const inWords = ({ do: verb, node }: Action) =>
   node === undefined ? verb : `${verb} (${node === 'all' ? 'any node' : `node ${node}`})`

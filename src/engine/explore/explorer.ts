@@ -11,7 +11,7 @@ import { StateSet } from './stateSet.ts'
 import type { Happening, Next, Successors } from './successors.ts'
 import { VerdictCache } from './verdictCache.ts'
 
-/** The events that use up each bound. */
+/** For each bound, the kind of transition that counts against it. */
 const SPENT_ON = { losses: 'drop', duplicates: 'duplicate', crashes: 'crash', rounds: 'fire' } as const
 
 /**
@@ -20,7 +20,7 @@ const SPENT_ON = { losses: 'drop', duplicates: 'duplicate', crashes: 'crash', ro
  */
 export type Limit = 'states' | 'depth' | 'memory' | 'settling' | 'timers'
 
-/** What has been found so far. */
+/** The result of a search so far. */
 export interface Explored {
   /**
    * `holds`: the search finished, and no run within the bounds on faults and timeouts violates the property.
@@ -28,11 +28,14 @@ export interface Explored {
    */
   readonly outcome: 'violated' | 'holds' | 'bounded' | 'unfinished'
   readonly states: number
-  /** Events on the longest way; on the shortest one that breaks a property. */
+  /** The number of transitions on the longest path searched, or on the shortest counterexample. */
   readonly depth: number
-  /** The property that is broken, or that was asked for. */
+  /** The name of the violated property, or else of the property that was requested. */
   readonly property?: string
-  /** Everything within the bounds has been looked at: what is left to do waits for periodic timers. */
+  /**
+   * The search covered every state within the bounds, but some states have work left that needs more periodic timer
+   * events.
+   */
   readonly waitsForTimers?: true
   readonly limit?: Limit
   /** A liveness property is false in some state, but the search has found no state in which it stays false. */
@@ -50,23 +53,23 @@ interface Expansion {
   isEnd: boolean
 }
 
-/** A way through an exploration. */
+/** A sequence of transitions that starts at the initial state of a search. */
 export interface Way<M, T> {
   readonly happenings: readonly Happening<M, T>[]
-  /** What `choose` answered, in the order in which it was asked. */
+  /** The outcomes of `choose`, in call order. */
   readonly choices: readonly number[]
-  /** Every node of the exploration, as operations are named by. */
+  /** The addresses of all nodes in the search. Operation ids are derived from the indices in this list. */
   readonly addresses: readonly Address[]
 }
 
 /**
- * The third driver of the same roles: from a state on it tries every order of what may happen, breadth first, so that
- * the first state found in which a property is broken has the shortest way there.
+ * An explicit-state model checker that runs the same roles as the simulation and the recorder. It tries every order of
+ * events breadth first, so the first violation that it finds has a shortest counterexample.
  *
- * What may happen: each message in flight arrives next; work ends; an action of the script begins as soon as its node
- * waits for no answer. A timeout goes off when nothing is under way that could bring its answer; once nobody waits for one,
- * periodic timers go off, and who is silent is missed. Messages are lost or nodes crash as often as the bounds say. What is
- * on its way to a node that crashes is lost.
+ * The transitions are: any message in flight arrives; a work timer fires; a scripted action starts, provided that its
+ * node is not waiting for a reply. A timeout fires only when no pending message or work could produce the reply. When
+ * no timeout is pending either, periodic timers and failure detectors fire. Messages are lost and nodes crash as often
+ * as the bounds allow. Messages in flight to a node that crashes are lost.
  */
 export class Explorer<S, M, T, C> {
   readonly #question: Question<S, M, T, C>
@@ -77,11 +80,11 @@ export class Explorer<S, M, T, C> {
   readonly #successors: Successors<S, M, T, C>
   readonly #sameness: Sameness<S, M, T, C>
   readonly #seen = new StateSet()
-  /** The rows of the states in `#seen`, until their successors are known. */
+  /** The breadth-first queue, indexed like `#seen`. An entry is cleared when its state is expanded. */
   readonly #waiting: (Row | undefined)[] = []
   #taken = 0
   #expansion: Expansion | undefined
-  /** Whether a way has ended with work left that only periodic timers move, which may not go off any more. */
+  /** Whether some path ended with work left that needs periodic timers, which the bounds do not let fire again. */
   #isCut = false
   #depth = 0
   #levelEnd = 1
@@ -127,7 +130,10 @@ export class Explorer<S, M, T, C> {
     return { states: this.#seen.size, depth: this.#depth }
   }
 
-  /** Searches until there is an outcome, or until `shouldPause`, which is asked after each transition, returns true. */
+  /**
+   * Searches until there is an outcome, or until `shouldPause` returns true. `shouldPause` is called after each
+   * transition.
+   */
   goOn(shouldPause?: () => boolean): Explored {
     if (this.#isOutOfMemory) return this.#explored('bounded', 'memory')
     try {
@@ -161,7 +167,7 @@ export class Explorer<S, M, T, C> {
     return this.#explored('violated')
   }
 
-  /** The outcome once every reachable state has been expanded. */
+  /** Returns the outcome once every reachable state has been expanded. */
   #conclude(): Explored {
     if (this.#successors.isRestless) return this.#explored('bounded', 'settling')
     if (this.#recovery === undefined) return this.#explored('holds')
@@ -174,12 +180,12 @@ export class Explorer<S, M, T, C> {
     return this.#isCut ? this.#explored('bounded', 'timers') : this.#explored('holds')
   }
 
-  /** Goes on beyond its bounds, with all that it knows. */
+  /** Raises the depth and state limits, so that the search can resume where it stopped. */
   widen(bounds: Pick<Bounds, 'depth' | 'states'>): void {
     this.#bounds = { ...this.#bounds, ...bounds }
   }
 
-  /** The shortest way to a state that breaks the property. */
+  /** Returns the shortest trace to a state that violates the property. */
   wayToBreak(): Way<M, T> {
     const happenings: Happening<M, T>[] = []
     const choices: number[] = []
@@ -217,12 +223,12 @@ export class Explorer<S, M, T, C> {
     this.#memory.removeLimit()
   }
 
-  /** The place of a state among those that were seen. */
+  /** Adds a state if it is new, and returns its index among the visited states. */
   #add(row: Row, before: number, event: number): number {
     const { size } = this.#seen
     const place = this.#seen.add(this.#sameness.hashOf(row), before, event)
     if (place < size) return place
-    // A copy has no spare capacity, which can be larger than the row itself.
+    // A copy has no spare capacity, which can be larger than the state vector itself.
     this.#waiting.push(row.slice())
     this.#memory.allocate(BYTES.state + BYTES.queuedRow(row.length))
     const falseProperty = this.#verdicts.findFalse(row)
@@ -236,7 +242,7 @@ export class Explorer<S, M, T, C> {
   }
 
   #beginExpansion(row: Row, place: number): Expansion | undefined {
-    // Where only answers count, nothing that comes can change them once all are given.
+    // If the properties depend only on operation results, they cannot change after every operation has returned.
     if (this.#verdicts.holdsByHistory(row) && this.#isAllAnswered(row)) return undefined
     const kinds: Kind[] = []
     const targets: number[] = []
@@ -255,7 +261,7 @@ export class Explorer<S, M, T, C> {
     const nexts = this.#successors.after(row, kind, what)
     for (let branch = 0; branch < nexts.length; branch++) {
       const next = this.#add((nexts[branch] as Next).row, place, eventNumber(kind, branch, what))
-      // That a node may still fail is nothing to wait for.
+      // A state still counts as terminal if its only transitions are crashes or lead back to the same state.
       if (next === place || kind === 'crash') continue
       expansion.isEnd = false
       if (this.#recovery === undefined || this.#recovery.statusOf(place) === 'true') continue
@@ -267,7 +273,7 @@ export class Explorer<S, M, T, C> {
   #endExpansion({ place, row, isEnd }: Expansion): void {
     this.#expansion = undefined
     if (!isEnd) return
-    // What holds eventually must hold where nothing comes any more.
+    // A liveness property must hold in every terminal state.
     if (this.#recovery?.statusOf(place) === 'false') this.#setViolation(place, this.#question.property as string)
     else this.#isCut ||= this.#needsTimers(row)
   }
@@ -301,7 +307,7 @@ export class Explorer<S, M, T, C> {
     if (this.#isLeft(row, 'rounds')) for (const timer of timers.periodic) tryOne('fire', timer)
   }
 
-  /** Whether a bound allows one more of its kind. */
+  /** Whether the bound allows one more transition of its kind. */
   #isLeft(row: Row, bound: keyof typeof SPENT_ON): boolean {
     return spentOf(row, SPENT_ON[bound]) < Math.min(this.#bounds[bound], MOST_SPENT)
   }

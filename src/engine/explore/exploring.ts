@@ -3,66 +3,86 @@ import type { Operation, World } from '../kernel/world.ts'
 import type { Action } from '../scenario/scenario.ts'
 
 /**
- * When a timer may go off, in a world without a clock. `work` takes its time and ends whenever it likes, beside all that
- * is under way. A `timeout` goes off when nothing is under way any more that could bring its answer. What is `periodic`
- * goes off a stated number of times, while no message is on its way and nobody waits for an answer. So do all that
- * `watch` for who is silent, together and as often as it takes: signs of life reach them before anything else happens.
- * What goes off `never` is of no use here, such as a timer for the silence of a node that does not fail.
+ * Determines when a timer may fire in the model checker, which has no clock.
+ * - `work`: at any time, interleaved with all other events.
+ * - `timeout`: only when no pending message or work could produce the awaited reply.
+ * - `periodic`: a bounded number of times, when no message is in flight and no timeout is pending.
+ * - `watch`: a failure detector. Under the same conditions, all such timers fire together, any number of times, and
+ * heartbeats are delivered before any other event.
+ * - `never`: the timer is irrelevant, such as a failure detector for a node that cannot fail.
  */
 export type Timing = 'work' | 'timeout' | 'periodic' | 'watch' | 'never'
 
-/** What a protocol tells the explorer, so that it looks at what matters and tells nothing else apart. */
+/** A protocol's settings for the model checker. They select the relevant transitions and merge equivalent states. */
 export interface Exploring<S, M, T> {
-  /** Without it foreground timers are timeouts, and background timers periodic. */
+  /** By default, foreground timers are `timeout` and background timers are `periodic`. */
   timing?(timer: T): Timing
-  /** Whether a message is a sign of life, for those who watch. */
+  /** Whether a message is a heartbeat for the `watch` timers. */
   isSign?(message: M): boolean
-  /** Whether a message only confirms what its receiver expects: it arrives at once, because when makes no difference. */
+  /**
+   * Whether a message is delivered at once, because it only confirms what the receiver expects and its timing is
+   * irrelevant.
+   */
   confirms?(message: M): boolean
-  /** Whether a message can still make a difference when it arrives. One that cannot is taken away. `isDone`: an operation has returned. */
+  /**
+   * Whether delivering a message can still have an effect. Irrelevant messages are removed from the state. `isDone`
+   * reports whether an operation has returned.
+   */
   matters?(message: M, sender: S, receiver: S, isDone: (operation: OperationId) => boolean): boolean
-  /** A node's state without what it remembers in vain, such as operations that have returned. */
+  /** Returns the node's state without data that no longer matters, such as operations that have returned. */
   essence?(state: S): S
-  /** What of an operation that has returned makes a difference to the property. Without it, all of its answer. */
+  /** Returns the part of a completed operation that matters to the property. By default, the whole result matters. */
   recalls?(operation: Operation): unknown
-  /** The property looks at nodes alone: what users ask and hear makes no difference. */
+  /** Whether the property depends only on node states, so the history of user operations is not tracked. */
   readonly forgetsOperations?: boolean
-  /** Nodes that do the same for everybody: states that differ in their names alone are one. */
+  /** Interchangeable nodes. Two states count as one if they differ only by a permutation of these nodes. */
   readonly alike?: readonly Address[]
-  /** Whether an action may be tried here that no script asks for, such as a crash. Without it, any may. */
+  /** Whether an unscripted action, such as a crash, may be tried in this state. By default, every action may. */
   allows?(action: Action, world: World<S>): boolean
-  /** Whether an action of the script only says what comes first: where every order is tried, it is left out. */
+  /**
+   * Whether a scripted action only selects the order of events. Such actions are omitted, because the search tries
+   * every order.
+   */
   onlyOrders?(action: Action): boolean
-  /** What may happen at any time, such as maintenance, where the scenario does not say it. */
+  /** Actions that may happen at any time, such as maintenance. Used if the scenario has no `may` field. */
   readonly may?: readonly Action[]
-  /** The same in a few words, where it is too much to list. */
+  /** A short description of `may`, for lists that are too long to show. */
   readonly mayInWords?: string
-  /** Stops all timers. It is done by hand, and all that is on its way arrives, before the exploration begins. */
+  /**
+   * An action that stops all timers. Before the search starts, it is applied as a user action and all messages in
+   * flight are delivered.
+   */
   readonly first?: Action
-  /** Whether whole operations are compared, each settled before the next, where the scenario does not say what may happen. */
+  /**
+   * Whether each operation finishes before the next starts, so only the order of whole operations varies. Used if the
+   * scenario has no `may` field.
+   */
   readonly settles?: boolean
-  /** What such an operation is called, where a way is better counted in them than in its many steps. */
+  /**
+   * The noun for one whole operation. If given, the length of a trace is reported in these operations instead of in
+   * steps.
+   */
   readonly move?: string
   /** Bounds that the protocol enforces through `allows`. `name` is the field in results, `unit` a singular noun. */
   readonly ownBounds?: readonly { readonly name: string; readonly value: number; readonly unit: string }[]
-  /** Further restrictions that every answer must state, a few words each. */
+  /** Further restrictions that every result must state, a few words each. */
   readonly restrictions?: readonly string[]
-  /** What is tried or left out besides, a sentence each. */
+  /** Further rules about which runs the search covers or omits, one sentence each. */
   readonly rules?: readonly string[]
 }
 
-/** How far an exploration goes. */
+/** The limits of a model checker search. */
 export interface Bounds {
-  /** Events in a row. */
+  /** The maximum number of transitions on one path. */
   readonly depth: number
   readonly states: number
   /** The memory that the search may retain, in MB. */
   readonly memory: number
-  /** How many messages may be lost, how many may arrive twice, and how many nodes may crash. */
+  /** The maximum number of lost messages. `duplicates` and `crashes` limit duplicated messages and node crashes. */
   readonly losses: number
   readonly duplicates: number
   readonly crashes: number
-  /** How often periodic timers go off, all together. */
+  /** The maximum total number of periodic timer events. */
   readonly rounds: number
 }
 

@@ -9,41 +9,42 @@ import { actionsUpTo, type Scenario } from '../scenario/scenario.ts'
 import { isBroken } from './property.ts'
 import { orders } from './renaming.ts'
 
-/** A message that may arrive sooner or later than others. */
+/** A message in flight whose position in the delivery order is varied. */
 export interface Traveller {
   readonly id: MessageId
   readonly from: Address
   readonly to: Address
-  /** In the words of its capsule. */
+  /** The label on the message capsule. */
   readonly label: string
-  /** What its protocol calls such messages: `read`. */
+  /** The protocol's name for this kind of message, such as `read`. */
   readonly kind: string
 }
 
-/** What comes of one order in which messages arrive. */
+/** The outcome of one delivery order. */
 export interface Future {
   readonly order: readonly MessageId[]
-  /** What each of them makes of its receiver, or finds there, in the same order. Empty where nothing is said. */
+  /** The narration of each delivery, in the same order. An entry is empty if the handler produces no narration. */
   readonly finds: readonly string[]
-  /** The milestones on the way to the end, such as "get returns v1". */
+  /** The milestones reached until the end of the run, such as "get returns v1". */
   readonly milestones: readonly Milestone[]
-  /** The properties that are broken at the end, by their names. */
+  /** The names of the properties that are violated at the end. */
   readonly broken: readonly string[]
 }
 
-/** Messages whose orders are tried: the number of orders is its factorial. */
+/** The maximum number of messages to reorder. The number of orders is the factorial of this number. */
 export const MOST_TRAVELLERS = 5
-/** A run that has not settled after so many steps is taken as it is. */
+/** A run that has not settled after this many steps is evaluated in its current state. */
 const MOST_STEPS = 5_000
 
 /**
- * The futures of a moment: one for each order in which the messages in flight may arrive. Whatever is sent later travels as
- * it does in the scenario. Heartbeats and the like change places only where hardly anything else is in flight.
+ * Runs every order in which the messages in flight at a step can arrive (the what-if feature). Messages that are sent
+ * later keep the scenario's normal delays. Background messages such as heartbeats are reordered only if at most one
+ * other message is in flight.
  */
 export class Futures<S, M, T, C> {
-  /** Those whose orders are tried, as they are due. */
+  /** The messages that are reordered, sorted by arrival time. */
   readonly travellers: readonly Traveller[]
-  /** How many others there are, which travel as they do in the scenario. */
+  /** The number of other messages in flight. They keep the scenario's normal delays. */
   readonly others: number
   readonly total: number
   readonly #protocol: Protocol<S, M, T, C>
@@ -76,7 +77,7 @@ export class Futures<S, M, T, C> {
     this.#orders = every.values()
   }
 
-  /** What comes of the next order; undefined after the last one. */
+  /** Runs the next order and returns its outcome, or undefined after the last order. */
   next(): Future | undefined {
     const { done, value } = this.#orders.next()
     return done ? undefined : this.#follow(value.map(({ id }) => id))

@@ -5,24 +5,24 @@ import type { Deed } from './cells.ts'
 import { Interned } from './interned.ts'
 import type { MemoryBudget } from './memoryBudget.ts'
 
-/** An operation as an exploration knows it. */
+/** An operation as the model checker stores it. */
 interface Entry {
-  /** Its name in the states of the nodes, whatever has happened before it. */
+  /** The operation's id in node states. It does not depend on the order of earlier events. */
   readonly name: OperationId
-  /** The operations that had returned when this one began. */
+  /** The operations that had returned when this operation started. */
   readonly after: readonly OperationId[]
   readonly operation: Operation
 }
 
-/** What users asked and heard, in one order in which it may have happened. */
+/** The user operations and their results, in one of the orders that can produce them. */
 export interface History {
   readonly entries: readonly Entry[]
   readonly operations: readonly Operation[]
 }
 
 /**
- * What users asked and heard on every way. Two histories are the same when they have the same answers and the same
- * operations returned before others began: more nobody outside can tell.
+ * Interns the operation histories of all paths in a search. Two histories are equal if they have the same results and
+ * the same operations returned before others started, because a client can observe nothing else.
  */
 export class Histories {
   readonly #known: Interned<History>
@@ -30,7 +30,7 @@ export class Histories {
 
   readonly #recalls: (operation: Operation) => unknown
 
-  /** @param recalls what of an answer makes a difference later. */
+  /** @param relevantResult Returns the part of an operation's result that matters later. */
   constructor(
     operations: readonly Operation[],
     memory: MemoryBudget,
@@ -45,18 +45,20 @@ export class Histories {
     return this.#known.get(history)
   }
 
-  /** Whether an operation has returned. */
   isDone(history: number, name: OperationId): boolean {
     const entry = this.get(history).entries.find((one) => one.name === name)
     return entry !== undefined && entry.operation.returned_us !== undefined
   }
 
-  /** Whether a node's user waits for an answer. */
+  /** Whether an operation at this node has not yet returned. */
   isBusy(history: number, node: Address): boolean {
     return this.get(history).operations.some((one) => one.node === node && one.returned_us === undefined)
   }
 
-  /** @param judge what is worth remembering of an answer, asked with the operations as they are then. */
+  /**
+   * Returns the id of the history after applying a handler's effects.
+   * @param evaluate Evaluates the result of an operation that returns, given the operations at that time.
+   */
   after(
     history: number,
     node: Address,
@@ -65,7 +67,7 @@ export class Histories {
   ): number {
     let { entries } = this.get(history)
     for (const deed of deeds) {
-      // Times are places in the order of all calls and returns.
+      // Times are logical: they count all calls and returns so far.
       const returned = entries.filter(({ operation }) => operation.returned_us !== undefined)
       const now_us = entries.length + returned.length + 1
       if (deed.do === 'begin') {

@@ -4,29 +4,35 @@ import type { Row } from './row.ts'
 import { type Question, type Space, spaceOf } from './space.ts'
 import { StateSet } from './stateSet.ts'
 
-/** How a run stands in which nobody can do anything more. Endings with the same words are one. */
+/** The final result of a run in which no node has work left. Outcomes with the same `words` count as one. */
 export interface Ending {
   readonly words: string
   readonly isWrong: boolean
 }
 
-/** An ending, with the orders that lead to it. */
+/** An outcome with the interleavings that lead to it. */
 export interface Result extends Ending {
-  /** Undefined where runs can go round in circles: then there is no counting them. */
+  /** The number of interleavings. Undefined if the state graph has a cycle, which makes the number infinite. */
   readonly count: bigint | undefined
-  /** How likely it is where each node that has work is as likely to be next as any other; undefined with `count`. */
+  /**
+   * The probability of the outcome if the next node is chosen uniformly among those with work. Undefined if `count` is
+   * undefined.
+   */
   readonly chance: number | undefined
-  /** Who has its turn after whom: every order where `isListed`, else one of the shortest. */
+  /**
+   * Each interleaving as a sequence of nodes. Contains all of them if `isListed` is true, and otherwise one of the
+   * shortest.
+   */
   readonly orders: readonly (readonly Address[])[]
 }
 
 export interface AllOrders {
   readonly states: number
-  /** States by the fewest turns that lead to them, and how many of them are wrong endings. */
+  /** For each distance from the initial state, the number of states and how many of them are wrong outcomes. */
   readonly levels: readonly { readonly states: number; readonly wrong: number }[]
   readonly count: bigint | undefined
   readonly isListed: boolean
-  /** The right ones first. */
+  /** The correct outcomes come first. */
   readonly results: readonly Result[]
 }
 
@@ -38,8 +44,9 @@ interface State {
 }
 
 /**
- * Every order in which the nodes of a run can do their work. Where the explorer stops at the first broken state, this keeps
- * the whole graph and counts the ways through it: billions of orders cost what their few thousand states do.
+ * Counts all interleavings of the nodes' work. Unlike the model checker, which stops at the first violation, this class
+ * builds the whole state graph and counts its paths. So billions of interleavings cost only as much as their few
+ * thousand states.
  */
 export class Interleavings<S, M, T, C> {
   readonly #space: Space<S, M, T, C>
@@ -58,7 +65,7 @@ export class Interleavings<S, M, T, C> {
     return this.#states.length
   }
 
-  /** Looks at up to so many states more; true once all are known. */
+  /** Expands up to `states` more states. Returns true once all states are expanded. */
   goOn(states = Number.POSITIVE_INFINITY): boolean {
     const { rows, successors } = this.#space
     for (const end = this.#taken + states; this.#taken < Math.min(end, this.states); this.#taken++) {
@@ -79,7 +86,9 @@ export class Interleavings<S, M, T, C> {
     return this.#states[place]
   }
 
-  /** What all states come to, once they are known. Up to `mostListed` orders are listed. */
+  /**
+   * Summarizes the outcomes after the search has finished. Lists every interleaving if there are at most `maxListed`.
+   */
   all(mostListed: number): AllOrders {
     const states = this.#states
     const flow = flowThrough(states)
@@ -121,7 +130,10 @@ interface Flow {
 const NO_FLOW: Flow = { count: 0n, chance: 0 }
 const added = (a: Flow, b: Flow): Flow => ({ count: a.count + b.count, chance: a.chance + b.chance })
 
-/** The ways that lead to each state, added up in topological order; undefined where the graph has a cycle. */
+/**
+ * Sums the number and probability of the paths to each state, in topological order. Returns undefined if the graph has
+ * a cycle.
+ */
 function flowThrough(states: readonly State[]): Map<State, Flow> | undefined {
   const awaited = new Map<State, number>()
   for (const { turns } of states) for (const { to } of turns) awaited.set(to, (awaited.get(to) ?? 0) + 1)

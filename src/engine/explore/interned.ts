@@ -1,7 +1,9 @@
 import { canonicalText } from '../text/canonical.ts'
 import { BYTES, type MemoryBudget } from './memoryBudget.ts'
 
-/** Values by small numbers: equal ones have the same number, so that a state is a row of numbers. */
+/**
+ * Assigns small integer ids to values. Equal values get the same id, so a state can be stored as an array of integers.
+ */
 export class Interned<V> {
   readonly values: V[] = []
   readonly #numbers = new Map<string, number>()
@@ -11,7 +13,10 @@ export class Interned<V> {
     this.#memory = memory
   }
 
-  /** @param text what tells the value apart, where that is not all of it. */
+  /**
+   * Returns the id of a value, and adds the value if it is new.
+   * @param text The key for comparing values. Pass it if only part of the value matters.
+   */
   numberOf(value: V, text: string = canonicalText(value)): number {
     const known = this.#numbers.get(text)
     if (known !== undefined) return known

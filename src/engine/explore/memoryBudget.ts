@@ -1,4 +1,4 @@
-/** Thrown in the middle of any work of a search that has used up its memory. The search cannot resume. */
+/** Thrown at any point of a search that has used up its memory budget. The search cannot resume. */
 export class MemoryLimitError extends Error {
   constructor() {
     super('The model checker has reached its memory limit')
@@ -9,7 +9,7 @@ const BYTES_PER_MB = 2 ** 20
 
 /** Upper estimates of the heap bytes that each kind of stored item takes in V8 on a 64-bit machine. */
 export const BYTES = {
-  /** The hash, parent and table slots of a state, with room for the arrays to double. */
+  /** The hash, parent and table slots of a state, with spare capacity for the arrays to double. */
   state: 100,
   edge: 32,
   cacheEntry: 100,

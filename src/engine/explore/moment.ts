@@ -4,7 +4,7 @@ import type { LiveWorld, NodeStatus, Operation } from '../kernel/world.ts'
 import type { NetworkPartition } from '../network/partition.ts'
 import type { Cell } from './cells.ts'
 
-/** A state of the world as properties read it, which notes what they look at. */
+/** Presents a model checker state as a `World` and records which parts of it are read. */
 export class Moment<S> implements LiveWorld<S> {
   readonly config: unknown
   readonly networkPartition: NetworkPartition | undefined
@@ -17,7 +17,7 @@ export class Moment<S> implements LiveWorld<S> {
     readonly to: Address
     readonly message: unknown
   }[]
-  /** Whether anybody has looked at the clock, at the nodes, or at what is between them. */
+  /** Whether the clock has been read. The next two flags record the same for the nodes and the messages in flight. */
   sawClock = false
   sawNodes = false
   sawMessages = false
@@ -39,7 +39,7 @@ export class Moment<S> implements LiveWorld<S> {
     this.#messages = parts.messages
   }
 
-  /** It has no past: whoever asks what has changed looks at all of it. */
+  /** This world has no history, so `touchedSince` reports every node as changed. */
   readonly steps = 0
 
   touchedSince(): readonly Address[] {

@@ -3,33 +3,36 @@ import type { Address } from '../kernel/role.ts'
 import type { StepEvent } from '../kernel/tap.ts'
 import type { LiveWorld, World } from '../kernel/world.ts'
 
-/** How a property stands in one state. */
+/** The result of checking a property in one state. */
 export interface Verdict {
   readonly holds: boolean
-  /** The nodes or keys that stand in its way, when it does not hold. */
+  /** The nodes or keys at which the property is false. */
   readonly where?: readonly Address[]
-  /** Why it is no failure that it does not hold: what the property assumes is not the case yet. */
+  /** The reason why a false result is not a violation: an assumption of the property is not yet met. */
   readonly outside?: string
-  /** Nobody can say whether it holds: there is nothing to judge, or to find out would take too long. */
+  /** The result is unknown, because there is nothing to check or the check would take too long. */
   readonly isUndecided?: true
-  /** It is undecided only because there is nothing to check, so it meets an expectation of `holds`. */
+  /** The result is undecided only because there is nothing to check, so it meets an expectation of `holds`. */
   readonly isVacuous?: true
 }
 
 export const HOLDS: Verdict = { holds: true }
 
-/** Neither a claim that a property holds nor a failure; `why` in a few words, such as "no gets yet". */
+/** Returns a verdict that is neither a success nor a violation. `why` is a short reason, such as "no gets yet". */
 export const undecided = (why: string): Verdict => ({ holds: false, outside: why, isUndecided: true })
 
-/** The verdict on a statement about all keys, reads or nodes when there are none. */
+/** Returns the verdict for a statement about all keys, reads or nodes when there are none. */
 export const vacuous = (why: string): Verdict => ({ ...undecided(why), isVacuous: true })
 
 export const UNDECIDED: Verdict = undecided('undecided')
 
-/** Of a property that belongs to another protocol of the same lab: results leave it out. */
+/** The verdict of a property that belongs to another protocol of the same lab. Results omit such properties. */
 export const NOT_APPLICABLE: Verdict = undecided('does not apply to this protocol')
 
-/** While one action crashes many nodes, one step each: they fail at once, so there is no world in between. */
+/**
+ * The verdict while one action crashes several nodes, one per step. The crashes count as simultaneous, so the states
+ * between them are not checked.
+ */
 export const IN_BETWEEN: Verdict = undecided('not checked while nodes are crashing')
 
 export type Outcome = 'holds' | 'violated' | 'undecided'
@@ -39,30 +42,36 @@ export function outcomeOf({ holds, isUndecided }: Verdict): Outcome {
   return holds ? 'holds' : 'violated'
 }
 
-/** A verdict that holds when nothing stands in its way. */
+/** Returns a verdict that holds if the list of offending nodes or keys is empty. */
 export function holdsUnless(where: readonly Address[]): Verdict {
   return where.length === 0 ? HOLDS : { holds: false, where }
 }
 
-/** A statement about the whole world, evaluated after every step. */
+/** An invariant or liveness property of the whole system. It is evaluated after every step. */
 export interface Property {
   /** The name that scenarios and results use, such as `OrderedRing`. */
   readonly name: string
-  /** The words on screen. */
+  /** The name shown on the page. */
   readonly label: string
-  /** What it says, in one sentence, with its source. */
+  /** A one-sentence definition of the property, with its source. */
   readonly meaning: string
-  /** What the entries of a verdict's `where` are, such as "key". By default they are nodes. */
+  /** The noun for the entries of a verdict's `where`, such as "key". By default they are nodes. */
   readonly offenderNoun?: string
-  /** `always`: a state without it is a failure. `eventually`: the protocol is still working towards it. */
+  /**
+   * `always`: an invariant, which must hold in every state. `eventually`: a liveness property, which may be temporarily
+   * false.
+   */
   readonly kind: 'always' | 'eventually'
-  /** Of a property that holds eventually: the runs in which it must always hold, by their configuration. */
+  /** For an `eventually` property: whether it must hold in every state of a run with this configuration. */
   readonly alwaysIn?: (config: unknown) => boolean
-  /** Once violated, it stays violated, so a run that ends without a violation needs no check of the earlier steps. */
+  /**
+   * Whether the property stays violated once it is violated. If so, a run that ends without a violation needs no check
+   * of earlier steps.
+   */
   readonly isViolationPermanent?: true
-  /** The milestone at a step that makes it hold again. */
+  /** The milestone for a step after which the property holds again. */
   readonly restored?: Milestone | MilestoneRule
-  /** The milestone at a step after which it no longer holds, unless the step has a milestone of its own. */
+  /** The milestone for a step after which the property no longer holds, unless the step has its own milestone. */
   readonly lost?: MilestoneRule
 }
 
@@ -79,35 +88,38 @@ export interface VerdictChange {
 /** Chooses the milestone of a step, if it has one. */
 export type MilestoneRule = (change: VerdictChange) => Milestone | undefined
 
-/** Whether it is a failure that a property stands so, in a run of this configuration. */
+/** Whether a verdict counts as a violation of the property in a run with this configuration. */
 export function isBroken({ kind, alwaysIn }: Property, { holds, outside }: Verdict, config: unknown): boolean {
   return !holds && outside === undefined && (kind === 'always' || alwaysIn?.(config) === true)
 }
 
-/** The properties of a protocol, and how they are judged: all at once, because they look at the same things. */
+/**
+ * The properties of a protocol and the functions that check them. They are checked together, because they read the same
+ * data.
+ */
 export interface PropertySuite<S> {
   readonly properties: readonly Property[]
-  /** The verdicts in the order of `properties`. */
+  /** Returns the verdicts in the order of `properties`. */
   check(world: World<S>): readonly Verdict[]
-  /** The verdict of one property, which looks at nothing else. */
+  /** Returns the verdict of one property without evaluating the others. */
   judge(world: World<S>, name: string): Verdict
-  /** The same for a run that is recorded, where worlds are so large that to look at all of one takes long. */
+  /** Creates a checker that follows a run step by step, for systems so large that checking the whole state is slow. */
   follow?(world: LiveWorld<S>): RunningJudge
 }
 
 /**
- * Judges a run as it goes on, at the cost of what has changed. It says how each property stands; which nodes stand in
- * the way, only `check` says. States must not change in place while it follows them.
+ * Checks properties during a run, at a cost that depends only on what changed. It reports whether each property holds;
+ * only `check` reports the offending nodes. Node states must not be mutated in place while it is in use.
  */
 export interface RunningJudge {
-  /** A message is on its way, or is not any more. */
+  /** Called when a message is sent. `ended` is called when the message is no longer in flight. */
   sent(message: unknown): void
   ended(message: unknown): void
-  /** The verdicts on the world as it is now, without `where`. */
+  /** Returns the verdicts for the current state, without `where`. */
   verdicts(): readonly Verdict[]
 }
 
-/** A suite whose properties are all judged on one survey of the world. */
+/** Creates a suite whose properties share one summary of the world, which `survey` computes. */
 export function propertySuite<S, V>(
   survey: (world: World<S>) => V,
   properties: readonly (Property & { readonly check: (survey: V) => Verdict })[],

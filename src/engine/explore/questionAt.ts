@@ -4,12 +4,12 @@ import { actionsUpTo, type Scenario } from '../scenario/scenario.ts'
 import { BOUNDS, type Exploring } from './exploring.ts'
 import type { Question } from './space.ts'
 
-/** What somebody asks of a scenario; the rest is as its protocol is explored. */
+/** The model checker options that a user chooses. The protocol supplies all other settings. */
 export type Asked = Pick<Question<unknown, unknown, unknown, unknown>, 'property' | 'bounds' | 'settles'>
 
 /**
- * What may happen besides the script, and whether whole operations are compared. A scenario that says itself what may
- * happen, be it nothing, is taken at its word.
+ * Returns the unscripted actions that may happen, and whether operations run one at a time. If the scenario has a `may`
+ * field, even an empty one, that field replaces the protocol's defaults.
  */
 export function usualIn<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
@@ -20,7 +20,10 @@ export function usualIn<S, M, T, C>(
   return may === undefined ? (protocol.exploring?.(scenario, property, BOUNDS) ?? {}) : { may }
 }
 
-/** The question whether a run can break from a step on: the same for the page and the command line. */
+/**
+ * Creates the query whether a run can violate a property, starting from `step`. The page and the command line both use
+ * it.
+ */
 export function questionAt<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
@@ -28,14 +31,14 @@ export function questionAt<S, M, T, C>(
   asked: Asked,
 ): Question<S, M, T, C> {
   const { may, first, settles: settlesUsually = false } = usualIn(protocol, scenario, asked.property)
-  // Where a message may be lost, each counts by itself.
+  // If messages may be lost or duplicated, each message must be a separate transition.
   const { losses = 0, duplicates = 0 } = asked.bounds ?? {}
   const settles = settlesUsually && losses + duplicates === 0
   const whole = { ...scenario, ...(may && { may }) }
   const run = new Run(protocol, first ? { ...whole, actions: actionsUpTo(whole, step) } : whole)
   run.toEnd(step)
   if (first === undefined) return { protocol, scenario: whole, run, settles, ...asked }
-  // What is left of an intervention could start timers again.
+  // Finish the pending user actions first, because they could restart the timers.
   while (run.stepByHand());
   const stop = { ...first, at_step: run.kernel.steps }
   const before = actionsUpTo(whole, Math.min(step, stop.at_step))

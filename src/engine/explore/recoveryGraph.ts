@@ -1,4 +1,7 @@
-/** How a liveness property stands in a state. `waiting`: it is false, and only timers beyond the bounds could help. */
+/**
+ * The status of a liveness property in a state. `waiting`: it is false, and only timer events beyond the bounds could
+ * make it true.
+ */
 export type LivenessStatus = 'true' | 'false' | 'waiting'
 
 const NO_EDGE = -1
@@ -29,7 +32,7 @@ export class RecoveryGraph {
     this.#firstEdge[to] = this.#source.push(from) - 1
   }
 
-  /** The first state from which no path leads to a state with one of these statuses. */
+  /** Returns the first state from which no path leads to a state with one of these statuses. */
   findTrapped(goals: readonly LivenessStatus[]): number | undefined {
     const reachesGoal = new Uint8Array(this.#statuses.length)
     const stack: number[] = []

@@ -2,19 +2,21 @@ import type { Address } from '../kernel/role.ts'
 import type { Cells, Input } from './cells.ts'
 import type { Histories } from './histories.ts'
 
-/** Of more nodes that are alike only these are exchanged: the ways to do so are their number's factorial. */
+/**
+ * At most this many symmetric nodes are permuted, because the number of permutations is the factorial of their count.
+ */
 const MOST_ALIKE = 4
 
 /**
- * The same world with the names of some nodes exchanged. Where these nodes do the same for everybody, what may happen in
- * the one may happen in the other.
+ * Applies one permutation of node addresses to the parts of a state. If the nodes are interchangeable, the permuted
+ * state behaves like the original.
  */
 export class Renaming<S, M, T, C> {
   readonly #names: ReadonlyMap<Address, Address>
   readonly #cells: Cells<S, M, T, C>
   readonly #histories: Histories
   readonly #known = { cells: [] as number[], inputs: [] as number[], histories: [] as number[] }
-  /** Where each node stands now. */
+  /** The index of each node after the permutation. */
   readonly places: readonly number[]
 
   constructor(names: ReadonlyMap<Address, Address>, cells: Cells<S, M, T, C>, histories: Histories) {
@@ -64,7 +66,7 @@ export class Renaming<S, M, T, C> {
     if (typeof value !== 'object' || value === null) return value
     if (Array.isArray(value)) {
       const items = value.map((item) => this.#rename(item))
-      // A list of such names is a set: who came first makes no difference.
+      // A list of permuted addresses is treated as a set, so its order is normalized.
       return items.every((item) => this.#names.has(item as Address)) ? items.sort(byText) : items
     }
     return Object.fromEntries(Object.entries(value).map(([name, inner]) => [this.#rename(name), this.#rename(inner)]))
@@ -79,13 +81,13 @@ function remembered(known: number[], number: number, find: () => number): number
   return found
 }
 
-/** Every way to exchange the names of nodes, the one included that leaves them all. */
+/** Returns the permutations of the symmetric nodes as address mappings, including the identity. */
 export function exchanges(alike: readonly Address[]): ReadonlyMap<Address, Address>[] {
   const some = alike.slice(0, MOST_ALIKE)
   return orders(some).map((order) => new Map(some.map((name, i) => [name, order[i] as Address])))
 }
 
-/** All orders of a few things. */
+/** Returns all permutations of a short list. */
 export function orders<V>(things: readonly V[]): V[][] {
   if (things.length === 0) return [[]]
   return things.flatMap((first, i) => orders(things.toSpliced(i, 1)).map((rest) => [first, ...rest]))

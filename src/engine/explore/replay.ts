@@ -11,8 +11,8 @@ import type { Question } from './space.ts'
 import type { Happening } from './successors.ts'
 
 /**
- * A scenario that runs as an exploration found it: what happened first, and then each event by hand, right after the one
- * before. It ends there: nothing comes that could mend what is broken.
+ * Converts a model checker trace into a scenario. The scenario repeats the run up to the start of the search, and then
+ * performs each transition as a user action. It ends there, so that no later event can repair the violation.
  */
 export function replayOf<S, M, T, C>(
   question: Question<S, M, T, C>,
@@ -26,18 +26,18 @@ export function replayOf<S, M, T, C>(
   )
   const choices = way.choices.length === 0 ? [] : [...choicesUntil(question), ...way.choices]
   const start: Scenario = { ...scenario, actions: before, ...(choices.length > 0 ? { choices } : {}) }
-  // The way may lead past the time at which the scenario ends.
+  // The trace may continue past the scenario's end time.
   const run = new Run(protocol, start.until_ms === undefined ? start : { ...start, until_ms: Number.MAX_SAFE_INTEGER })
   run.toEnd(steps)
   const { kernel } = run
   const actual = new Actual(kernel, way.addresses, protocol.label)
   const actions = [...before]
-  // The way has no losses but its own.
+  // Turn off random loss and duplication, because the trace lists all of its own faults.
   if (scenario.network.loss + scenario.network.duplication > 0) {
     kernel.execute({ do: 'steady' })
     actions.push({ do: 'steady', at_step: steps })
   }
-  /** An action that has nothing to do here is no step, and not needed. */
+  /** An action that has no effect here produces no step, so it is omitted. */
   const perform = (wanted: Action) => {
     const action: Action = { ...wanted, at_step: kernel.steps }
     run.add(action, actions.length)
@@ -48,17 +48,18 @@ export function replayOf<S, M, T, C>(
   }
   for (const happening of way.happenings) {
     perform(actual.actionOf(happening))
-    // What was on its way to a node that is down, or cut off, is lost to the exploration for good.
+    // The model checker permanently discards messages to a crashed or unreachable node, so the replay must drop them
+    // too.
     if (happening.do === 'act' && PARTS_NODES.includes(happening.action.do) && settles !== true)
       for (const message of actual.lost()) perform({ do: 'drop', message })
   }
   return { scenario: { ...start, actions, until_ms: kernel.now_us / 1000 }, steps: kernel.steps }
 }
 
-/** After these a message may have nobody to arrive at. */
+/** After one of these actions, a message in flight may be unable to reach its receiver. */
 const PARTS_NODES = ['crash', 'fail', 'partition']
 
-/** What nodes have chosen before the exploration began. */
+/** Returns the random choices that the nodes made before the search started. */
 function choicesUntil<S, M, T, C>({ protocol, scenario, run }: Question<S, M, T, C>): number[] {
   const choices: number[] = []
   const again = new Run(protocol, scenario)
@@ -67,7 +68,10 @@ function choicesUntil<S, M, T, C>({ protocol, scenario, run }: Question<S, M, T,
   return choices
 }
 
-/** Finds what an exploration speaks of in a run, where operations have numbers in the order of their beginnings. */
+/**
+ * Translates the model checker's messages, timers and operation ids to those of a real run, which numbers operations in
+ * starting order.
+ */
 class Actual<S, M, T, C> {
   readonly #kernel: Kernel<S, M, T, C>
   readonly #label: (message: M) => string
@@ -92,7 +96,7 @@ class Actual<S, M, T, C> {
     }
   }
 
-  /** The messages that would be lost if they arrived now. */
+  /** Returns the messages that would be lost if they arrived now. */
   lost(): number[] {
     const { networkPartition } = this.#kernel
     const lost: number[] = []
@@ -104,7 +108,10 @@ class Actual<S, M, T, C> {
     return lost
   }
 
-  /** Requests may have other numbers than in the exploration: then the message is known by its words. */
+  /**
+   * Finds a message in flight by its content. Falls back to its label, because request numbers may differ from those in
+   * the model checker.
+   */
   #find({ from, to, message }: { from: Address; to: Address; message: M }): number {
     const between: Extract<Pending, { kind: 'message' }>[] = []
     this.#kernel.eachPending((event) => {
@@ -126,7 +133,7 @@ class Actual<S, M, T, C> {
     return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, this.#translated(inner)]))
   }
 
-  /** The number of each operation that has begun since, by its name in the exploration. */
+  /** Maps model checker ids to real ids, for each operation that has started since the start of the trace. */
   get #operations(): ReadonlyMap<OperationId, OperationId> {
     const { operations } = this.#kernel
     const counts = new Map<unknown, number>()

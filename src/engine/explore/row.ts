@@ -1,13 +1,16 @@
 /**
- * The state of the world as a row of numbers: what users have heard, how much of the bounds is used up, who is cut off,
- * how far each part of the script is, the nodes, and what is between them in ascending order.
+ * A global state of the model checker as an array of integers. In order, it holds the operation history, the used fault
+ * budget, the network partition, the progress of each script sequence, the nodes, and the messages in flight (sorted).
  */
 export type Row = readonly number[]
 
-/** Places in a row. From `PARTS` on stand the parts of the script, then the nodes, then the messages. */
+/**
+ * Indices in a state vector. The script sequences start at `FIRST_SCRIPT_SLOT`, followed by the nodes and then the
+ * messages.
+ */
 export const [HISTORY, SPENT, CUT, PARTS] = [0, 1, 2, 3]
 
-/** How much of each bound is used up, eight bits each. */
+/** The budget slot holds an 8-bit counter for each bound, at these bit offsets. */
 const SPENDS = { drop: 0, duplicate: 8, crash: 16, fire: 24 } as const
 type Spend = keyof typeof SPENDS
 export const MOST_SPENT = 255
@@ -16,18 +19,20 @@ export const spentOf = (row: Row, kind: Spend): number => ((row[SPENT] as number
 
 export const spend = (row: Row, kind: Spend): Row => row.with(SPENT, (row[SPENT] as number) + 2 ** SPENDS[kind])
 
-/** Puts a number where it belongs among those from `start` on, which ascend. */
+/** Inserts a number into the sorted part of the vector that begins at `start`. */
 export function insert(row: number[], number: number, start: number): void {
   let place = row.length
   for (; place > start && (row[place - 1] as number) > number; place--) row[place] = row[place - 1] as number
   row[place] = number
 }
 
-/** What may happen to a state. `act` is the next action of a part of the script, `may` one that may come at any time. */
+/** `act` is the next action of a script sequence. `may` is an unscripted action that may happen at any time. */
 const KINDS = ['deliver', 'drop', 'duplicate', 'fire', 'act', 'may', 'crash', 'watch'] as const
 export type Kind = (typeof KINDS)[number]
 
-/** An event as one number: its kind in the lowest bits, then which of its outcomes, then what it happens to. */
+/**
+ * A transition is packed into one number: its kind in the lowest bits, then the index of its outcome, then its target.
+ */
 const [KIND_BITS, BRANCH_BITS] = [3, 6]
 
 export const eventNumber = (kind: Kind, branch: number, what: number): number =>

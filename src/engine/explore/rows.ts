@@ -12,20 +12,23 @@ import { Moment } from './moment.ts'
 import { CUT, HISTORY, PARTS, type Row } from './row.ts'
 import type { Script } from './script.ts'
 
-/** An action that looks at the clock moves it by this much, so that later puts have later times. */
+/** Each action that reads the clock advances it by this amount, so that later puts have later timestamps. */
 const TICK_us = 1000
 
-/** What the numbers in the rows of an exploration stand for. */
+/**
+ * Encodes the initial state as a state vector, and decodes the integers of any state vector into nodes, messages and
+ * timers.
+ */
 export class Rows<S, M, T, C> {
   readonly cells: Cells<S, M, T, C>
   readonly histories: Histories
   readonly cuts = new Interned<NetworkPartition | undefined>()
-  /** Actions that look at the clock, such as a put. */
+  /** The actions that read the clock, such as a put. */
   readonly timed = new Set<Action>()
-  /** Where the nodes stand in a row, and what is between them. */
+  /** The index of the first node in a state vector. `messagesAt` is the index of the first message. */
   readonly nodesAt: number
   readonly messagesAt: number
-  /** The state in which the exploration begins. */
+  /** The initial state of the search. */
   readonly start: Row
   readonly #config: unknown
   readonly #start_us: Microseconds
@@ -56,7 +59,8 @@ export class Rows<S, M, T, C> {
         return
       }
       const { handle, ...set } = event
-      // Most nodes do not remember it: then the timer is the same as one that is set later.
+      // Keep the timer's id only if the node's state refers to it. Otherwise the timer is equal to the same timer set
+      // later.
       const name = holds(kernel.state(event.to), handle) ? { handle } : {}
       const timer = inputs.numberOf({ ...set, ...name, to, timer: event.timer as T })
       timers.set(event.to, [...(timers.get(event.to) ?? []), timer])
@@ -86,7 +90,7 @@ export class Rows<S, M, T, C> {
     return this.cells.addresses[place] as Address
   }
 
-  /** The clock moves only with actions that look at it: else it would tell states apart. */
+  /** Only actions that read the clock advance it. Otherwise the time would distinguish states that are equivalent. */
   timeOf(row: Row): Microseconds {
     let ticks = 0
     this.#script.parts.forEach(({ actions }, part) => {
@@ -95,7 +99,7 @@ export class Rows<S, M, T, C> {
     return this.#start_us + ticks * TICK_us
   }
 
-  /** The state as properties and protocols read it. */
+  /** Returns the state as a `World` that properties and protocols can read. */
   momentOf(
     row: Row,
     operations: readonly Operation[] = this.histories.get(row[HISTORY] as number).operations,
@@ -119,7 +123,7 @@ export class Rows<S, M, T, C> {
     })
   }
 
-  /** The timers that are set, by when they may go off. */
+  /** Returns the pending timers, grouped by category. */
   timersOf(row: Row): Record<Exclude<Timing, 'never'>, number[]> {
     const timers: Record<Exclude<Timing, 'never'>, number[]> = {
       work: [],
@@ -141,7 +145,7 @@ export class Rows<S, M, T, C> {
     return this.#exploring.timing?.(input.timer) ?? (input.isForeground ? 'timeout' : 'periodic')
   }
 
-  /** What a node sends to itself, and what only confirms. */
+  /** Whether a message is delivered at once: a node sends it to itself, or it is only a confirmation. */
   takesNoTime(number: number): boolean {
     const { from, to, message } = this.message(number)
     return from === to || this.#exploring.confirms?.(message) === true
@@ -151,7 +155,7 @@ export class Rows<S, M, T, C> {
     return this.#exploring.isSign?.(this.message(number).message) === true
   }
 
-  /** Whether a message can arrive, and make a difference. */
+  /** Whether a message can reach its receiver and still have an effect. */
   matters(number: number, row: Row): boolean {
     const { from, to, message } = this.message(number)
     const receiver = this.node(row, to)
@@ -165,14 +169,14 @@ export class Rows<S, M, T, C> {
     )
   }
 
-  /** The row without the messages that have lost their point. */
+  /** Removes the messages that cannot arrive or can no longer have an effect. */
   swept(row: Row): Row {
     const left = row.slice(this.messagesAt).filter((message) => this.matters(message, row))
     return [...row.slice(0, this.messagesAt), ...left]
   }
 }
 
-/** Whether a value has a number somewhere in it. */
+/** Whether a value contains this number at any depth. */
 function holds(value: unknown, number: number): boolean {
   if (typeof value !== 'object' || value === null) return value === number
   return Object.values(value).some((inner) => holds(inner, number))

@@ -4,21 +4,24 @@ import { CUT, HISTORY, type Row, SPENT } from './row.ts'
 import type { Rows } from './rows.ts'
 import { RowHash } from './stateSet.ts'
 
-/** Finds out whether two states are the same, for all that matters: by one hash for all of them. */
+/**
+ * Symmetry reduction: hashes a state so that states that differ only by a permutation of interchangeable nodes get the
+ * same hash.
+ */
 export class Sameness<S, M, T, C> {
   readonly #rows: Rows<S, M, T, C>
   readonly #renamings: readonly Renaming<S, M, T, C>[]
 
-  /** @param alike nodes whose names make no difference. */
+  /** @param symmetricNodes The interchangeable nodes. */
   constructor(rows: Rows<S, M, T, C>, alike: readonly Address[]) {
     this.#rows = rows
     this.#renamings = exchanges(alike).map((names) => new Renaming(names, rows.cells, rows.histories))
   }
 
-  /** The least hash of all worlds that differ from this one in names alone. */
+  /** Returns the smallest hash over all permutations of the state. */
   hashOf(row: Row): RowHash {
     const { cuts, nodesAt, messagesAt } = this.#rows
-    // Who is cut off from whom is told by names.
+    // A network partition names specific nodes, so the nodes are not interchangeable while it lasts.
     if (this.#renamings.length <= 1 || cuts.get(row[CUT] as number) !== undefined) {
       const hash = new RowHash()
       for (let at = 0; at < row.length; at++) hash.add(Math.min(at, messagesAt), row[at] as number)

@@ -1,26 +1,26 @@
 import type { Address } from '../kernel/role.ts'
 import type { Action } from '../scenario/scenario.ts'
 
-/** Actions that wait for one another: those of one node, which does them one after the other. */
+/** The scripted actions of one node, which performs them in order. */
 interface Part {
-  /** Undefined where the actions happen to the world: each of them is a part of its own. */
+  /** Undefined for an environment action, which forms a sequence of its own. */
   readonly node: Address | undefined
   readonly actions: readonly Action[]
 }
 
-/** Actions that happen to nodes or to the network, whatever the nodes are doing. */
+/** Actions that affect nodes or the network regardless of what the nodes are doing. */
 const TO_THE_WORLD = ['crash', 'fail', 'recover', 'partition', 'heal', 'advance']
 
-/** What may be done in an exploration: the scenario's actions, once, and others as often as one likes. */
+/** The actions available to the model checker: each scripted action once, and each `may` action any number of times. */
 export class Script {
   readonly parts: readonly Part[]
   readonly may: readonly Action[]
-  /** Every node that there is, or that an action may make. */
+  /** Every node that exists or that an action may create. */
   readonly addresses: readonly Address[]
 
   /**
-   * @param here the nodes that there are.
-   * @param nodesOf those that an action is given to.
+   * @param existingNodes The nodes that exist at the start of the search.
+   * @param nodesOf Returns the nodes that an action applies to.
    */
   constructor(
     planned: readonly Action[],
@@ -38,7 +38,7 @@ export class Script {
     this.parts = parts
     const addresses = [...new Set([...here, ...[...planned, ...may].flatMap(nodesOf)])]
     this.addresses = addresses
-    // Of what all nodes may do, each may do it by itself.
+    // An action for all nodes becomes a separate action for each node.
     this.may = may.flatMap((action) =>
       action.node === 'all' ? addresses.map((node) => ({ ...action, node })) : [action],
     )

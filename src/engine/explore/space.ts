@@ -9,22 +9,25 @@ import { Sameness } from './sameness.ts'
 import { Script } from './script.ts'
 import { Successors } from './successors.ts'
 
-/** What is explored. */
+/** The input of a model check. */
 export interface Question<S, M, T, C> {
   readonly protocol: Protocol<S, M, T, C>
   readonly scenario: Scenario
-  /** The run at the step from which on everything may come differently, once the nodes have started. It must not go on. */
+  /**
+   * The run, paused at the step where the search starts. The search first lets the nodes finish starting. The caller
+   * must not advance the run.
+   */
   readonly run: Run<S, M, T, C>
-  /** The name of a property; without it, all that must hold always. */
+  /** The name of the property to check. By default, all invariants are checked. */
   readonly property?: string
   readonly bounds?: Partial<Bounds>
-  /** Each action settles before the next thing happens: only the order of whole operations is tried. */
+  /** Whether each action finishes before the next starts, so that only the order of whole operations varies. */
   readonly settles?: boolean
-  /** Then what holds eventually cannot be judged. */
+  /** Whether the timers were stopped before the search. If so, liveness properties cannot be decided. */
   readonly areTimersStopped?: boolean
 }
 
-/** The states that can come of a run, for whoever walks through them. */
+/** The states that are reachable from a run, with everything that a search needs to traverse them. */
 export interface Space<S, M, T, C> {
   readonly script: Script
   readonly rows: Rows<S, M, T, C>
@@ -36,7 +39,7 @@ export function spaceOf<S, M, T, C>(question: Question<S, M, T, C>, memory = new
   const { protocol, scenario, run, property, bounds, settles = false } = question
   const exploring = protocol.exploring?.(scenario, property, { ...BOUNDS, ...bounds }) ?? {}
   const { kernel } = run
-  // What nodes do by themselves at the start is no action that may wait.
+  // The nodes' startup steps cannot be postponed, so they run before the search.
   while (run.isIntervening) run.step()
   const planned = run.planned.filter((action) => exploring.onlyOrders?.(action) !== true)
   const script = new Script(planned, scenario.may ?? [], kernel.addresses, (action) =>

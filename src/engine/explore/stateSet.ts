@@ -1,6 +1,6 @@
 /**
- * The hash of a row of numbers: 64 bits. It adds up what each number is at its place, so numbers at one place count in any
- * order.
+ * A 64-bit hash of a state vector. It sums a hash of each (index, number) pair, so numbers added with the same index
+ * may come in any order.
  */
 export class RowHash {
   low = 0
@@ -22,24 +22,24 @@ export class RowHash {
 }
 
 /**
- * The states that were seen, each as 64 bits of its hash, with the way that led to it first. Two states with one hash
- * are taken for one: among a million the chance is one in thirty million.
+ * The visited states. Each is stored as a 64-bit hash, with the transition that first reached it. Two states with the
+ * same hash count as one. Among a million states, the chance of a collision is about one in thirty million.
  */
 export class StateSet {
   #size = 0
   #low = new Int32Array(1024)
   #high = new Int32Array(1024)
-  /** The state before, and the event that led from it. */
+  /** The parent of each state. `#event` holds the transition from the parent. */
   #before = new Int32Array(1024)
   #event = new Uint32Array(1024)
-  /** Places of states by their hashes, plus one; 0 is free. */
+  /** An open-addressing hash table of state indices plus one. 0 marks a free slot. */
   #table = new Int32Array(4096)
 
   get size(): number {
     return this.#size
   }
 
-  /** The place of a state; one that is new stands at the end. */
+  /** Returns the index of a state. A new state is appended and gets the highest index. */
   add({ low, high }: RowHash, before: number, event: number): number {
     const mask = this.#table.length - 1
     let slot = low & mask
@@ -58,7 +58,7 @@ export class StateSet {
     return place
   }
 
-  /** The events that led to a state, in their order. */
+  /** Returns the transitions from the initial state to this state, in order. */
   wayTo(place: number): number[] {
     const events: number[] = []
     for (let at = place; (this.#before[at] as number) >= 0; at = this.#before[at] as number)

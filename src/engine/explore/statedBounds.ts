@@ -2,11 +2,14 @@ import { formatCount } from './answer.ts'
 import { BOUNDS, type Bounds } from './exploring.ts'
 import type { Question } from './space.ts'
 
-/** The bounds of a search, which every answer states. */
+/** The bounds of a search, which are reported with every result. */
 export interface StatedBounds {
-  /** The bounds of every search, and those of the protocol, such as `terms`. */
+  /** The general bounds and the protocol's own bounds, such as `terms`. */
   readonly values: Bounds & Readonly<Record<string, number>>
-  /** The bounds that select the runs to check. The limits on states, depth and memory matter only when reached. */
+  /**
+   * A sentence about the bounds that select the runs to check. It omits the limits on states, depth and memory, which
+   * matter only when reached.
+   */
   readonly text: string
 }
 

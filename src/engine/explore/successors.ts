@@ -10,7 +10,7 @@ import { CUT, HISTORY, insert, type Kind, PARTS, type Row, spend } from './row.t
 import type { Rows } from './rows.ts'
 import type { Script } from './script.ts'
 
-/** One thing that happens, as the way to a state tells it. */
+/** One transition of a model checker trace, in decoded form. */
 export type Happening<M, T> =
   | {
       readonly do: 'deliver' | 'drop' | 'duplicate'
@@ -21,21 +21,21 @@ export type Happening<M, T> =
   | { readonly do: 'fire'; readonly node: Address; readonly timer: T }
   | { readonly do: 'act'; readonly action: Action }
 
-/** A state that may come next, with the outcomes of `choose` that led to it. */
+/** A possible next state, with the outcomes of `choose` that lead to it. */
 export interface Next {
   readonly row: Row
   readonly choices: readonly number[]
-  /** Where one event is several: the inputs that nodes took, in their order. */
+  /** For a transition that consists of several events: the inputs that the nodes handled, in order. */
   readonly inputs?: readonly number[]
 }
 
-/** There are fewer ways for a node to take an input. */
+/** An upper bound on the ids of node transitions, used to build cache keys. */
 const LOCAL_STEPS = 2 ** 24
 
-/** An action that has not settled after so many inputs is given up. */
+/** An action is abandoned if it has not finished after this many inputs. */
 const MOST_INPUTS = 5_000
 
-/** What becomes of a state when something happens to it. */
+/** Computes the successors of a model checker state. */
 export class Successors<S, M, T, C> {
   readonly #protocol: Protocol<S, M, T, C>
   readonly #scenario: Scenario
@@ -43,13 +43,16 @@ export class Successors<S, M, T, C> {
   readonly #script: Script
   readonly #rows: Rows<S, M, T, C>
   readonly #settles: boolean
-  /** Whether an action was given up that did not settle. */
+  /** Whether an action was abandoned because it did not finish. */
   isRestless = false
-  /** Called with each state in the middle of an operation, where only whole operations count as transitions. */
+  /** Called with each state in the middle of an operation, if only whole operations count as transitions. */
   onIntermediate: ((row: Row) => void) | undefined
-  /** Histories by what they were and the step that went on with them, where nobody looks at the nodes for it. */
+  /**
+   * Caches the next history for each pair of history and node transition, unless the result depends on nodes or
+   * messages.
+   */
   readonly #heard = new Map<number, number>()
-  /** The instructions of actions that are the same in every world. */
+  /** Caches the instructions of actions that do not depend on the state. */
   readonly #instructions = new Map<string, readonly Instruction<C>[]>()
 
   constructor(
@@ -68,7 +71,7 @@ export class Successors<S, M, T, C> {
     this.#settles = settles
   }
 
-  /** What an event was that led from one state to the next. */
+  /** Decodes a transition into the events that it consists of. */
   happenings(row: Row, kind: Kind, what: number, { inputs }: Next): readonly Happening<M, T>[] {
     if (kind !== 'watch') return [this.#happening(row, kind, what)]
     const isTimer = (input: number) => this.#rows.cells.inputs.get(input).kind === 'timer'
@@ -92,7 +95,10 @@ export class Successors<S, M, T, C> {
     }
   }
 
-  /** One that looks at the clock says what it saw there. Where actions settle, the time passes by itself. */
+  /**
+   * Sets the time of an action that reads the clock, so that a replay reads the same time. This is not needed if each
+   * action finishes before the next, because time then advances normally.
+   */
   #timed(row: Row, action: Action): Action {
     const { at_ms: _scripted, ...now } = action
     if (this.#settles || !this.#rows.timed.has(action)) return now
@@ -105,7 +111,7 @@ export class Successors<S, M, T, C> {
     return (kind === 'may' ? may[what] : parts[what]?.actions[row[PARTS + what] as number]) as Action
   }
 
-  /** The states that one event may lead to, in the order of its outcomes; none where it cannot happen. */
+  /** Returns the successor for each outcome of a transition. The list is empty if the transition is not enabled. */
   after(row: Row, kind: Kind, what: number): readonly Next[] {
     const { messagesAt } = this.#rows
     switch (kind) {
@@ -123,7 +129,7 @@ export class Successors<S, M, T, C> {
       case 'fire': {
         const nexts = this.#take(row, what).flatMap((next) => this.#settled(next))
         if (this.#rows.timingOf(what) !== 'periodic') return nexts
-        // One that changes nothing is not counted: it might as well not have gone off.
+        // A periodic timer that changes nothing does not count against the bound.
         return nexts.map((next) => (isSame(next.row, row) ? next : { ...next, row: spend(next.row, 'fire') }))
       }
       case 'crash': {
@@ -139,7 +145,7 @@ export class Successors<S, M, T, C> {
     }
   }
 
-  /** All who watch look once, and signs of life arrive. What else comes of it is on its way then. */
+  /** Fires every failure detector timer once and delivers the heartbeats. Any other messages stay in flight. */
   #watch(row: Row): readonly Next[] {
     const { messagesAt } = this.#rows
     const done: Next[] = []
@@ -167,14 +173,15 @@ export class Successors<S, M, T, C> {
     return nexts.flatMap((next) => this.#settled(next))
   }
 
-  /** What an action makes happen here; undefined where it has no place. */
+  /** Returns the instructions of an action in this state, or undefined if the action is not enabled. */
   #instructionsOf(row: Row, kind: 'act' | 'may', what: number): readonly Instruction<C>[] | undefined {
     const key = `${kind} ${what} ${kind === 'act' ? row[PARTS + what] : ''} ${this.#rows.timeOf(row)}`
     const known = this.#instructions.get(key)
     if (known !== undefined) return known
     const action = this.#actionOf(row, kind, what)
     const moment = this.#rows.momentOf(row)
-    // An action of the script waits until it can be done: nobody joins through a node that is not there yet.
+    // An action waits until its preconditions hold. For example, a node cannot join through a node that does not exist
+    // yet.
     if ((this.#protocol.objections?.(action, moment) ?? []).length > 0) return undefined
     if (kind === 'may' && this.#exploring.allows?.(action, moment) === false) return undefined
     const found = [...instructionsOf(action, this.#protocol, this.#scenario, moment)]
@@ -210,7 +217,7 @@ export class Successors<S, M, T, C> {
     }
   }
 
-  /** What is on its way to a node that crashes is lost. Undefined where there is nothing to crash. */
+  /** Crashes a node and discards the messages in flight to it. Returns undefined if the node is not up. */
   #crash(row: Row, place: number): Row | undefined {
     const { cells, nodesAt } = this.#rows
     const cell = this.#rows.node(row, place)
@@ -219,7 +226,10 @@ export class Successors<S, M, T, C> {
     return this.#rows.swept(row.with(nodesAt + place, crashed))
   }
 
-  /** A node takes an input, in all the ways in which it may choose. `travelled`: the input was on its way. */
+  /**
+   * Applies an input to a node and returns a successor for each combination of random choices. If `wasInFlight` is
+   * true, the input is removed from the messages in flight.
+   */
   #take(row: Row, input: number, travelled = false): readonly Next[] {
     const { cells, nodesAt, messagesAt } = this.#rows
     const at = nodesAt + cells.inputs.get(input).to
@@ -257,7 +267,10 @@ export class Successors<S, M, T, C> {
     return history
   }
 
-  /** Where operations are tried whole: the states in which nothing is under way any more. What never rests leads nowhere. */
+  /**
+   * If operations run one at a time, continues until no message or timeout is pending. An operation that never finishes
+   * has no successors.
+   */
   #settled(next: Next): readonly Next[] {
     if (!this.#settles) return [next]
     const { messagesAt } = this.#rows
@@ -286,7 +299,7 @@ export class Successors<S, M, T, C> {
 
 const isSame = (a: Row, b: Row): boolean => a.length === b.length && a.every((number, i) => number === b[i])
 
-/** Messages with those first that were there before, in their order. */
+/** Reorders `all` so that the messages in `known` come first, in their existing order. */
 function inOrder(known: readonly number[], all: readonly number[]): number[] {
   const fresh = [...all]
   const left = known.filter((message) => {

@@ -34,7 +34,7 @@ export class VerdictCache<S, M, T, C> {
     return this.#byHistory.get(row[HISTORY] as number) === null
   }
 
-  /** The name of the first property that is false in a state, or null. */
+  /** Returns the name of the first property that is false in a state, or null. */
   findFalse(row: Row): string | null {
     const history = row[HISTORY] as number
     const byHistory = this.#byHistory.get(history)

@@ -1,20 +1,19 @@
 import type { Address } from './role.ts'
 
 /**
- * Address → number of the node, which every message asks for.
+ * Maps addresses to node indices. Every message needs this lookup, so it must be fast.
  *
- * Where addresses are small integers, as in a world of a million numbered nodes, a table answers with one fetch
- * from memory. The table is never longer than a few entries for each node. Larger integers, such as hashed
- * identifiers, stand in a hash table of plain numbers, which takes one fetch where a Map takes several; names, and
- * numbers that are not integers of 32 bits, are left to the Map.
+ * Small integer addresses, as in a run with a million numbered nodes, use an array, which needs one memory access. The
+ * array has at most a few entries per node. Larger integers, such as hashed identifiers, use a typed-array hash table,
+ * which needs one memory access where a Map needs several. Strings and all other numbers use a Map.
  */
 export class AddressBook {
-  /** Address → number of the node plus one; zero where there is none. */
+  /** Maps an address to its node index plus one. Zero means that there is no such node. */
   #table = new Int32Array(64)
   readonly #sparse = new NumberTable()
   readonly #others = new Map<Address, number>()
 
-  /** The number of the node; undefined when there is no such node. */
+  /** Returns the node's index, or undefined if there is no such node. */
   find(address: Address): number | undefined {
     const table = this.#table
     if (!isWord(address)) return this.#others.get(address)
@@ -25,7 +24,7 @@ export class AddressBook {
     return this.#sparse.find(address)
   }
 
-  /** Node number `index` has this address. Numbers count from 0, without a gap. */
+  /** Registers the address of a node. Indices must be consecutive, starting at 0. */
   add(address: Address, index: number): void {
     if (!isWord(address)) this.#others.set(address, index)
     else if (this.#isForTable(address, index)) this.#table[address] = index + 1
@@ -43,17 +42,16 @@ export class AddressBook {
   }
 }
 
-/** Whether the address is an integer of 32 bits, 0 to 2^32 - 1. */
 function isWord(address: Address): address is number {
   return typeof address === 'number' && address >>> 0 === address
 }
 
 /**
- * Integer below 2^32 → small integer: open addressing with linear probing, at most half full. Each is added once.
- * A key and its value stand beside each other in 8 bytes, so that both come with one fetch from memory.
+ * A hash table from unsigned 32-bit integers to small integers. It uses open addressing with linear probing and is at
+ * most half full. Each key may be added only once. A key and its value are adjacent, so one memory access loads both.
  */
 class NumberTable {
-  /** The key's 32 bits, then its value plus one, which is zero where the place is free. */
+  /** Pairs of a key and its value plus one. A stored value of zero marks a free slot. */
   #entries = new Int32Array(128)
   #count = 0
 
@@ -91,7 +89,7 @@ class NumberTable {
   }
 }
 
-/** Spreads numbers over 32 bits: the avalanche of MurmurHash3. */
+/** The finalizer of MurmurHash3, which spreads keys over all 32 bits. */
 function hashOf(key: number): number {
   let hash = key | 0
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b)

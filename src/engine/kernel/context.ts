@@ -1,7 +1,7 @@
 import type { Address, Context, Explanation, Note, OperationId, TimerId } from './role.ts'
 import type { Microseconds } from './time.ts'
 
-/** What a kernel does for handlers; `at` and `from` name their node by its place in `addresses`. */
+/** The kernel operations that handlers can trigger. `at` and `from` are node indices in `addresses`. */
 export interface Effects<M, T> {
   send(from: number, to: Address, message: M): void
   setTimer(at: number, timer: T, delay_us: Microseconds, kind: 'foreground' | 'background'): TimerId
@@ -11,7 +11,7 @@ export interface Effects<M, T> {
   reply(id: OperationId, result: unknown): void
 }
 
-/** The one context of a kernel, pointed at the node whose handler runs. */
+/** A kernel's single, reused `Context`. Before each step, the kernel points it at the node whose handler runs. */
 export class KernelContext<M, T> implements Context<M, T> {
   self: Address = 0
   index = 0

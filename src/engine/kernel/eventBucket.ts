@@ -1,6 +1,6 @@
 import type { Microseconds } from './time.ts'
 
-/** Pending events of one bucket of the queue, in the order in which they came: when each is due, and its slot. */
+/** One bucket of the event queue. It holds the due time and slot of each event, in insertion order. */
 export class EventBucket {
   dues = new Float64Array(0)
   slots = new Int32Array(0)

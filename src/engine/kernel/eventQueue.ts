@@ -4,7 +4,7 @@ import type { Microseconds } from './time.ts'
 
 export { type EventHandle, EventKind }
 
-/** An event as it waits in the queue. */
+/** An event in the queue. */
 export interface PendingEvent {
   readonly handle: EventHandle
   readonly dueAt: Microseconds
@@ -15,44 +15,42 @@ export interface PendingEvent {
   readonly payload: unknown
 }
 
-/** Bits of a safe integer, the due time. */
+/** The number of bits in a due time, which is a safe integer. */
 const TIME_BITS = 53
 
-/** A bucket of so few events is about to be executed. */
+/** The events of a bucket with at most this many entries are about to be executed. */
 const FEW = 32
 
 const UNKNOWN = Number.NaN
 
 /**
- * The pending events in the order `(dueAt, seq)`: a radix heap.
+ * A priority queue of pending events, ordered by `(dueAt, seq)` and implemented as a radix heap.
  *
- * Events lie in buckets by how far their due time is from `#base`, the time of the last event that was taken
- * out: bucket 0 holds what is due at that very time, bucket n what differs from it in bit n - 1 and in no higher
- * bit. So the lower a bucket, the earlier are its events. When bucket 0 is used up, the lowest bucket with
- * events is opened: `#base` becomes its earliest due time, and its events move to lower buckets. An event moves
- * down a few times in its life and is compared with few others, and all moves run through memory in order:
- * that is what makes it faster than a binary heap when very many events are pending.
+ * `#base` is the due time of the last event removed. Bucket 0 holds the events due at `#base`. Bucket n holds the
+ * events whose due time differs from `#base` in bit n - 1 and in no higher bit, so lower buckets hold earlier events.
+ * When bucket 0 is empty, `#base` becomes the earliest due time of the lowest non-empty bucket, and that bucket's
+ * events move to lower buckets. Each event moves only a few times and needs few comparisons, and all moves access
+ * memory sequentially. This is faster than a binary heap when very many events are pending.
  *
- * Moving keeps the order in which events came. Events due at the same time always share a bucket, so `seq`
- * settles itself, but for the rare event that comes with an old `seq`.
+ * Moves preserve insertion order, and events with the same due time always share a bucket. So sorting by `seq` is
+ * needed only in the rare case that an event is pushed with an old `seq`.
  *
- * Cancelling marks the slot; the event is dropped when its turn comes.
+ * Canceling an event marks its slot. The event is discarded when it reaches the front.
  */
 export class EventQueue {
   readonly #slots = new EventSlots()
   readonly #buckets = Array.from({ length: TIME_BITS + 1 }, () => new EventBucket())
-  /** Bucket 0: events that are due at `#base`, the first `#taken` of which are gone. */
+  /** Bucket 0: the events that are due at `#base`. The first `#taken` of them have been removed. */
   readonly #ready = this.#buckets[0] as EventBucket
   #taken = 0
   #base: Microseconds = 0
-  /** Number of events that are pending and not cancelled. */
   #size = 0
   #nextDue: Microseconds = UNKNOWN
   #lastSeq = Number.NEGATIVE_INFINITY
-  /** Whether every event had a greater `seq` than the one that came before it. */
+  /** Whether every event so far was pushed with a greater `seq` than the previous event. */
   #cameInOrder = true
 
-  /** The event that `pop` took out last. */
+  /** The fields of the event that `pop` removed last. */
   poppedDue: Microseconds = 0
   poppedSeq = 0
   poppedKind: EventKind = EventKind.message
@@ -60,7 +58,7 @@ export class EventQueue {
   poppedFrom = 0
   poppedPayload: unknown = undefined
 
-  /** Number of events that are pending and not cancelled. */
+  /** The number of pending events, excluding canceled events. */
   get size(): number {
     return this.#size
   }
@@ -82,13 +80,13 @@ export class EventQueue {
     return this.#slots.handle(slot)
   }
 
-  /** Time of the next event; `Infinity` when nothing is pending. */
+  /** Returns the time of the next event, or `Infinity` if no event is pending. */
   nextDue(): Microseconds {
     if (Number.isNaN(this.#nextDue)) this.#nextDue = this.#findNextDue()
     return this.#nextDue
   }
 
-  /** Takes out the next event into the `popped…` fields. False when nothing is pending. */
+  /** Removes the next event and stores it in the `popped…` fields. Returns false if no event is pending. */
   pop(): boolean {
     if (this.#size === 0) return false
     const slots = this.#slots
@@ -109,7 +107,7 @@ export class EventQueue {
     return true
   }
 
-  /** Cancels a pending event; says which one it was, or undefined when it is not pending any more. */
+  /** Cancels an event and returns its `seq` and `from`. Returns undefined if the event is no longer pending. */
   cancel(handle: EventHandle): { seq: number; from: number } | undefined {
     const slot = this.#slots.find(handle)
     if (slot === undefined) return undefined
@@ -119,7 +117,9 @@ export class EventQueue {
     return { seq: this.#slots.seq(slot), from: this.#slots.from(slot) }
   }
 
-  /** The pending event with a `seq`; undefined when there is none. Looks at all of them: for interventions. */
+  /**
+   * Returns the pending event with this `seq`, or undefined. It scans the whole queue, so use it only for user actions.
+   */
   find(seq: number): PendingEvent | undefined {
     const slots = this.#slots
     for (let number = 0; number <= TIME_BITS; number++) {
@@ -157,7 +157,7 @@ export class EventQueue {
     bucket.add(due, slot)
   }
 
-  /** Slot of the event whose turn it is. There must be one, even if it is cancelled. */
+  /** Returns the slot of the next event. The queue must contain an event, even if that event is canceled. */
   #nextSlot(): number {
     while (this.#taken === this.#ready.length) this.#openLowestBucket()
     return this.#ready.slots[this.#taken++] as number
@@ -177,7 +177,7 @@ export class EventQueue {
     for (let i = 0; i < length; i++) {
       const due = dues[i] as number
       const slot = slots[i] as number
-      // Looking at a few slots one right after the other fetches them from memory all at once.
+      // Checking a few slots in a row lets the CPU load them from memory in parallel.
       if (length <= FEW && this.#slots.isCancelled(slot)) this.#slots.release(slot)
       else (buckets[bucketNumber(due, base)] as EventBucket).add(due, slot)
     }
@@ -204,7 +204,10 @@ export class EventQueue {
     return earliest
   }
 
-  /** Lets events be pushed that are due before `#base`. A run never does: its clock does not go back. */
+  /**
+   * Rebuilds the buckets so that an event due before `#base` can be pushed. A run never needs this, because its clock
+   * does not go back.
+   */
   #moveBaseTo(base: Microseconds): void {
     const moved = new EventBucket()
     for (const bucket of this.#buckets) {
@@ -217,7 +220,7 @@ export class EventQueue {
     for (let i = 0; i < moved.length; i++) this.#add(moved.dues[i] as number, moved.slots[i] as number)
   }
 
-  /** Visits the events of a bucket that are pending and not cancelled, in the order in which they came. */
+  /** Visits the events of a bucket that are not canceled, in insertion order. */
   #eachIn(number: number, visit: (due: Microseconds, slot: number) => void): void {
     const { dues, slots, length } = this.#buckets[number] as EventBucket
     for (let i = number === 0 ? this.#taken : 0; i < length; i++) {
@@ -228,15 +231,16 @@ export class EventQueue {
 }
 
 /**
- * The same number, without an object of its own if it is below 2^31: what comes out of a Float64Array has one, and
- * a recording that keeps it, too. Times are below that for the first half an hour of a run.
+ * Returns the same number as an unboxed integer if it is below 2^31, which covers the first half hour of a run. A
+ * number read from a Float64Array is a heap object, and a recording that stores the number would keep that object
+ * alive.
  */
 function slim(time: Microseconds): Microseconds {
   const integer = time | 0
   return integer === time ? integer : time
 }
 
-/** The number of the bucket for an event: one more than the highest bit in which the two times differ. */
+/** Returns the bucket for an event: one more than the highest bit in which the two times differ. */
 function bucketNumber(due: Microseconds, base: Microseconds): number {
   const upper = Math.floor(due / 2 ** 32) ^ Math.floor(base / 2 ** 32)
   return upper === 0 ? 32 - Math.clz32(due ^ base) : 64 - Math.clz32(upper)

@@ -1,31 +1,31 @@
-/** What an event is: the values are stored in typed arrays, so they are numbers. */
+/** The kinds are numbers, because they are stored in typed arrays. */
 export const EventKind = { message: 0, timer: 1, cancelled: 2 } as const
 export type EventKind = (typeof EventKind)[keyof typeof EventKind]
 
-/** Names one pending event until it is popped or cancelled; never given to another event afterwards. */
+/** Identifies a pending event until it is popped or canceled. Handles are never reused. */
 export type EventHandle = number
 
-/** Slots fit in 24 bits of a handle; the other 29 bits of a safe integer count how often a slot was used. */
+/** A handle uses 24 bits for the slot. The other 29 bits of a safe integer count how often the slot has been used. */
 const SLOT_LIMIT = 2 ** 24
 
 /**
- * A slot is 24 bytes, its `seq` and four integers. They stand beside each other, as two views of one buffer,
- * because with a million events pending the time goes into fetching memory.
+ * A slot takes 24 bytes: `seq` and four integers. They are adjacent, in two views of one buffer, because memory access
+ * dominates the running time when a million events are pending.
  */
 const STRIDE = 6
 const SEQ_STRIDE = STRIDE / 2
-/** Places of the integers in a slot; the first two are the bytes of `seq`. */
+/** The offsets of the integers within a slot. Offsets 0 and 1 hold the bytes of `seq`. */
 const KIND = 2
 const TO = 3
 const FROM = 4
-/** How often the slot was used. */
+/** The number of times that the slot has been used. */
 const USES = 5
 
 /**
- * What the queue remembers of each pending event, in numbered slots that are used again and again.
+ * Stores the data of pending events in numbered, reusable slots.
  *
- * Everything but the payload lives in typed arrays: a run with a million pending events allocates nothing once
- * they have grown. A free slot counts as cancelled, so that a handle of its last event finds nothing.
+ * Everything except the payload is stored in typed arrays. Once they have grown, even a run with a million pending
+ * events allocates nothing. A free slot counts as canceled, so the handle of its last event no longer matches.
  */
 export class EventSlots {
   #integers = new Int32Array(64 * STRIDE)
@@ -34,7 +34,7 @@ export class EventSlots {
   readonly #free: number[] = []
   #count = 0
 
-  /** Stores an event and says in which slot. */
+  /** Stores an event and returns its slot. */
   store(seq: number, kind: EventKind, to: number, from: number, payload: unknown): number {
     const slot = this.#free.length > 0 ? (this.#free.pop() as number) : this.#newSlot()
     const base = slot * STRIDE
@@ -48,7 +48,7 @@ export class EventSlots {
     return slot
   }
 
-  /** Makes the slot free for another event. */
+  /** Frees the slot for another event. */
   release(slot: number): void {
     this.cancel(slot)
     this.#free.push(slot)
@@ -63,7 +63,7 @@ export class EventSlots {
     return (this.#integers[slot * STRIDE + USES] as number) * SLOT_LIMIT + slot
   }
 
-  /** The slot of a pending event; undefined when it is not pending any more. */
+  /** Returns the slot of an event, or undefined if the event is no longer pending. */
   find(handle: EventHandle): number | undefined {
     const slot = handle % SLOT_LIMIT
     const isPending = slot < this.#count && this.handle(slot) === handle && !this.isCancelled(slot)

@@ -17,10 +17,10 @@ import { TouchLog } from './touchLog.ts'
 import type { LiveWorld, NodeStatus, Operation } from './world.ts'
 
 /**
- * The kernel: nodes, pending events, virtual time, and the network between the nodes.
+ * The discrete-event simulator. It holds the nodes, the pending events, the virtual clock and the network.
  *
- * It executes one event at a time in the order `(dueAt, seq)`; one event touches one node. The same
- * behaviour, seed and instructions give the same run, whatever drives it.
+ * It executes one event at a time in `(dueAt, seq)` order, and each event affects one node. The same behavior, seed and
+ * instructions always produce the same run.
  */
 export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
   now_us: Microseconds = 0
@@ -40,19 +40,19 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
   readonly #statuses = new StatusTable()
   readonly #log = new OperationLog()
   readonly #touched = new TouchLog()
-  /** What `choose` is to answer first. */
+  /** The predetermined outcomes of the first calls to `choose`. */
   readonly #choices: readonly number[]
   #chosen = 0
   #seq = 0
   #foreground = 0
-  /** Who sent the message that was handled last: most messages are answers to it. */
+  /** The sender of the last message handled. It is cached because most messages are replies to that sender. */
   #sender: Address | undefined
   #senderIndex = 0
   #tap: Tap<S> | undefined
 
   /**
-   * @param judge Called when an operation returns, at that moment.
-   * @param choices The outcomes of the first choices; the seed draws those that follow.
+   * @param evaluateResult Called at the moment when an operation returns.
+   * @param choices The outcomes of the first random choices. Later choices depend on the seed.
    */
   constructor(
     behaviour: Behaviour<S, M, T, C>,
@@ -69,7 +69,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     this.#context = new KernelContext(this)
   }
 
-  // ---- What the world is now
+  // ---- Current state
 
   state(address: Address): S | undefined {
     const index = this.#book.find(address)
@@ -104,7 +104,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     return messages
   }
 
-  /** Visits every message in flight and every timer that is set, in no particular order. */
+  /** Visits every message in flight and every pending timer, in no particular order. */
   eachPending(visit: (event: Pending) => void): void {
     this.#queue.forEach(({ kind, from, to, payload, handle, seq, dueAt }) => {
       const receiver = this.addresses[to] as Address
@@ -131,14 +131,14 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     return this.#foreground === 0
   }
 
-  /** Time of the next event; `Infinity` when nothing is pending. */
+  /** The time of the next event, or `Infinity` if no event is pending. */
   get nextDue_us(): Microseconds {
     return this.#queue.nextDue()
   }
 
-  // ---- Building the world
+  // ---- Setup
 
-  /** Adds a node. Throws when the address is taken. */
+  /** Adds a node and returns its index. Throws if the address is already in use. */
   addNode(address: Address, state: S): number {
     if (this.#book.find(address) !== undefined) throw new Error(`Node ${address} already exists`)
     const index = this.addresses.length
@@ -151,7 +151,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     return index
   }
 
-  /** Watches from now on. `adopt` may put an equal, shared state in the place of a node's own. */
+  /** Attaches an observer for all later steps. `adopt` may replace each node's state with an equal, shared object. */
   attach(tap: Tap<S>, adopt?: (index: number, state: S) => S): void {
     this.#tap = tap
     this.#context.explain = tap.explain && ((words) => tap.explain?.(words))
@@ -161,12 +161,12 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     }
   }
 
-  /** Moves the clock, also past what is due: that has been kept back, and happens later than it was meant to. */
+  /** Moves the clock forward, even past pending events. Those events then happen later than scheduled. */
   moveTo(time_us: Microseconds): void {
     if (time_us > this.now_us) this.now_us = time_us
   }
 
-  /** Moves the clock to a time before which nothing is pending. */
+  /** Moves the clock forward. Throws if an event is due before that time. */
   advanceTo(time_us: Microseconds): void {
     if (time_us > this.nextDue_us)
       throw new RangeError(
@@ -176,8 +176,8 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
   }
 
   /**
-   * Forgets the operations so far, for who has read them: a measurement that asks a million things need not keep them
-   * all. What is still pending among them is never answered.
+   * Discards the logged operations, so that an experiment with millions of requests need not keep them all. Replies to
+   * discarded operations are ignored.
    */
   forgetOperations(): void {
     this.#log.forget()
@@ -185,7 +185,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
 
   // ---- Running
 
-  /** Executes the next pending event. False when nothing is pending. */
+  /** Executes the next pending event. Returns false if no event is pending. */
   step(): boolean {
     const queue = this.#queue
     if (!queue.pop()) return false
@@ -200,7 +200,10 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     return true
   }
 
-  /** Executes an instruction now, as one step. One that has lost its object does nothing and is no step. */
+  /**
+   * Executes an instruction immediately, as one step. Returns false if it produces no step, for example because its
+   * node or message no longer exists.
+   */
   execute(instruction: Instruction<C>): boolean {
     switch (instruction.do) {
       case 'command':
@@ -273,7 +276,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     this.#endStep()
   }
 
-  /** The earliest timer of a node that has this value goes off now. */
+  /** Immediately fires the node's earliest timer that has this value. */
   #fire(node: Address, timer: unknown): boolean {
     const wanted = canonicalText(timer)
     let found: PendingEvent | undefined
@@ -293,7 +296,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
   #command({ node: address, command, beside }: Extract<Instruction<C>, { do: 'command' }>): boolean {
     let index = this.#book.find(address)
     const status = index === undefined ? undefined : this.#statuses.get(index)
-    // A node that has left comes again with a command that would make it; its role then begins anew.
+    // A command that can create a node also restarts a node that has stopped.
     const begins = status === undefined || status === 'stopped'
     const spawned = begins ? this.#behaviour.spawn(address, command) : undefined
     if (begins ? spawned === undefined : status !== 'up') return false
@@ -367,7 +370,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
         this.#release(payload)
         this.#tap?.ended(instruction.message, 'dropped')
       } else {
-        // The message keeps its name, so its old place in the order among equal times is kept too.
+        // The message keeps its id, so it also keeps its order among events with the same due time.
         const later = dueAt + instruction.by_us
         this.#queue.push(later, instruction.message, EventKind.message, to, from, payload)
         this.#tap?.rescheduled(instruction.message, later)
@@ -414,7 +417,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     const receiver = to === this.#sender ? this.#senderIndex : this.#book.find(to)
     const sender = this.#context.self
     const local = receiver === from
-    // Drawn for a message that is lost, too: a fault does not move the delays of the others.
+    // The delay is drawn even for a lost message, so that a fault does not change the delays of other messages.
     const delay = local ? 0 : this.#travel(message, this.#network.transit, sender, to)
     if (receiver === undefined || this.#lostOnTheWay(sender, to)) {
       const id = ++this.#seq
@@ -480,7 +483,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
   }
 
   #lostOnTheWay(from: Address, to: Address): boolean {
-    // Drawn first, also where a partition decides: a cut does not move the losses of the others.
+    // Random loss is drawn even during a partition, so that a partition does not change which other messages are lost.
     return from !== to && (this.#network.loses() || this.#network.separates(from, to))
   }
 
@@ -495,7 +498,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     return id
   }
 
-  /** A message is no longer in flight. */
+  /** Updates the count of foreground events when a message is no longer in flight. */
   #release(message: M): void {
     if (this.#behaviour.isBackground?.(message) !== true) this.#foreground--
   }
@@ -510,7 +513,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
   }
 }
 
-/** What will happen by itself. */
+/** A message in flight or a pending timer. */
 export type Pending =
   | {
       readonly kind: 'message'
@@ -528,6 +531,6 @@ export type Pending =
       readonly isForeground: boolean
     }
 
-/** The `from` of a timer's event says whether the timer is a foreground one. */
+/** For a timer event, the `from` field stores whether the timer is a foreground timer. */
 const FOREGROUND = 1
 const BACKGROUND = 0

@@ -41,7 +41,7 @@ export function defineMilestones<Labels extends LabelTable>(
   return Object.fromEntries(factories)
 }
 
-/** The milestone that a scenario puts on one of its actions with `mark`. */
+/** Creates the milestone that a scenario puts on one of its actions with `mark`. */
 export function markMilestone(label: string, id: string = label): Milestone {
   return { kind: 'mark', id, label, releasedLabel: id }
 }

@@ -2,13 +2,13 @@ import type { Address, OperationId } from './role.ts'
 import type { Microseconds } from './time.ts'
 import type { LiveWorld, Operation } from './world.ts'
 
-/** What to remember about the answer of an operation, at the moment when it returns. */
+/** Evaluates an operation's result at the moment when it returns. The kernel stores the value with the operation. */
 export type Judge<S> = (operation: Operation, world: LiveWorld<S>) => unknown
 
-/** What users asked, in the order in which they asked. */
+/** The user operations of a run, in invocation order. */
 export class OperationLog {
   readonly operations: Operation[] = []
-  /** How many were begun before the first of `operations`. */
+  /** The number of operations that were discarded before the first entry of `operations`. */
   #forgotten = 0
 
   begin(node: Address, description: unknown, invoked_us: Microseconds): Operation {
@@ -25,7 +25,10 @@ export class OperationLog {
     return operation
   }
 
-  /** The operation with its answer; undefined where it has one already, or is forgotten. */
+  /**
+   * Records the result and returns the completed operation. Returns undefined if the operation has already returned or
+   * was discarded.
+   */
   reply<S>(
     id: OperationId,
     result: unknown,
@@ -36,7 +39,7 @@ export class OperationLog {
     const place = id - 1 - this.#forgotten
     const pending = this.operations[place]
     if (pending === undefined || pending.returned_us !== undefined) return undefined
-    // Field by field: at full speed, a spread takes as long as the rest of a step.
+    // The fields are copied one by one, because an object spread would take as long as the rest of the step.
     const { node, description, invoked_us } = pending
     const returned: Operation = {
       id,

@@ -4,8 +4,8 @@ import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus'
 import type { RandomGenerator } from 'pure-rand/types/RandomGenerator'
 
 /**
- * What a random number is drawn for. Each purpose has a stream of its own, so that adding a fault to a
- * scenario does not shift the delays or the workload of the same seed.
+ * Each purpose has its own random stream, so that adding a fault to a scenario does not change the delays or the
+ * workload for the same seed.
  */
 export type Purpose = 'latency' | 'loss' | 'duplication' | 'workload' | 'choices'
 
@@ -15,22 +15,22 @@ export class RandomStream {
 
   constructor(seed: number, purpose: Purpose) {
     this.#generator = xoroshiro128plus(mix(seed, purpose))
-    // The generator's state starts almost the same for neighbouring seeds: its first numbers are discarded.
+    // Similar seeds give similar initial states, so the first numbers are discarded.
     for (let i = 0; i < 32; i++) this.#generator.next()
   }
 
-  /** A number in [0, 1). */
+  /** Returns a number in [0, 1). */
   float(): number {
     return uniformFloat64(this.#generator)
   }
 
-  /** An integer in [0, count). `count` is a positive integer. */
+  /** Returns an integer in [0, count). `count` must be a positive integer. */
   below(count: number): number {
     return uniformInt(this.#generator, 0, count - 1)
   }
 }
 
-/** The streams that a running kernel draws from, made from the scenario's seed. */
+/** The random streams of a kernel, derived from the scenario's seed. */
 export class RandomStreams {
   readonly latency: RandomStream
   readonly loss: RandomStream
@@ -45,7 +45,10 @@ export class RandomStreams {
   }
 }
 
-/** A 32-bit seed from the scenario's seed (up to 2^53) and the stream's purpose: FNV-1a, then an avalanche. */
+/**
+ * Derives a 32-bit seed from the scenario's seed (up to 2^53) and the stream's purpose, using FNV-1a and a final bit
+ * mix.
+ */
 function mix(seed: number, purpose: string): number {
   let hash = 0x811c9dc5
   const text = `${seed}/${purpose}`

@@ -2,18 +2,18 @@ import type { Transit } from '../network/transit.ts'
 import type { Milestone } from './milestone.ts'
 import type { Microseconds } from './time.ts'
 
-/** How a node is named in scenarios, messages and traces: Chord uses identifiers, other systems names. */
+/** Identifies a node in scenarios, messages and traces. Chord uses numeric identifiers; other protocols use names. */
 export type Address = number | string
 
-/** Names a timer that is set, so that it can be cancelled. */
+/** Identifies a pending timer, so that it can be canceled. */
 export type TimerId = number
 
-/** Names an operation that a user invoked, such as one lookup. Counted from 1 within a run. */
+/** Identifies an operation that a user invoked, such as one lookup. Ids start at 1 in each run. */
 export type OperationId = number
 
 /**
- * A piece of a sentence. The views draw a node's address as the node itself, a call as a capsule, a key as a
- * diamond, a change with the highlighter and what is wrong in red; the command line prints the same as plain words.
+ * A piece of a narration sentence. The page draws `node` as a node chip, `call` as a message capsule, `key` as a
+ * diamond, `change` highlighted and `wrong` in red. The command line prints all of them as plain text.
  */
 export type Segment =
   | string
@@ -26,92 +26,105 @@ export type Segment =
 
 export type Sentence = readonly Segment[]
 
-/** What a handler says about itself while it runs. Every field is optional; calls add up within one step. */
+/** A handler's description of what it is doing. Every field is optional, and the notes of one step are combined. */
 export interface Note extends Explanation {
   /** Marks the step on the timeline. Protocols create milestones with `defineMilestones`. */
   milestone?: Milestone
-  /** Nothing worth a stop: a heartbeat that brings no news, a round without work. Stepping passes over it. */
+  /**
+   * Marks the step as uninteresting, such as a heartbeat that changes nothing. The step controls skip routine steps.
+   */
   routine?: true
 }
 
-/** The words of a note, for who looks at the step. */
+/** The part of a note that is needed only when the step is displayed. */
 export interface Explanation {
-  /** The line of the pseudo-code that runs, as `procedure.line`. The last one of a step is the running line. */
+  /**
+   * The pseudocode line that is running, as `procedure.line`. The listing highlights the last line that a step reports.
+   */
   line?: string
-  /** What the line found, beside it: a condition with its outcome, or a value that was read. */
+  /** The text shown beside the line: the condition that was evaluated, or the value that was read. */
   value?: string
-  /** Whether `value` is a condition, and how it came out. */
+  /** The result of the condition. Present only if `value` is a condition. */
   outcome?: boolean
-  /** What the node decides or changes, as a clause in present tense: "58 changes its predecessor". */
+  /** The node's decision or state change, as a clause in the present tense: "58 changes its predecessor". */
   says?: Sentence
-  /** What the node sends, as a clause without its subject: "sends notify(50) to its successor 58". */
+  /** The message that the node sends, as a clause without a subject: "sends notify(50) to its successor 58". */
   sends?: Sentence
 }
 
 /**
- * What a handler may do to the world. There is no clock and no dice here: a role decides from its own state
- * and its input alone, so a replay of the same inputs is the same run.
+ * The effects available to a handler. It has no access to the clock or to randomness other than `choose`. A role
+ * depends only on its own state and its input, so replaying the same inputs gives the same run.
  */
 export interface Context<M, T> {
   /** The node that the handler runs on. */
   readonly self: Address
-  /** Sends a message; the network decides when it arrives, if ever. Sending to oneself takes no time. */
+  /** Sends a message. The network decides whether and when it arrives. A message to the node itself has no delay. */
   send(to: Address, message: M): void
   /**
-   * Sets a timer. A foreground timer (one that waits for an answer) keeps the run from being settled;
-   * a background timer (periodic maintenance, heartbeats) does not.
+   * Sets a timer. A run is not settled (idle) while a foreground timer, such as a request timeout, is pending.
+   * Background timers, such as those for maintenance and heartbeats, do not prevent a run from settling.
    */
   setTimer(timer: T, delay_us: Microseconds, kind: 'foreground' | 'background'): TimerId
-  /** Cancels a timer; nothing happens when it has gone off already. */
+  /** Cancels a timer. Does nothing if the timer has already fired. */
   cancelTimer(id: TimerId): void
-  /** A random choice among `count` alternatives, 0-based, from the stream of choices. */
+  /** Returns a random integer in [0, count), drawn from the run's seeded stream of choices. */
   choose(count: number): number
-  /** Opens an operation that a user waits for; it is pending until `reply`. */
+  /** Starts a user operation. The operation is pending until `reply` is called. */
   begin(description: unknown): OperationId
-  /** Answers a user's operation. The first answer counts. */
+  /** Completes a user operation. Later replies to the same operation are ignored. */
   reply(operation: OperationId, result: unknown): void
-  /** The node stops after this handler: its timers are gone, and what is sent to it is lost. */
+  /** Stops the node after this handler returns. Its timers are canceled, and messages to it are lost. */
   stop(): void
   /**
-   * Says what runs, for listing and narration. Absent where nobody looks at the step yet: write
-   * `ctx.explain?.({...})` and its arguments are not even evaluated there.
+   * Describes the running code, for the listing and the narration. Undefined while the step is not being displayed.
+   * Call it as `ctx.explain?.({...})`, so that the argument is evaluated only when needed.
    */
   explain?(words: Explanation & { milestone?: never; routine?: never }): void
-  /** The same with a milestone, or of a routine step: a recording hears it at once, for the timeline. */
+  /**
+   * Like `explain`, for a note with a milestone or the `routine` flag. The recorder receives these notes during the
+   * run, because the timeline needs them.
+   */
   announce?(note: Note): void
 }
 
 /**
- * The code of one kind of node. It reads like the pseudo-code of its paper: it changes its own state, sends
- * messages, sets timers. It must not keep a reference to `state` or `ctx` after it returns.
+ * The code of one kind of node, written to resemble the pseudocode in its paper. Handlers change the node's own state,
+ * send messages and set timers. They must not keep a reference to `state` or `ctx` after they return.
  */
 export interface Role<S, M, T, C> {
   onMessage(state: S, message: M, from: Address, ctx: Context<M, T>): void
   onTimer(state: S, timer: T, ctx: Context<M, T>): void
   onCommand(state: S, command: C, ctx: Context<M, T>): void
-  /** Runs when the node comes back after a crash. Its state is as it was; its timers are gone. */
+  /** Runs when the node recovers from a crash. The node keeps its state, but its timers were canceled. */
   onRecover?(state: S, ctx: Context<M, T>): void
 }
 
-/** What the kernel must know of a protocol to run it. */
+/** The part of a protocol that the kernel needs to run it. */
 export interface Behaviour<S, M, T, C> {
-  /** The role that a node plays. */
+  /** Returns the role of a node. */
   role(address: Address): Role<S, M, T, C>
-  /** The state of a node that a command brings into being; undefined when that command makes no node. */
+  /**
+   * Returns the initial state of the node that a command creates, or undefined if the command does not create a node.
+   */
   spawn(address: Address, command: C): S | undefined
   /**
-   * How long a message takes to arrive, where it is not the network's delay alone: because its size or its way
-   * counts, or because each leg of a request has a distribution of its own. Not asked for a message to oneself.
+   * Returns a message's delay, if the network's default delay is not enough. For example, the delay may depend on the
+   * message's size or path, or each leg of a request may have its own distribution. Not called for a message that a
+   * node sends to itself.
    */
   transit?(message: M, network: Transit, from: Address, to: Address): Microseconds
   /**
-   * Whether a message is periodic maintenance, such as a heartbeat: like a background timer, it does not keep
-   * the run from being settled. Says the same of a message whenever it is asked.
+   * Whether a message is periodic maintenance, such as a heartbeat. Like a background timer, such a message does not
+   * prevent the run from settling. The result must always be the same for the same message.
    */
   isBackground?(message: M): boolean
 }
 
-/** Joins text, segments and sentences to a sentence: say`${node(50)} sends ${call('notify(50)')}`. */
+/**
+ * A template tag that builds a sentence from text, segments and other sentences:
+ * say`${nodeSegment(50)} sends ${callSegment('notify(50)')}`.
+ */
 export function say(strings: TemplateStringsArray, ...values: (Segment | Sentence | number)[]): Sentence {
   const sentence: Segment[] = []
   strings.forEach((text, i) => {
@@ -135,7 +148,7 @@ export const key = (address: Address): Segment => ({ key: address })
 export const change = (text: string): Segment => ({ change: text })
 export const wrong = (text: string): Segment => ({ wrong: text })
 
-/** A sentence as plain words, for the command line, the live region and searches. */
+/** Converts a sentence to plain text, for the command line, the ARIA live region and search. */
 export function plain(sentence: Sentence): string {
   return sentence
     .map((segment) => {

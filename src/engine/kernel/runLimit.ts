@@ -3,12 +3,12 @@ const BASE_PENDING_EVENTS = 250_000
 /** A node may have a timer and a request for each of its 32 fingers at the same time. */
 const PENDING_EVENTS_PER_NODE = 80
 
-/** The largest number of messages in flight and timers that a run of this many nodes may have at one time. */
+/** Returns the maximum number of messages and timers that may be pending at once in a run with this many nodes. */
 export function maxPendingEvents(nodeCount: number): number {
   return BASE_PENDING_EVENTS + PENDING_EVENTS_PER_NODE * nodeCount
 }
 
-/** A run was stopped before it exhausted the memory. The cause is the scenario, not a bug. */
+/** Thrown to stop a run before it exhausts the memory. The cause is the scenario, not a bug. */
 export class PendingEventLimitError extends Error {
   constructor(step: number, limit: number) {
     super(

@@ -3,12 +3,14 @@ import type { NodeStatus } from './world.ts'
 const STATUSES: readonly NodeStatus[] = ['up', 'crashed', 'stopped']
 const UP = STATUSES.indexOf('up')
 
-/** The status of every node by its number: a byte each, because every message asks for one. */
+/**
+ * The status of every node, by node index. It uses one byte per node, because every message delivery reads a status.
+ */
 export class StatusTable {
   #codes = new Uint8Array(64)
   #count = 0
 
-  /** Adds the next node, which is up. */
+  /** Adds a node with the status `up`. */
   add(): void {
     if (this.#count === this.#codes.length) {
       const longer = new Uint8Array(2 * this.#codes.length)

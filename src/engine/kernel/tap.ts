@@ -3,7 +3,7 @@ import type { Address, Explanation, Note } from './role.ts'
 import type { Microseconds } from './time.ts'
 import type { NodeStatus, Operation } from './world.ts'
 
-/** What a step was. `lost` is the arrival of a message that nobody receives. */
+/** The kind of event that a step executes. `lost` is the arrival of a message that cannot be delivered. */
 export type StepKind =
   | 'message'
   | 'lost'
@@ -11,42 +11,45 @@ export type StepKind =
   | 'command'
   | Exclude<Instruction<never>['do'], 'command' | 'fire' | 'steady'>
 
-/** Why a message does not arrive. */
+/** The reason why a message is not delivered. */
 export type LossReason = 'network' | 'partition' | 'receiverDown' | 'dropped'
 
-/** The event that a step is about. */
+/** The event that a step executes. */
 export interface StepEvent {
   readonly kind: StepKind
-  /** The node that the step runs on; null for a step of the network as a whole. */
+  /** The node that the step runs on, or null if the step affects only the network or the clock. */
   readonly node: Address | null
   /** The sender of the message. */
   readonly from: Address | null
-  /** The message, the timer, the command, or what the instruction says. */
+  /** The message, timer or command, or the argument of the instruction. */
   readonly input: unknown
-  /** The message that arrives, is lost, or is meddled with. */
+  /** The message that is delivered, lost, dropped, delayed or duplicated. */
   readonly messageId: MessageId | null
-  /** The timer that goes off. */
+  /** The sequence number of the timer that fires. */
   readonly timerSeq: number | null
 }
 
 /**
- * Watches a run from inside: the Recorder's view of the kernel. Without a tap the kernel is the Simulation:
- * handlers run on the plain state, in place, and nothing is remembered.
+ * Hooks that the kernel calls during a run. The recorder is one such observer. Without an observer, handlers mutate
+ * node states in place and nothing is recorded.
  */
 export interface Tap<S> {
   stepBegins(event: StepEvent): void
   stepEnds(): void
   /** Runs a handler on a draft of `state` and returns the next state. */
   handle(node: number, state: S, handler: (draft: S) => void): S
-  /** Absent: handlers explain nothing, and the arguments of `ctx.explain?.(…)` are not evaluated. */
+  /** If this hook is absent, the arguments of `ctx.explain?.(…)` are not evaluated. */
   explain?(words: Explanation): void
-  /** Absent: handlers announce nothing. */
+  /** If this hook is absent, the arguments of `ctx.announce?.(…)` are not evaluated. */
   announce?(note: Note): void
-  /** A handler has made a random choice. */
+  /** Called when a handler makes a random choice. */
   chose?(choice: number): void
   spawned(node: number, address: Address, state: S): void
   statusChanged(node: number, status: NodeStatus): void
-  /** `dueAt` is undefined when the message is lost at once; `lost` says why. */
+  /**
+   * Called when a message is sent. If the message is lost immediately, `dueAt` is undefined and `lost` gives the
+   * reason.
+   */
   sent(
     id: MessageId,
     from: Address,
@@ -56,16 +59,16 @@ export interface Tap<S> {
     copyOf?: MessageId,
     lost?: LossReason,
   ): void
-  /** The message that the step is about arrives, or is lost. */
+  /** Called when the current step's message is delivered or lost. */
   ended(id: MessageId, lost: LossReason | undefined): void
   rescheduled(id: MessageId, dueAt: Microseconds): void
-  /** `seq` names the timer in `StepEvent.timerSeq` too. */
+  /** `seq` is the same number as `StepEvent.timerSeq` when the timer fires. */
   timerSet(seq: number, node: Address, timer: unknown, dueAt: Microseconds): void
   timerCancelled(seq: number): void
   operationChanged(operation: Operation): void
 }
 
-/** Runs handlers in place, at full speed, and hears nothing: for who wants to hear of little. */
+/** Returns an observer that runs handlers in place and ignores all events. Override the hooks that you need. */
 export function silentTap<S>(): Tap<S> {
   const ignore = () => {}
   return {

@@ -1,15 +1,15 @@
 /**
- * Virtual time is an integer number of microseconds since the start of the run.
- * Integers keep `(dueAt, seq)` an exact order: no two machines round it differently.
+ * Virtual time, as an integer number of microseconds since the start of the run. Integers avoid rounding, so the
+ * `(dueAt, seq)` order is the same on every machine.
  */
 export type Microseconds = number
 
-/** Milliseconds, as scenarios write them, to the kernel's microseconds. */
+/** Converts a scenario's milliseconds to the kernel's microseconds. */
 export function fromMilliseconds(ms: number): Microseconds {
   return Math.round(ms * 1000)
 }
 
-/** Seconds, as scenarios write them, to the kernel's microseconds. */
+/** Converts a scenario's seconds to the kernel's microseconds. */
 export function fromSeconds(s: number): Microseconds {
   return Math.round(s * 1_000_000)
 }

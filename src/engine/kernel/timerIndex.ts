@@ -1,28 +1,31 @@
 import { type EventHandle, EventKind, type EventQueue } from './eventQueue.ts'
 
 /**
- * The timers of each node, for crashes: a node that goes down loses its own, and half of a large ring may go down at
- * once. Nothing is kept before the first crash, and what has gone off is swept out now and then, so that timers cost
- * next to nothing where no node crashes.
+ * Indexes timers by node, so that a crash can cancel them quickly even if half of a large ring crashes at once. The
+ * index is built at the first crash and discarded when it holds too many fired timers. So it costs almost nothing in
+ * runs without crashes.
  */
 export class TimerIndex {
   readonly #queue: EventQueue
   #timers: Map<number, EventHandle[]> | undefined
-  /** How many more timers may be set before the index holds more past ones than pending ones. */
+  /**
+   * The number of timers that may still be added before the index is discarded, because most entries could then be
+   * stale.
+   */
   #room = 0
 
   constructor(queue: EventQueue) {
     this.#queue = queue
   }
 
-  /** A timer of node number `at` has been set. */
+  /** Records a new timer of the node with index `at`. */
   add(at: number, timer: EventHandle): void {
     if (this.#timers === undefined) return
     if (this.#room-- > 0) this.#put(this.#timers, at, timer)
     else this.#timers = undefined
   }
 
-  /** Takes out the timers of a node in the order of their setting; some of them may have gone off. */
+  /** Removes and returns the timers of a node. Some of them may have fired already. */
   take(at: number): readonly EventHandle[] {
     this.#timers ??= this.#collect()
     const timers = this.#timers.get(at) ?? []

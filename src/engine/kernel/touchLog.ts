@@ -1,13 +1,13 @@
 /**
- * On which node each of the last steps ran: one write to memory a step, so that who follows a run need not look at
- * every node after each. There are at least as many places as nodes.
+ * A ring buffer of the nodes on which the recent steps ran. It costs one memory write per step, and it saves an
+ * incremental checker from inspecting every node after each step. It has at least as many entries as there are nodes.
  */
 export class TouchLog {
   #nodes = new Int32Array(1024)
-  /** Steps up to this one are forgotten. */
+  /** The entries up to and including this step have been discarded. */
   #forgotten = 0
 
-  /** Makes room for `count` nodes after `steps` steps. */
+  /** Grows the buffer if it has fewer than `count` entries. Growing discards the entries up to step `steps`. */
   makeRoom(count: number, steps: number): void {
     if (count <= this.#nodes.length) return
     this.#nodes = new Int32Array(2 * this.#nodes.length)
@@ -19,8 +19,8 @@ export class TouchLog {
   }
 
   /**
-   * The nodes of steps `first` to `last`, some of them more than once; undefined when they are forgotten. A step
-   * without a node gives that of an earlier one.
+   * Returns the nodes of steps `first` to `last`, possibly with duplicates, or undefined if those entries were
+   * discarded. A step without a node yields the node of an earlier step.
    */
   between(first: number, last: number): number[] | undefined {
     if (first <= this.#forgotten || last - first >= this.#nodes.length) return undefined

@@ -1,7 +1,7 @@
 import type { RandomStream } from '../kernel/random.ts'
 import { fromMilliseconds, type Microseconds } from '../kernel/time.ts'
 
-/** A distribution of one-way delays; every parameter in milliseconds (`rate` in 1/ms). */
+/** A distribution of one-way delays. All time parameters are in milliseconds. */
 export type Latency =
   | number
   | { readonly kind: 'uniform'; readonly min: number; readonly max: number }
@@ -9,14 +9,14 @@ export type Latency =
   | { readonly kind: 'pareto'; readonly xm: number; readonly alpha: number }
   | { readonly kind: 'mixture'; readonly parts: readonly LatencyPart[] }
 
-/** One part of a mixture, drawn with a probability in proportion to its weight. */
+/** One component of a mixture. It is chosen with a probability proportional to its weight. */
 export type LatencyPart = { readonly weight: number } & (
   | { readonly kind: 'uniform'; readonly min: number; readonly max: number }
   | { readonly kind: 'exponential'; readonly mean: number }
   | { readonly kind: 'pareto'; readonly xm: number; readonly alpha: number }
 )
 
-/** No delay is longer, whatever its distribution: a heavy tail has no bound, and virtual time has one. */
+/** Every delay is capped at this value, because a heavy-tailed distribution is unbounded but virtual time is not. */
 const MAX_DELAY_ms = 1e7
 
 /** Draws delays from one distribution. A constant delay draws no random number. */
@@ -31,7 +31,7 @@ export function latencySampler(latency: Latency): LatencySampler {
   return (random) => fromMilliseconds(Math.min(sample(random), MAX_DELAY_ms))
 }
 
-/** Draws delays in milliseconds as they come: neither rounded to the kernel's time nor bounded. */
+/** Returns a function that draws raw delays in milliseconds, without rounding or an upper limit. */
 export function delaySampler(latency: Latency): (random: RandomStream) => number {
   if (typeof latency === 'number') return () => latency
   switch (latency.kind) {

@@ -4,7 +4,7 @@ import { type Latency, type LatencySampler, latencySampler } from './latency.ts'
 import { type NetworkPartition, separates } from './partition.ts'
 import type { Transit } from './transit.ts'
 
-/** The network of a scenario. */
+/** A scenario's network settings. */
 export interface NetworkConfig {
   /** One-way delay of every message. */
   readonly latency_ms: Latency
@@ -18,9 +18,12 @@ export const DEFAULT_NETWORK: NetworkConfig = { latency_ms: 10, loss: 0, duplica
 
 /** Decides for each message whether it arrives, how often, and when. */
 export class Network {
-  /** How the original of a message travels. */
+  /** The source of delays for original messages. */
   readonly transit: Transit
-  /** How a message's copy travels: that comes from the fault, so it does not move the delays of the others. */
+  /**
+   * The source of delays for duplicates. It uses the duplication stream, so duplicates do not change the delays of
+   * other messages.
+   */
   readonly transitOfCopy: Transit
   #config: NetworkConfig
   readonly #sampler: LatencySampler
@@ -39,32 +42,32 @@ export class Network {
     return { delay: () => this.#sampler(stream), draw: (sampler) => sampler(stream) }
   }
 
-  /** Whether the message that is being sent is lost on its way. */
+  /** Randomly decides whether the message that is being sent is lost. */
   loses(): boolean {
     return this.#config.loss > 0 && this.#random.loss.float() < this.#config.loss
   }
 
-  /** Whether the message that is being sent arrives twice. */
+  /** Randomly decides whether the message that is being sent is duplicated. */
   duplicates(): boolean {
     return this.#config.duplication > 0 && this.#random.duplication.float() < this.#config.duplication
   }
 
-  /** From now on chance loses and duplicates nothing. */
+  /** Turns off random loss and duplication for the rest of the run. */
   steady(): void {
     this.#config = { ...this.#config, loss: 0, duplication: 0 }
   }
 
-  /** The cut in force, if any. */
+  /** The current network partition, if any. */
   get networkPartition(): NetworkPartition | undefined {
     return this.#networkPartition
   }
 
-  /** Cuts the network into groups. */
+  /** Partitions the network into groups. */
   partition(groups: NetworkPartition): void {
     this.#networkPartition = groups
   }
 
-  /** Puts a node that the cut does not name on the side of another one. */
+  /** Adds a node to the groups that contain `beside`, unless the node is already in a group of the partition. */
   join(address: Address, beside: Address): void {
     if (this.#networkPartition?.some((group) => group.includes(address))) return
     this.#networkPartition = this.#networkPartition?.map((group) =>
@@ -72,12 +75,12 @@ export class Network {
     )
   }
 
-  /** Ends the cut. */
+  /** Ends the network partition. */
   heal(): void {
     this.#networkPartition = undefined
   }
 
-  /** Whether the cut in force keeps `a` and `b` apart. */
+  /** Whether the current partition prevents `a` and `b` from communicating. */
   separates(a: Address, b: Address): boolean {
     return separates(this.#networkPartition, a, b)
   }

@@ -6,10 +6,10 @@ import type { Address } from '../kernel/role.ts'
  */
 export type NetworkPartition = readonly (readonly Address[])[]
 
-/** A run asks for every message, and a partition never changes, so its index is kept. */
+/** Caches the result of `groupsByNode`, because every message needs it and a partition never changes. */
 const indices = new WeakMap<NetworkPartition, ReadonlyMap<Address, readonly number[]>>()
 
-/** For each node, the positions of the groups that contain it. */
+/** Returns, for each node, the indices of the groups that contain it. */
 export function groupsByNode(partition: NetworkPartition): ReadonlyMap<Address, readonly number[]> {
   const known = indices.get(partition)
   if (known !== undefined) return known
@@ -34,7 +34,7 @@ export function hasOverlap(partition: NetworkPartition): boolean {
   return [...groupsByNode(partition).values()].some((groups) => groups.length > 1)
 }
 
-/** The links that are down between the nodes that the partition names. */
+/** Yields the links that are down between the nodes of the partition. */
 export function* brokenLinks(partition: NetworkPartition): Generator<readonly [Address, Address]> {
   const nodes = [...groupsByNode(partition).keys()]
   for (const [i, a] of nodes.entries()) {

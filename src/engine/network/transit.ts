@@ -1,10 +1,10 @@
 import type { Microseconds } from '../kernel/time.ts'
 import type { LatencySampler } from './latency.ts'
 
-/** What a protocol may use to say how long one of its messages takes. */
+/** The sources of delay that a protocol can use to compute the transit time of a message. */
 export interface Transit {
-  /** One-way delay by the scenario's network. */
+  /** Draws a one-way delay from the scenario's latency distribution. */
   delay(): Microseconds
-  /** A delay by a distribution of the protocol's own, drawn from the same stream. */
+  /** Draws a delay from the protocol's own distribution, using the same random stream. */
   draw(sampler: LatencySampler): Microseconds
 }

@@ -1,43 +1,46 @@
 import type { Address, Context } from '../kernel/role.ts'
 import type { Operation, World } from '../kernel/world.ts'
 
-/** One of several protocols in a kernel. Its code knows its nodes by its own addresses, which another part may use too. */
+/**
+ * One of several protocols that run together in one kernel. Each part uses its own local addresses, which may be the
+ * same as those of another part.
+ */
 export interface Part {
   readonly name: string
-  /** The kernel's address of one of its nodes. */
+  /** Converts a local address to the kernel's address. */
   outer(local: Address): Address
-  /** Its own address of a node of the kernel; undefined where that is another part's. */
+  /** Converts a kernel address to a local address. Returns undefined if the node belongs to another part. */
   inner(address: Address): Address | undefined
-  /** The name of a node in the part's own sentences, which already give its role: "w1" in "Agent w1". */
+  /** Returns the name of a node for the part's own sentences, which already state its role: "w1" in "Agent w1". */
   labelOf?(local: Address): string
 }
 
-/** What travels between the nodes of parts. */
+/** Wraps every message in a composed protocol. */
 export interface Envelope {
-  /** That of what is in it: events are named by it. */
+  /** The kind of the wrapped message. Event names are derived from it. */
   readonly kind: string
-  /** The receiver's. */
+  /** The name of the receiver's part. */
   readonly part: string
   readonly body: unknown
-  /** The body is a command: a part asks of another what a user would. */
+  /** Whether the body is a command, which one part sends to another as a user would. */
   readonly isHandover?: true
 }
 
-/** The context of a node that may hand work to other parts. */
+/** A handler context that can also send commands to other parts. */
 export interface PartContext<M, T> extends Context<M, T> {
   hand(part: Part, to: Address, command: { readonly do: string }): void
 }
 
 const locals = new WeakMap<Operation, Operation>()
 
-/** An operation as its part knows it. Its number stays the kernel's, so those of a part have gaps. */
+/** Returns the operation with its node's local address. The id is unchanged, so the ids within one part have gaps. */
 export function localOperation(part: Part, operation: Operation): Operation {
   const local = locals.get(operation) ?? { ...operation, node: part.inner(operation.node) as Address }
   locals.set(operation, local)
   return local
 }
 
-/** A part's share of the world, for its own properties and results. */
+/** Returns a view of the world that contains only one part, for that part's properties and results. */
 export function worldOf<S>(part: Part, world: World<unknown>): World<S> {
   const own = (addresses: readonly Address[]) => addresses.flatMap((address) => part.inner(address) ?? [])
   let operations: readonly Operation[] | undefined

@@ -6,14 +6,14 @@ import { type OperationRecord, Recording } from '../record/recording.ts'
 import { isRoutine, type MessageRecord, type Step, type TimerRecord } from '../record/step.ts'
 import { type Envelope, localOperation, type Part } from './part.ts'
 
-/** What is looked at of a run of several parts. */
+/** Selects the part of a composed run to display. */
 export interface Share {
   readonly part: Part
-  /** Where the part is more than one system: whether a message or a timer is of the one that is meant. */
+  /** If the part contains several systems, returns whether a message or timer belongs to the selected system. */
   readonly has?: (input: unknown) => boolean
 }
 
-/** For a part, a step of another one is only time that passes. */
+/** Within one part, a step of another part appears only as time passing. */
 const ELSEWHERE: StepEvent = {
   kind: 'advance',
   node: null,
@@ -26,8 +26,9 @@ const ELSEWHERE: StepEvent = {
 export const isElsewhere = (event: StepEvent): boolean => event instanceof RecordedStep && event.event === ELSEWHERE
 
 /**
- * A recording of several parts as one of them knows it: its own addresses, messages and lines, and a command for what is
- * handed to it. Steps, messages and operations keep their numbers, so a moment is the same in both. So do the verdicts.
+ * Projects the recording of a composed run onto one part. The result uses the part's local addresses, messages and
+ * pseudocode lines, and shows each handover as a command. Steps, messages and operations keep their numbers, so a
+ * cursor refers to the same moment in both recordings. The verdicts are also unchanged.
  */
 export class Projection implements Explainer<unknown> {
   readonly #whole: Recording<unknown>
@@ -37,7 +38,7 @@ export class Projection implements Explainer<unknown> {
   readonly #names: Names
   readonly #nodes: readonly Address[]
   readonly #read = { messages: 0, timers: 0, operations: 0 }
-  /** What had not ended when it was read. */
+  /** The records that had not ended when they were copied, and so may need an update. */
   #open: { messages: MessageRecord[]; timers: TimerRecord[]; operations: OperationRecord[] } = {
     messages: [],
     timers: [],
@@ -55,7 +56,10 @@ export class Projection implements Explainer<unknown> {
     for (const node of this.#nodes) this.#own.addNode(this.#inner(node), whole.stateAt(node, 0), 0)
   }
 
-  /** Always the same one, grown as far as the whole has. */
+  /**
+   * Returns the projected recording. It is always the same object, extended to the current length of the full
+   * recording.
+   */
   recording(): Recording<unknown> {
     const [whole, own] = [this.#whole, this.#own]
     if (own.length < whole.length) {
@@ -134,7 +138,7 @@ export class Projection implements Explainer<unknown> {
     )
     own.verdicts = step.verdicts
     own.networkPartition = step.networkPartition?.map((group) => group.flatMap((node) => this.#part.inner(node) ?? []))
-    // The nodes of a machine crash one after the other, and the last one tells of it for all.
+    // The nodes of a machine crash one after another, and the step of the last crash narrates all of them.
     const isTold = isHere || (step.kind === 'crash' && step.milestone !== undefined)
     own.isRoutine = !isTold || isRoutine(step)
     if (isTold) own.milestone = step.milestone

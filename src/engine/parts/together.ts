@@ -5,7 +5,7 @@ import type { Envelope, Part, PartContext } from './part.ts'
 
 type AnyBehaviour = Behaviour<unknown, unknown, unknown, unknown>
 
-/** Several protocols as one. Each role runs as it does alone, and is given a `PartContext`. */
+/** Combines several protocols into one behavior. Each role runs unchanged and receives a `PartContext`. */
 export function together(
   behaviours: ReadonlyMap<Part, AnyBehaviour>,
   isBackgroundHandover: (command: unknown) => boolean,
@@ -76,7 +76,7 @@ function outerNote<N extends Note>(part: Part, note: N): N {
   }
 }
 
-/** A part's listing, with names that no other part has. */
+/** Prefixes the procedure names and line ids of a listing with the part's name, to make them unique among all parts. */
 export function outerListing({ name }: Part, listing: readonly Procedure[]): Procedure[] {
   return listing.map((one) => ({
     ...one,

@@ -4,10 +4,10 @@ export interface Difference {
   readonly after: unknown
 }
 
-/** More values than these, at all levels together, are large: nobody reads them to see what has changed. */
+/** A value with more nested entries than this is too large to compare by reading both versions. */
 const LARGE = 500
 
-/** Whether two values are the same JSON. What they share is not looked at. */
+/** Whether two values serialize to the same JSON. Shared objects are not traversed. */
 export function isSameData(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (!isCompound(a) || !isCompound(b) || Array.isArray(a) !== Array.isArray(b)) return false
@@ -17,9 +17,9 @@ export function isSameData(a: unknown, b: unknown): boolean {
 }
 
 /**
- * Of two versions of a large value the entries that differ, by their names or their places in the list; of an entry that
- * is large itself, the same again. Undefined where the versions are small, or are no versions of each other: they say best
- * what has changed.
+ * Returns only the entries that differ between two versions of a large value, keyed by field name or list index. Large
+ * entries are reduced recursively. Returns undefined if both versions are small or have different types, because the
+ * full versions then show the change best.
  */
 export function differingEntries(before: unknown, after: unknown): Difference | undefined {
   if (!isCompound(before) || !isCompound(after) || Array.isArray(before) !== Array.isArray(after)) return undefined
@@ -59,8 +59,8 @@ function isLarge(value: unknown): boolean {
 }
 
 /**
- * Two lists by place without what both begin with. Where entries were put in or taken out, what both end with is left
- * out too: it has only moved.
+ * Returns two lists as records keyed by index, without their common prefix. If the lengths differ, the common suffix is
+ * removed too, because it has only shifted.
  */
 function movedApart(before: readonly unknown[], after: readonly unknown[]): [Compound, Compound] {
   let start = 0

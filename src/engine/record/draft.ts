@@ -1,26 +1,26 @@
-/** A list or a record of plain data. */
+/** An array or object of plain data. */
 type Container = Record<PropertyKey, unknown>
 
-/** Asked for this, a draft names itself. */
+/** Reading this key from a proxy returns its `Draft`. */
 const SELF = Symbol('draft')
 
 /**
- * A part of a state that a handler has in its hands. What it reads comes from `base`; the first write makes a copy, so
- * `base` stays as it was.
+ * A copy-on-write wrapper around one array or object of a node's state. Reads come from `base`. The first write makes a
+ * copy, so `base` never changes.
  */
 class Draft {
   readonly base: Container
   readonly proxy: Container
   copy: Container | undefined
-  /** Parts of this part that were read, by where they stand. */
+  /** The drafts of the nested values that have been read, by key. */
   #parts: Map<PropertyKey, Draft> | undefined
-  /** Where something was written to. */
+  /** The keys that have been written. */
   #written: Set<PropertyKey> | undefined
   #isFinished = false
 
   constructor(base: Container) {
     this.base = base
-    // What a proxy stands for must be a list where its values are to look like one.
+    // A proxy behaves as an array only if its target is an array.
     this.proxy = (Array.isArray(base) ? new Proxy([this], ofLists) : new Proxy(this, ofRecords)) as unknown as Container
   }
 
@@ -30,7 +30,7 @@ class Draft {
 
   read(key: PropertyKey): unknown {
     const value = this.now[key]
-    // What was written by this handler is new: nobody else holds it.
+    // A value that this handler wrote is not shared, so it needs no draft.
     if (!isShared(value) || this.#written?.has(key)) return value
     const known = this.#parts?.get(key)
     if (known !== undefined) return known.proxy
@@ -51,13 +51,14 @@ class Draft {
     if (key in this.now) delete this.#change(key)[key]
   }
 
-  /** What it has become; `base` itself where nothing was written. */
+  /** Returns the final value, which is `base` itself if nothing was written. */
   finish(): Container {
     if (this.#isFinished) return this.now
     this.#isFinished = true
     for (const [key, part] of this.#parts ?? []) {
       const after = part.finish()
-      // One that was taken out has been changed in vain, or for the place where it is now.
+      // Skip a child that is no longer at this key. It was either removed or moved to another key, which the next loop
+      // handles.
       if (after !== part.base && this.now[key] === part.base) this.#copied()[key] = after
     }
     for (const key of this.#written ?? []) {
@@ -74,13 +75,13 @@ class Draft {
   }
 
   #copied(): Container {
-    // Browsers copy a record of hundreds of names a hundred times as fast with `assign` as with a spread.
+    // Browsers copy an object with hundreds of keys about 100 times faster with `assign` than with a spread.
     this.copy ??= (Array.isArray(this.base) ? this.base.slice() : Object.assign({}, this.base)) as Container
     return this.copy
   }
 }
 
-/** Whether others may hold a value, too, and it can change. What is frozen needs no draft. */
+/** Whether a value is a mutable object that may be shared. Frozen objects need no draft. */
 function isShared(value: unknown): value is Container {
   return typeof value === 'object' && value !== null && !Object.isFrozen(value)
 }
@@ -113,17 +114,17 @@ function handlerFor<T extends object>(draftOf: (target: T) => Draft): ProxyHandl
 const ofRecords = handlerFor((draft: Draft) => draft)
 const ofLists = handlerFor(([draft]: Draft[]) => draft as Draft)
 
-/** The draft behind a value; undefined where there is none. */
+/** Returns the draft behind a proxy, or undefined if the value is not a draft proxy. */
 function draftOf(value: object): Draft | undefined {
   return (value as { [SELF]?: Draft })[SELF]
 }
 
-/** Whether a value is a part of a state that a handler has in its hands. */
+/** Whether a value is a draft proxy for part of a node's state. */
 export function isDraft(value: unknown): boolean {
   return typeof value === 'object' && value !== null && draftOf(value) !== undefined
 }
 
-/** A value that a handler has made, with what has become of the drafts that it put into it. */
+/** Replaces every draft inside a value that a handler created with that draft's final value. */
 function withoutDrafts(value: Container): Container {
   const draft = draftOf(value)
   if (draft !== undefined) return draft.finish()
@@ -139,11 +140,11 @@ function withoutDrafts(value: Container): Container {
 }
 
 /**
- * Runs a handler on a state that others hold, too, and returns the next state. The two share all that the handler did
- * not write to; where it wrote nothing they are the same.
+ * Runs a handler without mutating `state`, and returns the next state. The two states share everything that the handler
+ * did not write. If it wrote nothing, `state` itself is returned.
  *
- * The state itself is copied, which for a few fields is cheaper than to watch them. Its lists and records are drafts
- * that copy themselves where the handler writes. What is frozen is handed out as it is.
+ * The top level is copied, which is cheaper than a proxy for a few fields. Nested arrays and objects become
+ * copy-on-write drafts. Frozen values are passed to the handler directly.
  */
 export function nextState<S>(state: S, handler: (draft: S) => void): S {
   const before = state as Container

@@ -5,12 +5,13 @@ import type { Explainer, RecordedStep } from './recordedStep.ts'
 const NO_NOTES: readonly Note[] = []
 
 /**
- * Runs handlers again on the states that they had. A role decides from its state, its input and what it was answered
- * (a random choice, the number of an operation), so it says the same again; nothing comes of what it does.
+ * Recomputes a step's notes by rerunning its handler on the recorded state. A role depends only on its state, its input
+ * and the values that the kernel returned (random choices and operation ids), so it produces the same notes again. The
+ * rerun has no side effects.
  */
 export class Repetition<S, M, T, C> implements Explainer<S> {
   readonly #behaviour: Behaviour<S, M, T, C>
-  /** The step that was asked for last: views ask for its notes again and again. */
+  /** Caches the most recently requested step, because views request its notes repeatedly. */
   #last: { readonly step: RecordedStep<S>; readonly notes: readonly Note[] } | undefined
 
   constructor(behaviour: Behaviour<S, M, T, C>) {
@@ -32,12 +33,12 @@ export class Repetition<S, M, T, C> implements Explainer<S> {
   }
 }
 
-/** What a handler is given besides its state. */
+/** The inputs of a handler, other than its state. */
 export type Handled = Pick<RecordedStep<unknown>, 'kind' | 'node' | 'from' | 'input'> & {
   readonly answers?: readonly number[] | undefined
 }
 
-/** Runs a handler on a state that it may change, and returns what it says. Only `send` hears what it sends. */
+/** Runs a handler, which may mutate `state`, and returns its notes. Sent messages go only to the `send` callback. */
 export function handleAgain<S, M, T, C>(
   behaviour: Behaviour<S, M, T, C>,
   { kind, node, from, input, answers }: Handled,
@@ -54,7 +55,7 @@ export function handleAgain<S, M, T, C>(
   return notes
 }
 
-/** A context in which nothing happens but that notes are taken. */
+/** Returns a context that collects notes and has no other effects. */
 function listening<M, T>(self: Address, notes: Note[], answers: readonly number[]): Context<M, T> {
   const ignore = () => {}
   const given = answers.values()
@@ -74,7 +75,7 @@ function listening<M, T>(self: Address, notes: Note[], answers: readonly number[
   }
 }
 
-/** The notes of a step, with an onlooker's words after what its node said last. */
+/** Appends a remark (see `Protocol.remark`) to the last note that has a `says` clause. */
 export function withRemark(notes: readonly Note[], remark: Sentence): Note[] {
   const last = notes.findLastIndex(({ says }) => says !== undefined)
   return notes.map((note, i) => (i === last ? { ...note, says: [...(note.says ?? []), ...remark] } : note))

@@ -6,16 +6,16 @@ import type { NodeStatus, Operation, World } from '../kernel/world.ts'
 import type { NetworkPartition } from '../network/partition.ts'
 import type { MessageRecord, Step, TimerRecord } from './step.ts'
 
-/** The look-ups of a recording that a frame is made of. */
+/** The lookups that a frame needs from a recording. */
 export interface Recorded<S> {
-  /** Fields of a state that views do not take for what a step changed. */
+  /** The state fields that views omit when they show a step's changes. */
   readonly bookkeeping: readonly string[]
   readonly config?: unknown
   readonly initialVerdicts: readonly Verdict[]
-  /** Judges a world from scratch, where the verdicts of steps do not say which nodes stand in the way. */
+  /** Checks a world from scratch. Present if the recorded verdicts do not list the offending nodes. */
   check?(world: World<S>): readonly Verdict[]
   readonly timers: readonly TimerRecord[]
-  /** In the order of their sending. */
+  /** All messages, in sending order. */
   readonly messages: readonly MessageRecord[]
   step(index: number): Step<S> | undefined
   stopAfter(cursor: number): number
@@ -24,19 +24,16 @@ export interface Recorded<S> {
   stateAt(address: Address, cursor: number): S | undefined
   statusAt(address: Address, cursor: number): NodeStatus | undefined
   operationsAt(cursor: number): readonly Operation[]
-  /** The step in which an operation was answered; `Infinity` while it is pending. */
+  /** Returns the step in which an operation returned, or `Infinity` while it is pending. */
   returnedStep(id: OperationId): number
   inFlightAt(cursor: number): readonly MessageRecord[]
 }
 
-/**
- * The world after `cursor` steps of a recording. It is a view: nothing is copied, a node's state is looked up
- * when it is asked for.
- */
+/** The world after `cursor` steps of a recording. Nothing is copied: each node's state is looked up on demand. */
 export class Frame<S> implements World<S> {
   readonly recording: Recorded<S>
   readonly cursor: number
-  /** Whether views may tell what the next step changes: not while the user is to predict it. */
+  /** Whether views may show what the next step does. False while the user is predicting that step. */
   readonly foretells: boolean
   #addresses: readonly Address[] | undefined
   #operations: readonly Operation[] | undefined
@@ -49,12 +46,12 @@ export class Frame<S> implements World<S> {
     this.foretells = foretells
   }
 
-  /** The step that led here; undefined at the start. */
+  /** The step that led to this frame. Undefined at the start. */
   get last(): Step<S> | undefined {
     return this.recording.step(this.cursor)
   }
 
-  /** The next step that is worth a stop; undefined at the end of what is recorded. */
+  /** The next non-routine step. Undefined if the recording has no more such steps. */
   get next(): Step<S> | undefined {
     const stop = this.recording.stopAfter(this.cursor)
     return stop > this.cursor ? this.recording.step(stop) : undefined
@@ -90,7 +87,7 @@ export class Frame<S> implements World<S> {
     return this.last?.networkPartition
   }
 
-  /** The verdicts of the step that led here, with the nodes that stand in the way. */
+  /** The verdicts in this frame, including the offending nodes. */
   get verdicts(): readonly Verdict[] {
     this.#verdicts ??= this.#located(this.last?.verdicts ?? this.recording.initialVerdicts)
     return this.#verdicts
@@ -109,13 +106,13 @@ export class Frame<S> implements World<S> {
     return this.inFlight.filter(isMeant).map((record) => record.message)
   }
 
-  /** Messages that are on their way, in the order of their sending. */
+  /** The messages in flight, in sending order. */
   get inFlight(): readonly MessageRecord[] {
     this.#inFlight ??= this.recording.inFlightAt(this.cursor)
     return this.#inFlight
   }
 
-  /** Messages that the last step lost: sent in vain, dropped by hand, or kept from their receiver. */
+  /** The messages that were lost in the last step: lost when sent, dropped by the user, or not deliverable. */
   get lostNow(): readonly MessageRecord[] {
     const { last } = this
     if (last === undefined) return []
@@ -125,7 +122,7 @@ export class Frame<S> implements World<S> {
       .filter((record): record is MessageRecord => record?.lost !== undefined && record.endStep === last.index)
   }
 
-  /** Timers that are set, in the order of their setting. */
+  /** The pending timers, in the order in which they were set. */
   get timers(): readonly TimerRecord[] {
     return this.recording.timers.filter((t) => t.setStep <= this.cursor && this.cursor < t.endStep)
   }

@@ -4,9 +4,10 @@ import { numberMilestones } from './milestoneNames.ts'
 import type { Recording } from './recording.ts'
 
 /**
- * The step of each key step, or undefined where the run has no such milestone or event.
+ * Returns the step number of each key step, or undefined if the run has no such milestone or event.
  *
- * @param byEvent whether to look for event names, too. That names every event of the run, which takes time.
+ * @param byEvent Whether to match event names too. This is slow, because it computes the name of every event in the
+ * run.
  */
 export function resolveKeySteps(
   recording: Recording<unknown>,
@@ -28,7 +29,7 @@ export function resolveKeySteps(
   return keySteps.map(({ at }) => steps.get(at))
 }
 
-/** One warning for each key step that a complete recording does not reach. */
+/** Returns one warning for each key step that a complete recording does not reach. */
 export function unresolvedKeyStepWarnings(recording: Recording<unknown>, keySteps: readonly Beat[]): string[] {
   const steps = resolveKeySteps(recording, keySteps, true)
   return keySteps.flatMap(({ at }, i) =>

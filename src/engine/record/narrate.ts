@@ -4,12 +4,15 @@ import { brokenLinks, hasOverlap, type NetworkPartition } from '../network/parti
 import type { Procedure } from '../run/protocol.ts'
 import type { MessageRecord, Step } from './step.ts'
 
-/** What the narration must know of the protocol: how its messages are called. */
+/** The parts of a protocol that the narration needs to describe messages and events. */
 export interface Names {
   label(message: unknown): string
-  /** An event in a few words, where that a message arrives or a timer goes off says too little. */
+  /** Returns a short description of an event, if the default text for a message or timer is not informative enough. */
   eventWords?(event: StepEvent): string | undefined
-  /** What the loss of a message means to its sender, as a clause; undefined where the sender will find out. */
+  /**
+   * Returns a clause that explains the effect of a lost message on its sender, or undefined if the sender will detect
+   * the loss.
+   */
   lossMeans?(message: unknown, from: Address): Sentence | undefined
 }
 
@@ -20,7 +23,7 @@ const LOST: Readonly<Record<LossReason, string>> = {
   dropped: 'dropped',
 }
 
-/** What a step did, in full: what its node decided, then what it sent. */
+/** Returns the full narration of a step: the node's decision, followed by the messages that it sends. */
 export function narrate<S>(step: Step<S>, names: Names): Sentence {
   const says = saysOf(step, names)
   const sends = sendsOf(step)
@@ -29,12 +32,12 @@ export function narrate<S>(step: Step<S>, names: Names): Sentence {
   return [...says, '. It ', ...sends, '.']
 }
 
-/** What a step decides, without the messages that it sends and without a final period. */
+/** Returns the narration of a step's decision, without the messages that it sends and without a final period. */
 export function narrateArrival<S>(step: Step<S>, names: Names): Sentence | undefined {
   return saysOf(step, names)
 }
 
-/** The plain words of `narrate`, for the command line and the live region. */
+/** Returns the narration as plain text, for the command line and the ARIA live region. */
 export function narratePlainly<S>(step: Step<S>, names: Names): string {
   return plain(narrate(step, names))
 }
@@ -51,7 +54,7 @@ function sendsOf<S>(step: Step<S>): Sentence | undefined {
   return joined(step.notes, 'sends', ' and ')
 }
 
-/** What the kernel knows of a step that no role explains. Ends with a full stop. */
+/** Returns a generic sentence, including its period, for a step that no role explains. */
 function whatHappened<S>(step: Step<S>, names: Names): Sentence {
   const at = step.node as Address
   const message = () => describeMessage(names.label(step.input), step.from as Address)
@@ -92,13 +95,13 @@ function whatLossMeans<S>(step: Step<S>, names: Names): Sentence {
   return means === undefined ? lost : [...lost, ' ', ...means, '.']
 }
 
-/** A sentence as a clause that another may follow: its last full stop is taken away. */
+/** Removes the final period, so that another clause can follow. */
 function withoutStop(sentence: Sentence): Sentence {
   const last = sentence[sentence.length - 1]
   return typeof last === 'string' ? [...sentence.slice(0, -1), last.replace(/\.$/, '')] : sentence
 }
 
-/** What keeps a message from its receiver at the moment when it arrives. */
+/** Explains why a message cannot be delivered when it arrives. */
 function whyNot<S>(step: Step<S>): Sentence {
   const at = named(step.node as Address)
   return step.lost === 'partition' ? say`a network partition separates it from ${at}` : say`${at} is down`
@@ -109,7 +112,7 @@ const IDENTIFIER = /^(\w|\w*\d\w*)$/
 /** An address that is itself the noun for its node. */
 const ROLE_NAME = /^(client|reader|writer|master|namenode|jobtracker)$/
 
-/** A node with its noun or article: "node S1", "the writer". A proper name such as Hadoop needs neither. */
+/** Returns a node with its noun or article: "node S1", "the writer". A proper name such as Hadoop needs neither. */
 export function named(address: Address, isSentenceStart = false): Sentence {
   if (typeof address === 'number' || IDENTIFIER.test(address))
     return [isSentenceStart ? 'Node ' : 'node ', node(address)]
@@ -126,7 +129,7 @@ const quoted = (label: string): Sentence => (/[("“]/.test(label) ? [call(label
 export const describeMessage = (label: string, from: Address): Sentence =>
   say`The message ${quoted(label)} from ${named(from)}`
 
-/** The clauses of a kind that the notes have, as one; undefined where there are none. */
+/** Joins the `says` or `sends` clauses of the notes. Returns undefined if there are none. */
 function joined(notes: readonly Note[], kind: 'says' | 'sends', between: string): Sentence | undefined {
   let sentence: Sentence | undefined
   for (const { [kind]: clause } of notes) {
@@ -135,12 +138,12 @@ function joined(notes: readonly Note[], kind: 'says' | 'sends', between: string)
   return sentence
 }
 
-/** Why a message did not arrive, in words; undefined when it did or still may. */
+/** Returns the reason why a message was lost, or undefined if it was delivered or is still in flight. */
 export function lossWords(record: MessageRecord): string | undefined {
   return record.lost && LOST[record.lost]
 }
 
-/** A line of a listing by its name, with the procedure that it stands in. */
+/** Finds a pseudocode line by its id, and returns it with its procedure. */
 export function findLine(listing: readonly Procedure[], id: string) {
   for (const procedure of listing) {
     const line = procedure.lines.find((candidate) => candidate.id === id)

@@ -10,14 +10,14 @@ import type { Step } from './step.ts'
 
 const NO_MESSAGES: readonly MessageId[] = []
 
-/** Finds out what the handler of a step said about itself. */
+/** Computes the notes of a recorded step on demand. */
 export interface Explainer<S> {
   notesOf(step: RecordedStep<S>): readonly Note[]
 }
 
 /**
- * A step as a recording keeps it. There may be hundreds of thousands: what few steps have takes no place in the others,
- * and what a node said about itself is found again by running its handler again, when somebody looks.
+ * A step as a recording stores it. A recording may have hundreds of thousands of steps, so rare fields are set only
+ * when needed. Notes are not stored; they are recomputed on demand by rerunning the handler.
  */
 export class RecordedStep<S> implements Step<S> {
   readonly event: StepEvent
@@ -35,9 +35,9 @@ export class RecordedStep<S> implements Step<S> {
   declare milestone: Milestone | undefined
   declare action: number | undefined
   declare networkPartition: NetworkPartition | undefined
-  /** What its handler learned from elsewhere: random choices, and numbers of the operations that it began. */
+  /** The values that the kernel returned to the handler: random choices and the ids of new operations. */
   declare answers: number[] | undefined
-  /** What an onlooker adds to its notes. */
+  /** The text from `Protocol.remark` that is appended to the step's notes. */
   declare remark: Sentence | undefined
   #notes: readonly Note[] | Explainer<S>
 
@@ -88,7 +88,7 @@ export class RecordedStep<S> implements Step<S> {
     else this.answers.push(answer)
   }
 
-  /** Keeps notes that no handler says. */
+  /** Stores notes that cannot be recomputed, because no handler produced them. */
   keep(notes: readonly Note[]): void {
     this.#notes = notes
   }

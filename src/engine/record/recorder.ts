@@ -25,18 +25,18 @@ import { rejectSharedState } from './sharedState.ts'
 import { hasRoutine, type MessageRecord } from './step.ts'
 import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
 
-/** Where a recorder starts when it does not start at zero: after `cursor` steps of another recording. */
+/** The starting point of a branch: the first `cursor` steps of another recording. */
 export interface Fork<S> {
   readonly recording: Recording<S>
   readonly cursor: number
 }
 
 /**
- * Runs a scenario and remembers every step. Handlers run on drafts, so consecutive states share what did not
- * change and each step's difference comes with it.
+ * Runs a scenario and records every step. Handlers run on copy-on-write drafts, so consecutive states share their
+ * unchanged parts and each step's changes are easy to find.
  *
- * A fork replays its scenario in place up to the fork, at full speed, and records from there on: a scenario
- * is its own past, so nothing but the shared steps is kept.
+ * For a fork, the recorder replays the scenario up to the fork at full speed and records from there. The replay
+ * restores the kernel, so only the shared steps need to be kept from the original recording.
  */
 export class Recorder<S, M, T, C> {
   readonly recording: Recording<S>
@@ -46,18 +46,18 @@ export class Recorder<S, M, T, C> {
   readonly #explainer: Explainer<S>
   /** The step that is being recorded. */
   #step: RecordedStep<S> | undefined
-  /** The message that it is about, if it is about one. */
+  /** The current step's message, if it has one. */
   #message: MessageRecord | undefined
-  /** What it announced. */
+  /** The notes that the current step announced. */
   #notes: Note[] = []
   #sent: MessageId[] | undefined
   #touched = -1
-  /** The operation that it has answered. */
+  /** The operation that the current step completed. */
   #answered: Operation | undefined
-  /** Whether it has begun one. */
+  /** Whether the current step started an operation. */
   #asks = false
   #verdicts: readonly Verdict[]
-  /** The last ones that were given on a whole world. */
+  /** The most recent verdicts that were actually computed, rather than skipped during simultaneous crashes. */
   #judged: readonly Verdict[]
   #topologyChange: StepEvent | undefined
   readonly #inBetween: readonly Verdict[]
@@ -101,7 +101,7 @@ export class Recorder<S, M, T, C> {
     return this.recording.complete
   }
 
-  /** The result of the run that was recorded: the object that the Simulation of the same scenario gives. */
+  /** Returns the result of the recorded run. It equals the result of `simulate` for the same scenario. */
   result(options: ViolationOptions = {}): RunResult {
     const hash = new TraceHash()
     for (const step of this.recording.steps) hash.add(step.time_us, step)
@@ -110,7 +110,7 @@ export class Recorder<S, M, T, C> {
     )
   }
 
-  /** The actions that have had no effect on the steps recorded so far. */
+  /** Returns the actions that have had no effect on the steps recorded so far. */
   skippedActions(): SkippedAction[] {
     return this.#run.skippedActions(this.recording.complete)
   }
@@ -236,7 +236,8 @@ export class Recorder<S, M, T, C> {
     if (isChanged) this.recording.changeNode(this.#touched, step)
     step.isRoutine =
       hasRoutine(this.#notes) || (step.kind === 'lost' && this.#protocol.isLossRoutine?.(step.input as M) === true)
-    // Of many crashes at once the last one is judged. Operations, and what is lost on its way, are part of the world, too.
+    // Simultaneous crashes are checked only after the last crash. Operations and lost messages can also change a
+    // verdict.
     const verdictsBefore = this.#judged
     if (step.kind === 'crash' && step.isRoutine) this.#verdicts = this.#inBetween
     else if (isChanged || lost !== undefined || this.#asks || this.#answered !== undefined) this.#judgeWorld()
@@ -262,7 +263,7 @@ export class Recorder<S, M, T, C> {
     }
     this.recording.endStep(step)
     if (this.#notes.length > 0) {
-      // Where no handler runs, the instruction says it.
+      // No handler ran, so the notes came from the instruction and cannot be recomputed.
       if (before === undefined) step.keep(this.#notes)
       this.#notes = []
     }
@@ -280,13 +281,13 @@ export class Recorder<S, M, T, C> {
   }
 }
 
-/** The verdicts of the last step that was no crash among many. */
+/** Returns the verdicts of the last step that was not in the middle of simultaneous crashes. */
 function lastJudged(recording: Recording<unknown>): readonly Verdict[] {
   const step = recording.steps.findLast(({ verdicts }) => verdicts[0] !== IN_BETWEEN)
   return step?.verdicts ?? recording.initialVerdicts
 }
 
-/** Verdicts that say the same as before are kept once, however many steps they stand. */
+/** Compares verdicts, so that consecutive steps with equal verdicts can share one array. */
 function sameVerdicts(now: readonly Verdict[], before: readonly Verdict[]): boolean {
   return now.every((verdict, i) => {
     const { holds, where, outside } = before[i] as Verdict

@@ -6,22 +6,22 @@ import type { NodeStatus, Operation, World } from '../kernel/world.ts'
 import { Frame, type Recorded } from './frame.ts'
 import { isRoutine, type MessageRecord, type Step, type TimerRecord } from './step.ts'
 
-/** Everything that was remembered of one node. */
+/** The recorded history of one node. */
 interface NodeHistory<S> {
   readonly address: Address
-  /** The step that has made it; 0 at the start. */
+  /** The step that created the node, or 0 if it exists from the start. */
   readonly made: number
   readonly state: S
-  /** The steps that have changed its state. */
+  /** The steps that changed the node's state. */
   readonly changes: Step<S>[]
-  /** Its statuses, each with the step that gave it. */
+  /** Each status of the node, with the step that set it. */
   readonly statuses: (readonly [step: number, status: NodeStatus])[]
 }
 
-/** An operation with its steps. */
+/** An operation with the steps in which it started and returned. */
 export interface OperationRecord {
   readonly invokedStep: number
-  /** `Infinity` while it is pending. */
+  /** `Infinity` while the operation is pending. */
   readonly returnedStep: number
   readonly operation: Operation
 }
@@ -34,60 +34,60 @@ export interface RecordedMilestone extends Milestone {
 }
 
 /**
- * A recorded run. Each step keeps what it changed and nothing else, so its cost does not depend on the size
- * of the world; the state of a node at any step is a binary search in the steps that have changed it.
+ * A recorded run. Each step stores only its own changes, so its cost does not depend on the number of nodes. A node's
+ * state at any step is found by binary search in the steps that changed that node.
  */
 export class Recording<S> implements Recorded<S> {
   readonly steps: Step<S>[] = []
   readonly messages: MessageRecord[] = []
   readonly timers: TimerRecord[] = []
   readonly milestones: RecordedMilestone[] = []
-  /** Steps with other verdicts than the step before. */
+  /** The steps whose verdicts differ from those of the previous step. */
   readonly judged: Step<S>[] = []
   readonly bookkeeping: readonly string[]
   config: unknown
   initialVerdicts: readonly Verdict[] = []
   check?(world: World<S>): readonly Verdict[]
-  /** Whether the run has ended, rather than been cut off. */
+  /** Whether the recording reaches the end of the run. */
   complete = false
   readonly #nodes: NodeHistory<S>[] = []
   readonly #indexOf = new Map<Address, number>()
   readonly #operations: OperationHistory[] = []
-  /** Number of a message or timer → its place in `messages` or `timers`. */
+  /** Maps the number of a message or timer to its index in `messages` or `timers`. */
   readonly #places: number[] = []
-  /** Step → index in `messages` of the oldest that was in flight after it. */
+  /** For each step, the index in `messages` of the oldest message still in flight after that step. */
   readonly #oldestInFlight: number[] = [0]
-  /** The start and the steps that are worth a stop. */
+  /** The positions at which the step controls stop: step 0 and every non-routine step. */
   readonly #stops: number[] = [0]
 
-  /** @param bookkeeping the protocol's, as `Protocol.bookkeeping` has it. */
+  /** @param bookkeeping The value of `Protocol.bookkeeping`. */
   constructor(bookkeeping: readonly string[] = []) {
     this.bookkeeping = bookkeeping
   }
 
-  /** Number of steps; the greatest cursor. */
+  /** The number of steps, which is also the greatest cursor. */
   get length(): number {
     return this.steps.length
   }
 
-  /** Step number `index`, counted from 1. */
+  /** Returns step number `index`. Steps count from 1. */
   step(index: number): Step<S> | undefined {
     return this.steps[index - 1]
   }
 
-  /** The next step after `cursor` that is worth a stop; `cursor` itself where only routine is left. */
+  /** Returns the first non-routine step after `cursor`, or `cursor` itself if there is none. */
   stopAfter(cursor: number): number {
     return this.#stops[lastAtMost(this.#stops, cursor, (stop) => stop) + 1] ?? cursor
   }
 
-  /** The last step before `cursor` that is worth a stop; 0, the start, where there is none. */
+  /** Returns the last non-routine step before `cursor`, or 0 if there is none. */
   stopBefore(cursor: number): number {
     return this.#stops[lastAtMost(this.#stops, cursor - 1, (stop) => stop)] ?? 0
   }
 
   /**
-   * Where a step stands when the stops stand one unit apart: a stop at its number, routine in between. Half
-   * steps have places, too; those beyond the last step go on one by one.
+   * Returns a step's position on an axis where non-routine steps are one unit apart and routine steps are interpolated
+   * between them. `step` may be fractional. After the end of the recording, each step adds one unit.
    */
   placeOf(step: number): number {
     if (step > this.length) return this.placeOf(this.length) + step - this.length
@@ -97,12 +97,12 @@ export class Recording<S> implements Recorded<S> {
     return number + (step - stop) / (next - stop)
   }
 
-  /** The stop with a number; the last step where there is none. */
+  /** Returns the `number`th non-routine step, or the last step if there are not that many. */
   stopAt(number: number): number {
     return this.#stops[number] ?? this.length
   }
 
-  /** The world after `cursor` steps. Throws a RangeError outside 0..length. */
+  /** Returns the world after `cursor` steps. Throws a RangeError if `cursor` is outside 0..length. */
   frame(cursor: number, foretells = true): Frame<S> {
     if (!Number.isInteger(cursor) || cursor < 0 || cursor > this.length) {
       throw new RangeError(`Step ${cursor} does not exist; the recording has ${this.length} steps`)
@@ -136,7 +136,7 @@ export class Recording<S> implements Recorded<S> {
     return statuses?.[lastAtMost(statuses, cursor, ([step]) => step)]?.[1]
   }
 
-  /** All operations so far, in the order of their invocations, as they stand at the end of what is recorded. */
+  /** All operations in invocation order, with their status at the end of the recording. */
   get operationRecords(): readonly OperationRecord[] {
     return this.#operations
   }
@@ -172,7 +172,7 @@ export class Recording<S> implements Recorded<S> {
     this.#nodes.push({ address, made, state, changes: [], statuses: [[made, 'up']] })
   }
 
-  /** Remembers that a step has changed node number `index`. */
+  /** Records that a step changed the node with this index. */
   changeNode(index: number, step: Step<S>): void {
     const { changes, statuses } = this.#nodes[index] as NodeHistory<S>
     if (step.before !== step.after) changes.push(step)
@@ -180,7 +180,7 @@ export class Recording<S> implements Recorded<S> {
     if (statusAfter !== undefined && statuses.at(-1)?.[1] !== statusAfter) statuses.push([step.index, statusAfter])
   }
 
-  /** Messages and timers share one count, so that each number belongs to one of them. */
+  /** Messages and timers share one counter, so their numbers never collide. */
   addMessage(record: MessageRecord): void {
     this.#places[record.id] = this.messages.length
     this.messages.push(record)
@@ -213,7 +213,7 @@ export class Recording<S> implements Recorded<S> {
     this.#oldestInFlight.push(oldest)
   }
 
-  /** The first `cursor` steps as a recording of its own, to be continued in another way. */
+  /** Returns the first `cursor` steps as a new recording, which a branch can continue. */
   prefix(cursor: number): Recording<S> {
     const copy = new Recording<S>(this.bookkeeping)
     copy.initialVerdicts = this.initialVerdicts
@@ -259,7 +259,7 @@ export class Recording<S> implements Recorded<S> {
     return copy
   }
 
-  /** The numbers of one part among several have gaps. */
+  /** Uses binary search, because operation ids have gaps in one part of a composed protocol. */
   #operation(id: OperationId): OperationHistory | undefined {
     const all = this.#operations
     const found = all[lastAtMost(all, id, ({ operation }) => operation.id)]
@@ -273,7 +273,7 @@ export class Recording<S> implements Recorded<S> {
   }
 }
 
-/** The message as it was planned after `cursor` steps: a delay that comes later is not known yet. */
+/** Returns the message with the arrival time that it had after `cursor` steps, ignoring later delays. */
 function asPlanned(record: MessageRecord, cursor: number): MessageRecord {
   const plans = record.earlierPlans ?? []
   const next = plans.findIndex(({ untilStep }) => cursor < untilStep)
@@ -282,7 +282,7 @@ function asPlanned(record: MessageRecord, cursor: number): MessageRecord {
   return { ...record, dueAt_us: plans[next]?.dueAt_us, earlierPlans }
 }
 
-/** Index of the last item whose key is at most `key`, in a list ordered by key; -1 when there is none. */
+/** Returns the index of the last item whose key is at most `key`, or -1. The list must be sorted by key. */
 function lastAtMost<I>(items: readonly I[], key: number, keyOf: (item: I) => number): number {
   let low = 0
   let high = items.length

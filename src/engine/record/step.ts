@@ -8,34 +8,34 @@ import type { NodeStatus } from '../kernel/world.ts'
 import type { NetworkPartition } from '../network/partition.ts'
 import { isSameData } from './difference.ts'
 
-/** One executed event, with everything that can be said about it. Steps count from 1; 0 is the start. */
+/** One executed event with its effects. Steps count from 1, and step 0 is the initial state. */
 export interface Step<S> extends StepEvent {
   readonly index: number
   readonly time_us: Microseconds
-  /** What the handler said about itself, in order. */
+  /** The notes that the handler produced, in order. */
   readonly notes: readonly Note[]
-  /** Whether one of the notes says that the step is routine, where that is known without them. */
+  /** Whether a note marks the step as routine. If present, it avoids computing the notes. */
   readonly isRoutine?: boolean
-  /** The touched node's state before and after; they share what did not change. Absent when none ran. */
+  /** The node's state before the step. It shares unchanged parts with `after`. Both are undefined if no handler ran. */
   readonly before: S | undefined
   readonly after: S | undefined
-  /** The touched node's status when this step changed it. */
+  /** The node's status before the step. Defined only if the step changed the status. */
   readonly statusBefore: NodeStatus | undefined
   readonly statusAfter: NodeStatus | undefined
-  /** Why the message that arrives does not reach its receiver; undefined when it does. */
+  /** The reason why the step's message was not delivered. Undefined if it was delivered. */
   readonly lost: LossReason | undefined
-  /** Messages that this step sent, lost ones included. */
+  /** The messages that this step sent, including lost messages. */
   readonly sent: readonly MessageId[]
-  /** Where one part of a run is looked at: it sent others, too, which are not among these. */
+  /** In the view of one part of a composed run: whether the step also sent messages that `sent` omits. */
   readonly sendsMore?: boolean
   /** The step that sent the message or set the timer. */
   readonly causedBy: number | null
-  /** The milestone that the scenario or the protocol puts here. */
+  /** The milestone that the scenario or the protocol puts on this step. */
   readonly milestone: Milestone | undefined
-  /** The action that gave it, by its place among the scenario's; undefined where the world goes on by itself. */
+  /** The index of the scenario action that produced this step. Undefined if no action produced it directly. */
   readonly action: number | undefined
   readonly networkPartition: NetworkPartition | undefined
-  /** The properties after this step, in the protocol's order. */
+  /** The verdicts after this step, in the order of the protocol's properties. */
   readonly verdicts: readonly Verdict[]
 }
 
@@ -47,7 +47,7 @@ export interface Change {
   readonly after: unknown
 }
 
-/** A message from its sending to its end. */
+/** A message from the time when it is sent until it is delivered or lost. */
 export interface MessageRecord {
   readonly id: MessageId
   readonly from: Address
@@ -55,18 +55,18 @@ export interface MessageRecord {
   readonly message: unknown
   readonly sentStep: number
   readonly sentAt_us: Microseconds
-  /** When it arrives, as planned last; undefined when it was lost at once. */
+  /** The currently scheduled arrival time. Undefined if the message was lost immediately. */
   dueAt_us: Microseconds | undefined
-  /** When it was to arrive before it was delayed: each plan held until a step. */
+  /** The arrival times before the message was delayed. Each was valid until step `untilStep`. */
   earlierPlans?: readonly { readonly untilStep: number; readonly dueAt_us: Microseconds | undefined }[]
-  /** The step that ended it; `Infinity` while it is in flight. */
+  /** The step in which the message was delivered or lost. `Infinity` while it is in flight. */
   endStep: number
-  /** Why it did not arrive. */
+  /** The reason why the message was not delivered. */
   lost: LossReason | undefined
   readonly copyOf: MessageId | undefined
 }
 
-/** A timer from its setting to its end. */
+/** A timer from the time when it is set until it fires or is canceled. */
 export interface TimerRecord {
   readonly seq: number
   readonly node: Address
@@ -76,7 +76,7 @@ export interface TimerRecord {
   endStep: number
 }
 
-/** The fields that a step changed, its node's status included. */
+/** Returns the fields that a step changed, including its node's status. */
 export function changesOf<S>(step: Step<S>): Change[] {
   const { node } = step
   if (node === null) return []
@@ -89,7 +89,7 @@ export function changesOf<S>(step: Step<S>): Change[] {
       after: step.statusAfter ?? null,
     })
   }
-  // What a handler did not change is the very same object before and after.
+  // If the handler changed nothing, the states before and after are the same object.
   if (step.before === step.after) return changes
   const before = (step.before ?? {}) as Record<string, unknown>
   const after = (step.after ?? {}) as Record<string, unknown>
@@ -106,12 +106,12 @@ export function hasRoutine(notes: readonly Note[]): boolean {
   return notes.some((note) => note.routine === true)
 }
 
-/** Whether stepping passes over a step: nothing but routine happened in it. */
+/** Whether a step is routine, so the step controls skip it. A step with a milestone is never routine. */
 export function isRoutine<S>(step: Step<S>): boolean {
   return step.milestone === undefined && (step.isRoutine ?? hasRoutine(step.notes))
 }
 
-/** The running line: the last one that the step named. */
+/** Returns the id of the last pseudocode line that the step reported. */
 export function runningLine(step: Pick<Step<unknown>, 'notes'>): string | undefined {
   return step.notes.findLast((note) => note.line !== undefined)?.line
 }

@@ -18,38 +18,41 @@ import { withRemark } from './explainer.ts'
 import type { MessageRecord, Step } from './step.ts'
 import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
 
-/** What is told of a message where it is sent. */
+/** The fields of a message that are reported with the step that sends it. */
 export type SentMessage = Pick<MessageRecord, 'id' | 'to' | 'message' | 'dueAt_us'>
 
-/** A step with the messages that it sent, as they arrive in the end. */
+/** A step with the messages that it sent and their final arrival times. */
 export interface StreamedStep<S> {
-  /** Its verdicts are the last that were needed: properties are judged only where words depend on them. */
+  /**
+   * The step's verdicts may be outdated, because properties are checked only when a milestone or remark depends on
+   * them.
+   */
   readonly step: Step<S>
   readonly sent: readonly SentMessage[]
 }
 
 /**
- * Runs a scenario and gives its steps one by one, as a recording has them. What is done is forgotten: a long run takes
- * no more memory than a short one.
+ * Runs a scenario and returns its steps one at a time, in the same form as a recording. Past steps are discarded, so
+ * memory use does not grow with the length of the run.
  */
 export class StepStream<S, M, T, C> {
   readonly #protocol: Protocol<S, M, T, C>
   readonly #scenario: Scenario
   readonly #run: Run<S, M, T, C>
   readonly #hash = new TraceHash()
-  /** Messages that are delayed on their way, with the time when they arrive. */
+  /** The final arrival times of the messages that the scenario delays. */
   readonly #delays: ReadonlyMap<MessageId, Microseconds>
-  /** Of the messages and timers under way: the steps that sent and set them. */
+  /** For each pending message or timer, the step that sent or set it. */
   readonly #causes = new Map<number, number>()
-  /** Of the nodes whose status has ever changed. */
+  /** The current status of each node whose status has ever changed. */
   readonly #statuses = new Map<number, NodeStatus>()
-  /** Whether a property makes a milestone: then they are judged as the run goes on. */
+  /** Whether any property has a `restored` milestone. If so, properties must be checked during the run. */
   readonly #hasRestorable: boolean
   readonly #judge: RunningJudge | undefined
   readonly #tracker: ViolationTracker<S>
   #judged: readonly Verdict[]
   #done: StreamedStep<S> | undefined
-  // The step that is under way.
+  // The event of the current step.
   #event: StepEvent | undefined
   #notes: Note[] = []
   #sent: SentMessage[] = []
@@ -74,18 +77,18 @@ export class StepStream<S, M, T, C> {
     this.#judge = this.#hasRestorable ? protocol.suite.follow?.(this.#run.kernel) : undefined
   }
 
-  /** The next step; undefined when the run has ended. */
+  /** Returns the next step, or undefined if the run has ended. */
   next(): StreamedStep<S> | undefined {
     return this.#run.step() ? this.#done : undefined
   }
 
-  /** The result of the run that has ended: the object that the Simulation of the same scenario gives. */
+  /** Returns the result of the finished run. It equals the result of `simulate` for the same scenario. */
   result(): RunResult {
     const hash = this.#hash.end(this.#run.kernel)
     return summarize(this.#protocol, this.#scenario, this.#run, hash, this.#tracker.violations)
   }
 
-  /** The actions that had no effect on the run that has ended. */
+  /** Returns the actions that had no effect on the finished run. */
   skippedActions(): SkippedAction[] {
     return this.#run.skippedActions(true)
   }
@@ -150,7 +153,7 @@ export class StepStream<S, M, T, C> {
     const { kernel, mark, action } = this.#run
     const event = this.#event as StepEvent
     const isChange = this.#before !== this.#after || this.#statusAfter !== undefined || this.#lost !== undefined
-    // Of many crashes at once the last one is judged.
+    // Simultaneous crashes are checked only after the last crash.
     const isOneOfMany = event.kind === 'crash' && this.#notes.some(({ routine }) => routine)
     const verdictsBefore = this.#judged
     if (this.#hasRestorable && isChange && !isOneOfMany) this.#judgeNow()
@@ -195,7 +198,7 @@ export class StepStream<S, M, T, C> {
     this.#judged = this.#judge?.verdicts() ?? suite.check(this.#run.kernel)
   }
 
-  /** What the node said, with what an onlooker knows of the answer that it gave. */
+  /** Returns the step's notes, with the protocol's remark appended if the step completed an operation. */
   #remarked(): readonly Note[] {
     const { remark } = this.#protocol
     if (this.#answered === undefined || remark === undefined) return this.#notes

@@ -19,7 +19,10 @@ export function changesTopology({ kind, statusAfter }: Pick<Step<unknown>, 'kind
   return statusAfter !== undefined || kind === 'partition' || kind === 'heal'
 }
 
-/** The milestone of a step: that of a restored property, else the announced one, else that of a lost property. */
+/**
+ * Chooses a step's milestone. The priority is: a restored property, then the announced milestone, then a property that
+ * became false.
+ */
 export function milestoneOfStep(
   properties: readonly Property[],
   { event, topologyChange, config, before, after, announced }: CheckedStep,

@@ -4,10 +4,10 @@ import type { World } from '../kernel/world.ts'
 import type { Beat } from '../scenario/scenario.ts'
 import type { Protocol } from './protocol.ts'
 
-/** What is judged of a run at one moment: the fields that `run` prints of its end, and the `event` that led there. */
+/** The data that key steps and goals are checked against: the result fields that `run` prints, and the last `event`. */
 export type Facts = Readonly<Record<string, unknown>>
 
-/** The facts of a moment of a run. */
+/** Returns the facts at one frame of a recording. */
 export function factsOf<S>(
   protocol: Pick<Protocol<S, never, never, never>, 'suite' | 'result'>,
   frame: World<S> & {
@@ -20,7 +20,7 @@ export function factsOf<S>(
 
 type EventFacts = Pick<StepEvent, 'kind' | 'node' | 'from'>
 
-/** The same of a run that nobody records. */
+/** Returns the facts of a run that is not recorded. */
 export function factsOfWorld<S>(
   protocol: Pick<Protocol<S, never, never, never>, 'suite' | 'result'>,
   world: World<S>,
@@ -43,19 +43,19 @@ export function outcomesByName<S>(
   )
 }
 
-/** Whether what a beat claims is so. */
+/** Whether all checks of a key step or goal condition pass. */
 export function claimHolds({ check }: Pick<Beat, 'check'>, facts: Facts): boolean {
   return check.every(({ path, equals }) => isSame(valueAt(facts, path.split('.')) ?? null, equals))
 }
 
-/** The value that a path leads to; undefined where it leads nowhere. */
+/** Returns the value at a path in a run's result, or undefined if the path does not exist. */
 export function valueAt(value: unknown, [part, ...rest]: readonly string[]): unknown {
   if (part === undefined) return value
   if (typeof value !== 'object' || value === null) return undefined
   if (Array.isArray(value)) {
     if (part === 'length') return valueAt(value.length, rest)
     const item = itemOf(value, part)
-    // A name may have a point in it, such as that of the attempt m2.0.
+    // A name may contain a dot, such as the task attempt m2.0.
     return item === undefined && rest.length > 0
       ? valueAt(itemOf(value, `${part}.${rest[0]}`), rest.slice(1))
       : valueAt(item, rest)
@@ -63,7 +63,7 @@ export function valueAt(value: unknown, [part, ...rest]: readonly string[]): unk
   return valueAt(Object.hasOwn(value, part) ? value[part as keyof typeof value] : undefined, rest)
 }
 
-/** An item by its `id` or `name`; by its number, from 0 on, where items have neither. */
+/** Finds an item by its `id` or `name`. If the items have neither, `part` is a zero-based index. */
 function itemOf(list: readonly unknown[], part: string): unknown {
   const nameOf = (item: unknown) => {
     const { id, name } = Object(item) as { id?: unknown; name?: unknown }

@@ -4,7 +4,7 @@ import { fromMilliseconds } from '../kernel/time.ts'
 import type { NetworkPartition } from '../network/partition.ts'
 import type { Action } from '../scenario/scenario.ts'
 
-/** The instruction of an action that every lab knows; undefined when the action is a lab's own. */
+/** Converts an action that all labs support to an instruction. Returns undefined for a lab-specific action. */
 export function commonInstruction(action: Action): Instruction<never> | undefined {
   switch (action.do) {
     case 'crash':

@@ -2,10 +2,13 @@ import type { MessageId } from '../kernel/instruction.ts'
 import type { Address } from '../kernel/role.ts'
 import type { StepEvent } from '../kernel/tap.ts'
 
-/** What of a run its events are named by: a recording has it, and so has an outline. */
+/**
+ * The steps and messages of a run, from which event names are derived. Both a recording and `traceScenario` provide
+ * them.
+ */
 export interface Traced {
   readonly steps: readonly TracedEvent[]
-  /** In the order of their sending. */
+  /** All messages, in sending order. */
   readonly messages: readonly TracedMessage[]
 }
 
@@ -17,13 +20,13 @@ export interface TracedMessage {
   readonly to: Address
   readonly message: unknown
   readonly sentStep: number
-  /** `Infinity` while it is in flight. */
+  /** `Infinity` while the message is in flight. */
   readonly endStep: number
 }
 
 /**
- * The name of a step: what happens, where, and which time, such as `notify 50>58 #2`. Where a correction adds a
- * step, the numbers of all that follow change, and their names stay.
+ * Returns a step's name, made of its kind, its nodes and its occurrence number, such as `notify 50>58 #2`. Names are
+ * more stable than step numbers, which shift when a protocol fix adds a step.
  */
 export function eventName(run: Traced, step: number): string | undefined {
   const event = run.steps[step - 1]
@@ -34,7 +37,7 @@ export function eventName(run: Traced, step: number): string | undefined {
   return numbered(words, run.steps.slice(0, step).filter(isAlike).length)
 }
 
-/** The name of a message, which its arrival shares: `notify 50>58`. */
+/** Returns a message's name, such as `notify 50>58`. The step in which the message arrives has the same name. */
 export function messageName({ messages }: Traced, id: MessageId): string | undefined {
   const named = messages.find((message) => message.id === id)
   if (named === undefined) return undefined
@@ -43,7 +46,7 @@ export function messageName({ messages }: Traced, id: MessageId): string | undef
   return numbered(words, messages.filter(isAlike).length)
 }
 
-/** The names of all steps, in their order. */
+/** Returns the names of all steps, in order. */
 export function eventNames(run: Traced): string[] {
   const names = messageNames(run)
   const ofMessages = new Map(run.messages.map(({ id }, i) => [id, names[i]]))
@@ -53,12 +56,12 @@ export function eventNames(run: Traced): string[] {
   )
 }
 
-/** The names of all messages, in the order of their sending. */
+/** Returns the names of all messages, in sending order. */
 export function messageNames({ messages }: Traced): string[] {
   return messages.map(messageWords).map(namer())
 }
 
-/** Numbers what has the same words. */
+/** Returns a function that appends ` #2`, ` #3` and so on to repeated names. */
 export function namer(): (words: string) => string {
   const counts = new Map<string, number>()
   return (words) => {
@@ -72,12 +75,12 @@ function numbered(words: string, count: number): string {
   return count === 1 ? words : `${words} #${count}`
 }
 
-/** Whether a step is the end of a message's way, received or not. */
+/** Whether a step is the arrival of a message, either delivered or lost. */
 export function isArrival({ kind }: TracedEvent): boolean {
   return kind === 'message' || kind === 'lost'
 }
 
-/** `join @50`, `crash @58`, `drop notify 50>`, `heal`. */
+/** Returns an event's name without its occurrence number: `join @50`, `crash @58`, `drop notify 50>`, `heal`. */
 export function eventWords({ kind, node, from, input }: TracedEvent): string {
   const what = kind === 'command' ? wordOf(input) : `${kind} ${wordOf(input)}`.trim()
   if (from !== null) return `${what} ${from}>${node ?? ''}`
@@ -88,7 +91,7 @@ export function messageWords({ from, to, message }: TracedMessage): string {
   return `${wordOf(message)} ${from}>${to}`
 }
 
-/** What a protocol calls a message, a timer or a command. */
+/** Returns the `kind` of a message or timer, or the `do` of a command. */
 export function wordOf(input: unknown): string {
   const { kind, do: verb } = Object(input) as { kind?: unknown; do?: unknown }
   return typeof kind === 'string' ? kind : typeof verb === 'string' ? verb : ''

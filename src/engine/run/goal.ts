@@ -4,17 +4,18 @@ import { claimHolds, factsOfWorld } from './claim.ts'
 import type { Protocol } from './protocol.ts'
 import { Run } from './run.ts'
 
-/** How far a run came towards the goal of its challenge. */
+/** The parts of a challenge's goal that a run has met. */
 export interface GoalVerdict {
   readonly met: boolean
-  /** In the order of the goal's own. */
+  /** One entry for each part of the goal, in the same order. */
   readonly parts: readonly { readonly says: string; readonly met: boolean }[]
 }
 
 /**
- * Runs a challenge, with all that was done by hand, and judges its goal; undefined for a scenario without one.
+ * Runs a challenge, including the user's actions, and evaluates its goal. Returns undefined if the scenario has no
+ * goal.
  *
- * @param maxSteps where a run is taken as it is, though it goes on.
+ * @param maxSteps The step at which the goal is evaluated if the run has not ended by then.
  */
 export function judgeGoal<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,

@@ -4,10 +4,10 @@ import type { StepEvent } from '../kernel/tap.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { World } from '../kernel/world.ts'
 
-/** Words of a block. */
+/** The number of 32-bit words in a MurmurHash3 block. */
 const BLOCK = 4
 
-/** What stands before a value that is no number, so that `null` is not 0 and `[1]` is not 1. */
+/** Type tags for values that are not numbers, so that `null` differs from 0 and `[1]` differs from 1. */
 const TEXT = 0x7e57
 const LIST = 0x1157
 const FIELDS = 0xf1e1
@@ -17,11 +17,12 @@ const TRUE = 0x7124e
 const FALSE = 0xfa15e
 
 /**
- * The fingerprint of a run: every step's time, kind, node, sender and input in order, then every node's last
- * state. The same scenario and seed give the same hash in every driver, in Node and in the browser.
+ * The fingerprint of a run. It covers the time, kind, node, sender and input of every step, followed by every node's
+ * final state. The same scenario and seed give the same hash whether simulated or recorded, in Node and in the browser.
  *
- * A run has millions of steps, and taking the hash must not cost more than they do. So values are mixed as they are, by
- * the rounds of MurmurHash3 (128 bits); SHA-256 only spreads what comes out. It tells runs apart, it proves nothing.
+ * A run can have millions of steps, and hashing must not cost more than executing them. So values are mixed directly
+ * with 128-bit MurmurHash3, and SHA-256 is applied only to the final state. The hash distinguishes runs, but it is not
+ * cryptographically secure.
  */
 export class TraceHash {
   readonly #block = new Int32Array(BLOCK)
@@ -38,7 +39,7 @@ export class TraceHash {
     this.#value(input)
   }
 
-  /** Ends the hash with the states of `world`; 64 hexadecimal digits. */
+  /** Adds the node states of `world` and returns the hash as 64 hexadecimal digits. */
   end<S>(world: World<S>): string {
     for (const address of world.addresses) {
       this.#value(address)
@@ -49,7 +50,7 @@ export class TraceHash {
     return bytesToHex(sha256(new Uint8Array(this.#state.buffer)))
   }
 
-  /** Any JSON value. A field that is undefined is none. */
+  /** Hashes any JSON value. Fields that are undefined are skipped. */
   #value(value: unknown): void {
     switch (typeof value) {
       case 'number':
@@ -124,7 +125,7 @@ export class TraceHash {
   }
 }
 
-/** The bits of a word moved left, those that fall out coming in again on the right. */
+/** Rotates a 32-bit word to the left. */
 function turned(word: number, by: number): number {
   return (word << by) | (word >>> (32 - by))
 }

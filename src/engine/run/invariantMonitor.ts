@@ -8,9 +8,9 @@ import type { Operation } from '../kernel/world.ts'
 export interface InvariantMonitor {
   /** Whether the invariant is violated after a step on `node`. `input` is the message, timer or command. */
   afterStep?(node: Address, input: unknown): boolean
-  /** Whether it is violated after a step in which an operation returned. */
+  /** Whether the invariant is violated after a step in which an operation returned. */
   afterReturn?(operation: Operation): boolean
-  /** Whether it is violated because this message is now in flight. */
+  /** Whether the invariant is violated because this message is now in flight. */
   onSend?(message: unknown, from: Address, to: Address): boolean
 }
 

@@ -6,7 +6,10 @@ import type { Traced, TracedMessage } from './eventNames.ts'
 import type { Protocol } from './protocol.ts'
 import { Run } from './run.ts'
 
-/** What happens in a run, without the states: enough to name its events, and nearly as fast as the run alone. */
+/**
+ * Runs a scenario and returns its events and messages, without node states. This is enough to name the events, and
+ * almost as fast as an unobserved run.
+ */
 export function outlineOf<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Scenario, maxSteps: number): Traced {
   const run = new Run(protocol, scenario)
   const outline = outlining(run)
@@ -15,9 +18,9 @@ export function outlineOf<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: 
 }
 
 /**
- * The same of a run that somebody else drives, from its start; it grows with the run.
+ * Returns a trace that grows as the caller advances the run. The run must not have started yet.
  *
- * @param timerSet hears of each timer, whose `seq` is among the ids of the messages.
+ * @param timerSet Called for each new timer. Timers and messages take their numbers from the same counter.
  */
 export function outlining<S, M, T, C>(run: Run<S, M, T, C>, timerSet?: Tap<S>['timerSet']): Traced {
   const steps: StepEvent[] = []
@@ -45,7 +48,7 @@ export function outlining<S, M, T, C>(run: Run<S, M, T, C>, timerSet?: Tap<S>['t
   }
 }
 
-/** When the messages arrive that the scenario delays on their way; those that it does not delay are left out. */
+/** Returns the final arrival time of each message that the scenario delays. Other messages are omitted. */
 export function delaysIn<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,

@@ -5,25 +5,31 @@ import { outlineOf } from './outline.ts'
 import type { Protocol } from './protocol.ts'
 import { Run } from './run.ts'
 
-/** Each is looked for in a run of its own where one is not in its place; more than this are left at their numbers. */
+/**
+ * Realigning needs a separate run for each action. If there are more actions than this, they all keep their step
+ * numbers.
+ */
 const MAX_PLACED = 200
 
-/** A run is searched no further than this. */
+/** A run is searched for at most this many steps. */
 const MAX_STEPS = 600_000
 
 export interface Placed {
   readonly scenario: Scenario
-  /** Actions of `scenario` whose event, or message, does not exist any more: they stay at its number. */
+  /**
+   * The actions whose event or message no longer exists. They keep their original numbers, as far as the run's length
+   * allows.
+   */
   readonly strays: readonly Action[]
 }
 
 /**
- * Actions by hand stand after a step of a run, and on a message of it, both by their numbers. This puts those that name
- * the event or the message too where these are now.
+ * A user action refers to a step, and possibly a message, by number. If it also has the name of that event or message,
+ * this function updates the numbers to match the names in the current run.
  *
- * @param before of an edit, the scenario as it was. What was done when its run had ended is done at the end again. What
- *   was done to a message that is gone is about to be left out, so the others are placed without it.
- * @returns the same scenario where all are in their places.
+ * @param before The scenario before an edit. An action at the end of the old run moves to the end of the new run. An
+ * action on a message that no longer exists will be removed, so the other actions are realigned without it.
+ * @returns The same scenario object if all actions are already aligned.
  */
 export function placeActions<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
@@ -41,7 +47,7 @@ export function placeActions<S, M, T, C>(
   if (named.every((action) => isInPlace(action, asWritten))) return { scenario, strays: [] }
   const places = new Map<Action, Action | undefined>(named.map((action) => [action, undefined]))
   const strays: Action[] = []
-  // In the order of the run: each is looked for in a run with all that come before it.
+  // Actions are realigned in step order. Each is located in a run that includes all earlier realigned actions.
   const withPlaced = (leftOut: readonly Action[] = []) => ({
     ...scenario,
     actions: scenario.actions
@@ -62,14 +68,14 @@ export function placeActions<S, M, T, C>(
   return { scenario: withPlaced(), strays }
 }
 
-/** An action by hand with the names of its event and its message, as they are in the run that it is done to. */
+/** Returns a user action with `at_event` and `message_name` set to their names in the given run. */
 export function named(action: Action, run: Traced): Action {
   const { at_event: _, message_name: __, ...plain } = action
   const [at_event, message_name] = namesOf(action, run)
   return { ...plain, ...(at_event && { at_event }), ...(message_name && { message_name }) } as Action
 }
 
-/** Whether a run would end with a step, but for what is done by hand from there on. */
+/** Whether the run would have ended by this step without the user actions from this step onward. */
 function endsAt<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Scenario, step: number): boolean {
   return new Run(protocol, { ...scenario, actions: actionsUpTo(scenario, step) }).toEnd(step + 1)
 }
@@ -95,7 +101,7 @@ function place(action: Action, run: Traced): { action: Action; isStray: boolean 
   if (action.message === undefined) return { action: named({ ...action, at_step }, run), isStray: isGone }
   const message = run.messages[messageNames(run).indexOf(String(action.message_name))]
   if (message === undefined) return { action: { ...action, at_step }, isStray: true }
-  // Only on its way can anything be done to it.
+  // An action can be applied to a message only while the message is in flight.
   const onItsWay = Math.max(message.sentStep, Math.min(at_step, message.endStep - 1))
   return { action: named({ ...action, at_step: onItsWay, message: message.id }, run), isStray: false }
 }

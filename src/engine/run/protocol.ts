@@ -10,115 +10,138 @@ import type { ScenarioFormat } from '../scenario/parse.ts'
 import type { Action, Scenario } from '../scenario/scenario.ts'
 import type { InvariantMonitors } from './invariantMonitor.ts'
 
-/** A run of lines of pseudo-code, as the listing shows it. */
+/** One procedure of pseudocode, as the listing shows it. */
 export interface Procedure {
   readonly name: string
-  /** Its head, such as `n.stabilize()`. */
+  /** The procedure's heading, such as `n.stabilize()`. */
   readonly signature: string
   readonly lines: readonly ListingLine[]
 }
 
 export interface ListingLine {
-  /** What `Note.line` calls it: `procedure.name`. */
+  /** The id that `StepNote.line` refers to, in the form `procedure.line`. */
   readonly id: string
   readonly indent: number
   readonly text: string
 }
 
-/** Work that is still undone when nothing goes on by itself any more. */
+/** Work that remains unfinished when a run can make no more progress. */
 export interface Stuck {
-  /** What waits, and for what: "8 does not know 10 yet". */
+  /** Explains what is blocked and why: "8 does not know 10 yet". */
   readonly says: Sentence
-  /** What would set it going again; absent where nothing can. */
+  /** The actions that would unblock the work. Absent if nothing can. */
   readonly remedy?: {
-    /** What a button says: "Stabilize 8". */
+    /** The button label, such as "Stabilize 8". */
     readonly label: string
-    /** Done in this order, each when the one before has settled. */
+    /** The actions to perform in order. Each starts when the previous action has settled. */
     readonly actions: readonly Action[]
   }
 }
 
 /**
- * A protocol as the runner, the recorder and the views need it: the roles, and how a scenario's words become
- * nodes and instructions. `S` is a node's state, `M` a message, `T` a timer, `C` a command.
+ * Everything that the runner, the recorder and the views need from a protocol: its roles, and how to turn a scenario
+ * into nodes and instructions. `S` is a node's state, `M` a message, `T` a timer and `C` a command.
  */
 export interface Protocol<S, M, T, C> {
   readonly lab: string
   readonly suite: PropertySuite<S>
   /** Cheap step-by-step checks of invariants, for runs that are not recorded. */
   monitors?(world: LiveWorld<S>): InvariantMonitors
-  /** Fields of a node's state that only say what it waits for: a change of one is not what a step is about. */
+  /** State fields that only track what a node is waiting for. Views omit them when they show a step's changes. */
   readonly bookkeeping?: readonly string[]
   /** Display names of the fields of node states, at any depth, such as `votedFor` → "voted for". */
   readonly fieldLabels?: Readonly<Record<string, string>>
-  /** A crash or a recovery may name a machine, which is no node: `instructions` says which nodes that means. */
+  /**
+   * Whether a crash or recovery may target a machine that hosts several nodes. `instructions` expands it to those
+   * nodes.
+   */
   readonly hasMachines?: true
-  /** The pseudo-code of a variant of the protocol. */
+  /** Returns the pseudocode of the protocol variant that the scenario selects. */
   listing(scenario: Scenario): readonly Procedure[]
-  /** What a user can set, by name, each in words such as `W = 3`: so an edited run says what it is. */
+  /**
+   * Returns the user-adjustable parameters by name, formatted like `W = 3`. They describe how an edited run differs
+   * from the original.
+   */
   parameters?(scenario: Scenario): Readonly<Record<string, string>>
-  /** The code of the nodes. */
+  /** Returns the code that the nodes run. */
   behaviour(scenario: Scenario): Behaviour<S, M, T, C>
-  /** The nodes that exist at the start, in the order in which they are created. */
+  /** Returns the nodes that exist at the start, in creation order. */
   population(scenario: Scenario, workload: RandomStream): Iterable<readonly [Address, S]>
-  /** What the nodes do by themselves at the start, before the first action: one step each, in this order. */
+  /** Returns the instructions that run before the scenario's first action, one step each, in order. */
   opening?(scenario: Scenario, world: World<S>): Iterable<Instruction<C>>
   /**
-   * What an action of the lab's own makes happen, in order. Each instruction is asked for when the one before has
-   * been given, so a generator sees the world as it is then, and many rounds take no memory.
+   * Converts a lab-specific action to instructions. Each instruction is requested only after the previous one was
+   * executed. So a generator sees the current world, and a long sequence needs no extra memory.
    */
   instructions(action: Action, world: World<S>, scenario: Scenario): Iterable<Instruction<C>>
-  /** Why an action cannot be done in the world as it is; empty when it can. Its shape has been checked. */
+  /**
+   * Returns the reasons why an action is not possible in the current world, or an empty list if it is possible. The
+   * action has already passed schema validation.
+   */
   objections?(action: Action, world: World<S>): readonly Fault[]
   /**
    * Whether an action that is due now finds nothing to act on, such as an answer without an offer. Undefined means the
    * default: an action is skipped if it causes no step.
    */
   skipsAction?(action: Action, world: World<S>): boolean | undefined
-  /** What is worth remembering about an answer at the moment when it is given. */
+  /** Evaluates an operation's result at the moment when it returns. The kernel stores the value with the operation. */
   judge?(operation: Operation, world: LiveWorld<S>): unknown
   /**
-   * What only an onlooker knows of an answer, at the end of the sentence that tells it: ", which is stale". Asked after
-   * the step that gave it has been judged.
+   * Returns a remark about an operation's result that needs global knowledge, such as ", which is stale". It is
+   * appended to the step's narration. Called after the step's properties have been checked.
    */
   remark?(operation: Operation, world: World<S>): Sentence | undefined
-  /** Whether the first release had no such timer: the numbers in its links do not count it. */
+  /**
+   * Whether this timer did not exist in the first release. Step and message numbers in links from that release do not
+   * count it.
+   */
   isLater?(timer: T): boolean
-  /** Whether a run that has settled must go on, because work is left that only background timers move. */
+  /** Whether a settled run must continue, because it has remaining work that only background timers can advance. */
   unfinished?(world: World<S>): boolean
-  /** Background work that starts only on demand. Asked whenever the run has settled, until it returns undefined. */
+  /**
+   * Returns an instruction that starts on-demand background work. Called whenever the run has settled, until it returns
+   * undefined.
+   */
   whenSettled?(world: World<S>, scenario: Scenario): Instruction<C> | undefined
-  /** Where things may never settle: whether the script waits no longer, so long after its last action. */
+  /** For runs that may never settle: whether to stop waiting, given the time since the scenario's last action. */
   givesUp?(world: World<S>, waited_us: number, scenario: Scenario): boolean
-  /** What the script has told all nodes meanwhile, for one that recovers. */
+  /**
+   * Returns the instructions that the scenario gave to all nodes while this node was down. They run when the node
+   * recovers.
+   */
   missedWhileDown?(node: Address, world: World<S>): readonly Instruction<C>[]
-  /** What a run that has come to its end leaves undone, what matters most first; empty when all is done. */
+  /** Returns the unfinished work at the end of a run, most important first. The list is empty if all work is done. */
   stuck?(world: World<S>, scenario: Scenario): readonly Stuck[]
-  /** What an explorer should know that asks for a property, or for all, so that it looks at what matters. */
+  /** Returns the model checker settings for one property, or for all invariants if `property` is undefined. */
   exploring?(scenario: Scenario, property: string | undefined, bounds: Bounds): Exploring<S, M, T>
-  /** What of the scenario's own made the run fail, from its end: it is told wherever the run stands. */
+  /** Given the final state, returns the failure of the scenario's own code, if any. The page shows it at every step. */
   ownFault?(end: World<S>): Stuck | undefined
-  /** A message in the words of its capsule, such as `notify(50)`. */
+  /** Returns the label on a message capsule, such as `notify(50)`. */
   label(message: M): string
   /** The kind of milestone that ends the setup of a run. Derived key steps start at its first occurrence. */
   readonly lessonStartsAt?: string
-  /** An event in a few words, where that a message arrives or a timer goes off says too little. */
+  /** Returns a short description of an event, if the default text for a message or timer is not informative enough. */
   eventWords?(event: StepEvent): string | undefined
-  /** What is told of a node that crashes, where there is more to say than that: who notices, and when. */
+  /** Returns a more detailed narration of a crash, such as which node will detect it and when. */
   crashMeans?(node: Address, world: World<S>): Sentence | undefined
-  /** What the loss of a message means to its sender, as a clause; undefined where the sender will find out. */
+  /**
+   * Returns a clause that explains the effect of a lost message on its sender, or undefined if the sender will detect
+   * the loss.
+   */
   lossMeans?(message: M, from: Address): Sentence | undefined
-  /** Whether the loss of a message is no news, because the like is sent again and again: stepping passes over it. */
+  /**
+   * Whether losing this message is routine, because such messages are sent repeatedly. The step controls skip the loss.
+   */
   isLossRoutine?(message: M): boolean
-  /** What a result says of the scenario itself, such as the names behind its numbers. */
+  /** Returns result fields that describe the scenario itself, such as the names behind its numeric identifiers. */
   legend?(scenario: Scenario): Record<string, unknown>
-  /** What the command line prints of the lab, with the field names in docs/scenarios.md. */
+  /** Returns the lab-specific fields of the result that the command line prints. See docs/scenarios.md. */
   result(world: World<S>): Record<string, unknown>
 }
 
-/** A protocol that has a lab: it can read its part of a scenario file, too. */
+/** A protocol that has a lab, and therefore also a scenario file format. */
 export interface LabProtocol<S, M, T, C> extends Protocol<S, M, T, C> {
   readonly format: ScenarioFormat
-  /** How many steps a page records by itself, where they take little memory: a few hundred bytes each. */
+  /** The number of steps that the page records automatically. Set it if steps are small, a few hundred bytes each. */
   readonly recordedSteps?: number
 }

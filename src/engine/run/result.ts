@@ -8,7 +8,7 @@ import type { Protocol } from './protocol.ts'
 import type { Run } from './run.ts'
 import type { Violation } from './violations.ts'
 
-/** What a finished run comes to, as `cli run` prints it. */
+/** The result of a finished run, as `cli run` prints it. */
 export interface RunResult {
   readonly lab: string
   readonly steps: number
@@ -17,18 +17,18 @@ export interface RunResult {
   readonly properties: Readonly<Record<string, Outcome>>
   /** The first violation of each invariant; null if the steps were not checked. */
   readonly violations: readonly Violation[] | null
-  /** What was left undone and why, with the actions that would help. */
+  /** The unfinished work, with the reason and the actions that would unblock it. */
   readonly stuck: readonly { readonly says: string; readonly remedy: readonly Action[] }[]
   readonly expect: readonly { property: string; outcome: string; actual: string; met: boolean }[]
-  /** Of a challenge: whether what was done reaches its goal. */
+  /** For a challenge, whether the user's actions reach the goal. */
   readonly goal?: GoalVerdict
   readonly [field: string]: unknown
 }
 
 /**
- * The result of a run that has ended, from its last state.
+ * Builds the result of a finished run from its final state.
  *
- * @param findViolations receives the final verdicts.
+ * @param findViolations Receives the final verdicts.
  */
 export function summarize<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,

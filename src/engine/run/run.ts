@@ -9,29 +9,29 @@ import { commonInstruction } from './commonActions.ts'
 import type { Protocol } from './protocol.ts'
 import type { SkippedAction } from './skippedActions.ts'
 
-/** What the steps of an action are known by. */
+/** Identifies the action that an instruction came from. */
 interface Label {
-  /** The mark of the action, until the first of its steps has got it. */
+  /** The action's milestone. It is cleared once the action's first step has received it. */
   mark: Milestone | undefined
-  /** Its place among the scenario's actions; undefined for what nodes do by themselves at the start. */
+  /** The action's index in the scenario. Undefined for the protocol's startup instructions. */
   readonly action: number | undefined
   /** Whether the action counts as skipped unless one of its instructions takes effect. */
   awaitsEffect?: boolean
 }
 
-/** An action with its place among the scenario's actions. */
+/** An action with its index in the scenario's `actions`. */
 interface Placed {
   readonly action: Action
   readonly index: number
 }
 
-/** An instruction that an action gives. */
+/** An instruction with the action that produced it. */
 interface Given<C> {
   readonly instruction: Instruction<C>
   readonly label: Label
 }
 
-/** Time that an action lets pass before the next one may happen. */
+/** A period that an `advance` action waits before the next action may start. */
 interface Wait {
   readonly until_us: Microseconds
   readonly duration_us: Microseconds
@@ -39,11 +39,11 @@ interface Wait {
 }
 
 /**
- * One run of a scenario: the kernel, and the script that gives it the scenario's actions in time.
+ * One run of a scenario. It owns the kernel and feeds it the scenario's actions at the right times.
  *
- * An action without a time waits until the one before has settled. One that stands for several instructions
- * (`"node": "all"`) gives them one after the other, each when the one before has settled; with `at_ms` it
- * gives them all at that time.
+ * An action without a time waits until the previous action has settled, which means that no foreground message or timer
+ * is pending. If an action expands to several instructions (`"node": "all"`), each waits until the previous one has
+ * settled. With `at_ms`, they all run at that time.
  */
 export class Run<S, M, T, C> {
   readonly kernel: Kernel<S, M, T, C>
@@ -52,24 +52,26 @@ export class Run<S, M, T, C> {
   readonly #planned: readonly Placed[]
   readonly #placed: Map<number, Placed[]>
   readonly #until_us: Microseconds
-  /** The mark of the action whose first step is being executed. */
+  /** The milestone of the action whose first step is being executed. */
   mark: Milestone | undefined
-  /** The action that gives the step that is being executed, by its place; undefined where it goes on by itself. */
+  /**
+   * The index of the action that produces the current step. Undefined if the step is a normal message or timer event.
+   */
   action: number | undefined
   /** Whether the current step is one of several simultaneous crashes, and not the last. Invariants skip such steps. */
   hasMoreSimultaneousCrashes = false
   /** The actions that were due and have had no effect so far, by their indices. */
   readonly #withoutEffect = new Map<number, SkippedAction>()
   #next = 0
-  /** What the action that is being done makes happen still. */
+  /** The remaining instructions of the current action. */
   #ready: Iterator<Given<C>, undefined> | undefined
-  /** The first of it. One is taken ahead, so that it is known when the action has nothing left. */
+  /** The next instruction of the current action. It is fetched in advance to detect when the action is finished. */
   #nextReady: Given<C> | undefined
   #urgent: readonly Given<C>[] = []
   #nextUrgent = 0
   #atOnce = false
   #lastActed_us: Microseconds = 0
-  /** In the order in which they end. */
+  /** The active waits, sorted by end time. */
   #waits: Wait[] = []
 
   constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario) {
@@ -97,22 +99,22 @@ export class Run<S, M, T, C> {
     this.#until_us = scenario.until_ms === undefined ? Number.POSITIVE_INFINITY : fromMilliseconds(scenario.until_ms)
   }
 
-  /** Whether nothing is under way of what was done and what it set going. */
+  /** Whether all actions started so far, and the foreground events that they caused, have finished. */
   get isSettled(): boolean {
     return this.kernel.settled && !this.isIntervening
   }
 
-  /** The actions whose turn has not come, in their order, without those made by hand. */
+  /** The scripted actions that have not started yet, in order. User actions are excluded. */
   get planned(): readonly Action[] {
     return this.#planned.slice(this.#next).map(({ action }) => action)
   }
 
-  /** Whether what was done by hand has steps left. */
+  /** Whether a user action or the protocol's startup has instructions left. */
   get isIntervening(): boolean {
     return this.#urgent[this.#nextUrgent] !== undefined
   }
 
-  /** The actions that found nothing to act on and, if the run has ended, the actions that never became due. */
+  /** Returns the actions that found nothing to act on and, if the run has ended, the actions that never became due. */
   skippedActions(hasEnded: boolean): SkippedAction[] {
     const inProgress = new Set(
       [this.#nextReady, ...this.#urgent.slice(this.#nextUrgent)].map((given) => given?.label.action),
@@ -131,12 +133,12 @@ export class Run<S, M, T, C> {
     ].sort((a, b) => a.index - b.index)
   }
 
-  /** Executes one step of what was done by hand. False where nothing is left of it. */
+  /** Executes one step of the pending user actions. Returns false if none is left. */
   stepByHand(): boolean {
     return this.#intervene()
   }
 
-  /** Executes one step. False when the run has ended. */
+  /** Executes one step. Returns false if the run has ended. */
   step(): boolean {
     return this.#intervene() || this.#startOnDemand() || this.#act() || this.#continue()
   }
@@ -148,16 +150,16 @@ export class Run<S, M, T, C> {
   }
 
   /**
-   * An action by hand after the step that is now the last, as if it had been in the scenario from the start.
+   * Schedules a user action after the current step, as if it had been in the scenario from the start.
    *
-   * @param index its place among the scenario's actions.
+   * @param index The action's index in the scenario's `actions`.
    */
   add(action: Action, index: number): void {
     const { steps } = this.kernel
     this.#placed.set(steps, [...(this.#placed.get(steps) ?? []), { action, index }])
   }
 
-  /** Interventions that were made after the step that is now the last. They wait for nothing. */
+  /** Executes the next step of the user actions at the current step. User actions do not wait for the run to settle. */
   #intervene(): boolean {
     const actions = this.#placed.size > 0 ? this.#placed.get(this.kernel.steps) : undefined
     if (actions !== undefined) {
@@ -180,7 +182,7 @@ export class Run<S, M, T, C> {
     return instruction !== undefined && this.kernel.execute(instruction)
   }
 
-  /** The scenario's own actions, as far as their time has come. */
+  /** Executes the next step of the scripted actions, if one is due. */
   #act(): boolean {
     for (;;) {
       const wait = this.#waits[0]
@@ -211,7 +213,7 @@ export class Run<S, M, T, C> {
     }
   }
 
-  /** Lets the world go on by itself, until the scenario has nothing left to wait for. */
+  /** Executes the next pending event, unless the scenario has nothing left to wait for. */
   #continue(): boolean {
     const { kernel } = this
     const waitsForTime = this.#until_us !== Number.POSITIVE_INFINITY
@@ -275,7 +277,7 @@ export class Run<S, M, T, C> {
   }
 }
 
-/** What an action makes happen in the world as it is. */
+/** Converts an action to kernel instructions, given the current world. */
 export function instructionsOf<S, M, T, C>(
   action: Action,
   protocol: Protocol<S, M, T, C>,
@@ -283,7 +285,7 @@ export function instructionsOf<S, M, T, C>(
   world: World<S>,
 ): Iterable<Instruction<C>> {
   if (action.do === 'advance') return [{ do: 'advance', duration_us: fromSeconds(action.seconds as number) }]
-  // "all" is a lab's own word, unless a node has that name.
+  // The lab decides what "all" or a machine name means, unless a node has that name.
   const mayMeanMany =
     action.node === 'all' || (protocol.hasMachines && action.node !== undefined && action.do !== 'fire')
   const meansMany = mayMeanMany && world.status(action.node) === undefined

@@ -15,7 +15,7 @@ export interface SimulationOptions extends ViolationOptions {
   readonly onSkippedActions?: (skipped: readonly SkippedAction[]) => void
 }
 
-/** So many steps take a few milliseconds. */
+/** This many steps take a few milliseconds. */
 const PROGRESS_INTERVAL_STEPS = 4096
 
 /** Runs a scenario to its end without recording it, and returns its result. */

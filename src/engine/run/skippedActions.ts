@@ -3,13 +3,13 @@ import type { Action } from '../scenario/scenario.ts'
 /** An action of a scenario that had no effect on the run. */
 export interface SkippedAction {
   readonly action: Action
-  /** Its position in the scenario's `actions`. */
+  /** The action's index in the scenario's `actions`. */
   readonly index: number
-  /** The step after which it found nothing to act on; undefined if the run ended before the action was due. */
+  /** The step after which the action found nothing to act on. Undefined if the run ended before the action was due. */
   readonly step: number | undefined
 }
 
-/** One sentence for each of the first `max` actions, then the number of the others. */
+/** Returns one sentence for each of the first `max` actions, followed by the number of remaining actions. */
 export function formatSkippedActions(skipped: readonly SkippedAction[], max: number): string[] {
   const lines = skipped.slice(0, max).map(({ action, index, step }) => {
     const reason =
@@ -21,7 +21,7 @@ export function formatSkippedActions(skipped: readonly SkippedAction[], max: num
   return skipped.length > max ? [...lines, `${skipped.length - max} more skipped actions are not listed.`] : lines
 }
 
-/** For example `actions[1] (drop, message 157)`. */
+/** For example `Action 2 (drop, message 157)`. */
 export function formatAction(action: Action, index: number): string {
   const targets = ['message', 'node', 'framework', 'agent'].flatMap((field) => {
     const value = action[field]

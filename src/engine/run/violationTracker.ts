@@ -10,17 +10,20 @@ import { isViolation, listViolations, type Violation, type ViolationOptions, wan
 
 /** Finds the first violation of each invariant in a run that is not recorded. */
 export interface ViolationTracker<S> {
-  /** If present, the tap must run handlers like this, because the checker needs states that never change in place. */
+  /**
+   * If present, the observer must run handlers with this function, because the checker needs states that are never
+   * mutated.
+   */
   readonly handle?: Tap<S>['handle']
-  /** Returns a tap that also reports to the tracker. Attach it before the first step. */
+  /** Wraps an observer so that it also reports to the tracker. Attach the result before the first step. */
   observe(tap: Tap<S>): Tap<S>
   /** Call when the run has ended, with its final verdicts. */
   readonly violations: (verdicts: readonly Verdict[]) => Violation[] | null
 }
 
 /**
- * Each invariant is checked in the cheapest way that its protocol offers: only at the end if a violation is permanent,
- * else by its monitor, else by the suite's incremental checker, else on the whole world after each step.
+ * Checks each invariant with the cheapest method that its protocol offers: its monitor, a check only at the end if a
+ * violation is permanent, the suite's incremental checker, or else a full check after each step.
  */
 export function trackViolations<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
@@ -109,7 +112,7 @@ export function trackViolations<S, M, T, C>(
   }
 }
 
-/** A different object that reads the same world. */
+/** Returns a new object that reads the same world. */
 function viewOf<S>(world: World<S>): World<S> {
   const { operations, networkPartition } = world
   return {

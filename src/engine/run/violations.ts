@@ -18,12 +18,14 @@ export function wantsViolations({ violations }: ViolationOptions, nodeCount: num
   return violations ?? nodeCount <= MAX_NODES_CHECKED_BY_DEFAULT
 }
 
-/** Whether a verdict is a violation. An undecided verdict is not, nor one outside the property's assumptions. */
+/** Whether a verdict is a violation. Undecided verdicts and verdicts outside the property's assumptions are not. */
 export function isViolation(verdict: Verdict | undefined): boolean {
   return verdict?.holds === false && verdict.outside === undefined
 }
 
-/** Lists the violated invariants in the order of their steps. `firstStep` is undefined for the others. */
+/**
+ * Lists the violated invariants in step order. `firstStep` returns undefined for an invariant that is never violated.
+ */
 export function listViolations(
   properties: readonly Property[],
   firstStep: (property: Property, index: number) => number | undefined,

@@ -1,32 +1,35 @@
 import { type Fault, fault, pathText } from './fault.ts'
 import type { Scenario } from './scenario.ts'
 
-/** A line of the pseudo-code that a user may leave out, or put differently. */
+/** A pseudocode line that a user may disable or replace with a variant. */
 export interface Bend {
-  /** What the listing calls it: `procedure.name`. */
+  /** The line's id in the listing, in the form `procedure.line`. */
   readonly line: string
-  /** Some lines have only other forms: without them the rest would mean nothing. */
+  /**
+   * Whether the line may be disabled. Some lines can only be replaced, because the remaining code makes no sense
+   * without them.
+   */
   readonly canGo?: true
-  /** Its other forms by their names, each as the listing shows it: `{ "closed": "if x ∈ (n, succ]" }`. */
+  /** The line's variants by name, each with its text for the listing: `{ "closed": "if x ∈ (n, succ]" }`. */
   readonly instead?: Readonly<Record<string, string>>
 }
 
-/** The pseudo-code as a scenario has it: which of its lines run. */
+/** Describes which pseudocode lines a scenario disables or replaces. */
 export interface Code {
-  /** Whether a line stands there. */
+  /** Whether a line is enabled. */
   has(line: string): boolean
-  /** The name of the form that a line has; undefined: its own. */
+  /** Returns the name of the line's selected variant, or undefined for the original line. */
   formOf(line: string): string | undefined
 }
 
-/** What roles ask: once, when they are made, because a handler runs millions of times. */
+/** Roles should query the result once, when they are created, because a handler runs millions of times. */
 export function codeOf({ without = [], instead = {} }: Pick<Scenario, 'without' | 'instead'>): Code {
   const gone = new Set(without)
   const forms = new Map(Object.entries(instead))
   return { has: (line) => !gone.has(line), formOf: (line) => forms.get(line) }
 }
 
-/** What is wrong with the lines that a scenario leaves out or bends. */
+/** Validates the lines that a scenario disables (`without`) or replaces (`instead`). */
 export function bendFaults(
   { without, instead }: { readonly without?: unknown; readonly instead?: unknown },
   bends: readonly Bend[],

@@ -1,23 +1,26 @@
 import { type BaseIssue, type GenericSchema, safeParse } from 'valibot'
 import { formatSuggestions, likelySpellings } from '../text/alike.ts'
 
-/** What is wrong with a document, and where: `actions[3].node: expected an identifier 0..63, got 99`. */
+/** An error in an input document, with its location: `actions[3].node: expected an identifier 0..63, got 99`. */
 export interface Fault {
   /** The field, such as `actions[3].node`; empty for the document as a whole. */
   readonly path: string
-  /** What is wrong: `expected …, got …`. */
+  /** The error message, such as `expected …, got …`. */
   readonly text: string
   /** The parts of `text`, for a form that words the error differently. `got` is absent if the field is missing. */
   readonly mismatch?: { readonly expected: string; readonly got?: string }
   /** Present where a caller handles this error differently from the others. */
   readonly code?: 'newerVersion'
-  /** An unknown name and the names that are valid in its place. `withSuggestions` replaces this with `suggestions`. */
+  /** An unknown name and the valid alternatives. `withSpellingSuggestions` replaces this field with `suggestions`. */
   readonly spelling?: { readonly given: string; readonly known: Iterable<unknown> }
   /** The names that the author probably meant. `text` ends with them too. */
   readonly suggestions?: readonly string[]
 }
 
-/** @param known the names that are valid here, if `got` may be a misspelling of one of them. */
+/**
+ * Creates an error of the form `expected …, got …`.
+ * @param known The valid names, if `got` may be a misspelling of one of them.
+ */
 export function fault(path: string, expected: string, got: unknown, known?: Iterable<unknown>): Fault {
   const mismatch = got === undefined ? { expected } : { expected, got: shown(got) }
   const spelling = known !== undefined && typeof got === 'string' && { spelling: { given: got, known } }
@@ -38,12 +41,15 @@ export function withSuggestions(faults: readonly Fault[]): Fault[] {
   })
 }
 
-/** One line for each fault. */
+/** Formats each error as one line that starts with its path. */
 export function faultLines(faults: readonly Pick<Fault, 'path' | 'text'>[]): string[] {
   return faults.map(({ path, text }) => (path === '' ? text : `${path}: ${text}`))
 }
 
-/** One sentence for each fault, for who filled in a field and knows no paths: "Node needs an identifier 0..63, not 99." */
+/**
+ * Formats each error as a sentence without a path, for users of a form: "Node is invalid: expected an identifier 0..63,
+ * but got 99."
+ */
 export function faultSentences(faults: readonly Fault[]): string[] {
   return faults.map(({ path, text, mismatch, suggestions }) => {
     const field = /([A-Za-z_]+)(?:\[\d+\])*$/.exec(path)?.[1]
@@ -59,24 +65,25 @@ export function faultSentences(faults: readonly Fault[]): string[] {
   })
 }
 
-/** The fault of a field that the format does not have. */
 export function unknownField(path: string): Fault {
   return { path, text: 'unknown field' }
 }
 
-/** A value in at most 60 characters. */
+/** Formats a value as JSON, truncated to at most 60 characters. */
 export function shown(value: unknown): string {
   if (value === undefined) return 'nothing'
   const text = JSON.stringify(value) ?? typeof value
   return text.length <= 60 ? text : `${text.slice(0, 57)}…`
 }
 
-/** The path of a field: `['actions', 3, 'node']` is `actions[3].node`. */
+/** Formats `['actions', 3, 'node']` as `actions[3].node`. */
 export function pathText(path: readonly (string | number)[]): string {
   return path.map((part, i) => (typeof part === 'number' ? `[${part}]` : i === 0 ? part : `.${part}`)).join('')
 }
 
-/** The faults that a schema found; one for each field, the innermost of a choice between shapes. */
+/**
+ * Converts valibot issues to validation errors, at most one per field. For a union, it reports the innermost issues.
+ */
 export function faultsOf(issues: readonly BaseIssue<unknown>[]): Fault[] {
   const faults = new Map<string, Fault>()
   for (const found of issues.flatMap((issue) => innermost(issue, []))) {
@@ -114,13 +121,13 @@ const WORDS: Readonly<Record<string, string>> = {
   Array: 'a list',
 }
 
-/** What a schema expects, in the words of its faults. */
+/** Describes the values that a schema accepts, using the same words as its error messages. */
 export function expectationOf(schema: GenericSchema): string {
   const issue = safeParse(schema, undefined).issues?.[0]
   return issue === undefined ? 'a value' : expectation(issue)
 }
 
-/** A schema's own message says what it expects; valibot's default message is replaced by plain words. */
+/** Returns the schema's custom message if it has one. Otherwise replaces valibot's default message with plain words. */
 function expectation(issue: BaseIssue<unknown>): string {
   if (!issue.message.startsWith('Invalid ')) return issue.message
   const options = (issue.expected ?? '').replace(/^\(|\)$/g, '').split(' | ')

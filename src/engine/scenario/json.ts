@@ -17,8 +17,8 @@ const ESCAPE = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y
 const WORD = /[\p{L}\p{N}_.+-]{1,20}|./uy
 
 /**
- * Where a text stops being JSON, and what is missing there: `line 3, column 5: expected ":", got "="`. The
- * text must be one that `JSON.parse` refuses; engines differ in what they say about it, so this looks itself.
+ * Describes the first syntax error in a text: `line 3, column 5: expected ":", got "="`. Call it only for text that
+ * `JSON.parse` rejects. It scans the text itself, because JavaScript engines report these errors differently.
  */
 export function whereNotJson(text: string, { hasLines = true } = {}): string {
   if (text.trim() === '') return 'the input is empty'
@@ -72,7 +72,7 @@ function firstFault(text: string): { at: number; expected: string } {
   }
 }
 
-/** The end of the string that starts at `at`, or where it stops being one. */
+/** Returns the position after the string that starts at `at`, or the position of a syntax error inside that string. */
 function readString(text: string, at: number): { at: number; expected?: string } {
   let end = at + 1
   while (text[end] !== '"') {

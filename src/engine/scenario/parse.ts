@@ -7,46 +7,53 @@ import { isObject } from './shapes.ts'
 import type { ScenarioWarning } from './warning.ts'
 
 /**
- * The largest document that is read, in characters, and the largest file of one, in bytes: several times the largest text
- * to count. Larger ones are refused before they are parsed.
+ * The maximum size of a scenario, in characters for text and in bytes for a file. It is several times the size of the
+ * largest word count input. Larger documents are rejected before parsing.
  */
 export const MAX_CHARACTERS = 32_000_000
 
-/** Lists and objects may be nested this deep: far deeper than any field, far less than the stack. */
+/**
+ * The maximum nesting depth of lists and objects. It is far deeper than any valid field, and far below the stack limit.
+ */
 const MAX_DEPTH = 100
 
-/** Functions that a scenario brings with it. They may be slow, so the page runs them in a worker first. */
+/** Runs the functions that a scenario defines. They may be slow, so the page runs them in a worker first. */
 export interface UserCode {
   /** Whether the results are cached, or could be computed just now without a noticeable delay. */
   isReady(scenario: Scenario): boolean
-  /** Computes the results that a run needs, in a form that can be posted to another thread. */
+  /** Computes the results that a run needs, in a form that a worker can post. */
   precompute(scenario: Scenario): unknown
-  /** Caches what `precompute` returned in another thread. The scenario is ready afterwards, even without results. */
+  /**
+   * Caches the results that `precompute` returned in a worker. The scenario is ready afterwards, even without results.
+   */
   adopt(scenario: Scenario, results: unknown): void
 }
 
-/** How a lab reads its part of a scenario. */
+/** Describes how to parse and validate a lab's scenarios. */
 export interface ScenarioFormat {
   readonly schema: v.GenericSchema
-  /** Works out what a document says in short, such as the identifiers of names, before anything is checked. */
+  /** Expands shorthand before validation, for example by converting node names to identifiers. */
   resolve?(document: Record<string, unknown>): Resolved
-  /** The files that a scenario names, as paths below the folder of the page. Their texts come as `Scenario.files`. */
+  /**
+   * Returns the files that a scenario refers to, as paths relative to the page's folder. Their contents are loaded into
+   * `Scenario.files`.
+   */
   files?(scenario: Scenario): readonly string[]
   /**
-   * Loads what a run of the scenario needs besides its files, since a run waits for nothing. `now` is the time in
-   * milliseconds, where a run must not keep its user waiting.
+   * Loads anything else that the run needs, because a run is synchronous. `now` returns the time in milliseconds; it is
+   * given if the run must not keep the user waiting.
    */
   prepare?(scenario: Scenario, now?: () => number): Promise<void>
   readonly userCode?: UserCode
-  /** How many nodes a scenario begins with, in a lab where they may be more than a page can show. */
+  /** Returns the initial number of nodes, in labs whose scenarios can have more nodes than the page can show. */
   nodeCount?(scenario: Scenario): number
-  /** Names of the properties that `expect` may name. */
+  /** The property names that are valid in `expect`. */
   readonly properties: readonly string[]
-  /** Lines of the pseudo-code that may be left out or put differently. */
+  /** The pseudocode lines that may be disabled or replaced. */
   readonly bends?: readonly Bend[]
   /**
-   * Faults between fields, which a schema cannot see, such as an identifier that does not fit `bits`.
-   * `sound(path)` says whether the schema accepted what stands there; only that may be looked at.
+   * Validates constraints between fields, which the schema cannot express, such as an identifier that does not fit in
+   * `bits`. `isValid(path)` returns whether the schema accepted the value at `path`. Only such values may be read.
    */
   check(document: Record<string, unknown>, sound: (path: readonly (string | number)[]) => boolean): Fault[]
   /** Probable mistakes in a scenario that passed `check`. They do not stop the run. */
@@ -62,7 +69,7 @@ export type ParseResult =
   | { readonly ok: true; readonly scenario: Scenario }
   | { readonly ok: false; readonly faults: readonly Fault[] }
 
-/** Reads a scenario from JSON text. All faults are reported at once; nothing is half-read. */
+/** Parses and validates a scenario from JSON text. Returns either the whole scenario or all validation errors. */
 export function parseScenario(text: string, formats: Readonly<Record<string, ScenarioFormat>>): ParseResult {
   if (text.length > MAX_CHARACTERS) {
     const size = (text.length / 1e6).toFixed(1)
@@ -82,7 +89,7 @@ export function parseScenario(text: string, formats: Readonly<Record<string, Sce
   return checkScenario(document, formats)
 }
 
-/** Checks a scenario that is an object already. */
+/** Validates a scenario that has already been parsed into an object. */
 export function checkScenario(document: unknown, formats: Readonly<Record<string, ScenarioFormat>>): ParseResult {
   if (isDeeperThan(MAX_DEPTH, document)) {
     return refuse({ path: '', text: `lists and objects are nested more than ${MAX_DEPTH} levels deep` })
@@ -105,7 +112,7 @@ export function checkScenario(document: unknown, formats: Readonly<Record<string
   const resolved = format.resolve?.(fields) ?? { document, faults: [] }
   const checked = checkFields(resolved.document, format)
   if (checked.ok && resolved.faults.length === 0) return checked
-  // What else is found in the same place is about numbers that nobody has written.
+  // Other errors at these paths would refer to values generated by `resolve`, which the author never wrote.
   const places = new Set(resolved.faults.map(({ path }) => path))
   const others = checked.ok
     ? []
@@ -130,12 +137,12 @@ function checkFields(fields: Record<string, unknown>, format: ScenarioFormat): P
   return faults.length > 0 ? { ok: false, faults } : { ok: true, scenario: parsed.output as Scenario }
 }
 
-/** A scenario as JSON text. Reading it back gives the same scenario. */
+/** Converts a scenario to JSON text. Parsing that text gives the same scenario. */
 export function serializeScenario(scenario: Scenario): string {
   return `${JSON.stringify(documentOf(scenario), null, 2)}\n`
 }
 
-/** `actions[3].node`, `actions[3]` and `actions`. */
+/** Returns a path and its ancestors, such as `actions[3].node`, `actions[3]` and `actions`. */
 function withParents(path: string): string[] {
   return [path, ...[...path.matchAll(/[.[]/g)].map(({ index }) => path.slice(0, index))]
 }
@@ -144,13 +151,16 @@ function refuse(fault: Fault): ParseResult {
   return { ok: false, faults: withSuggestions([fault]) }
 }
 
-/** Whether the nesting would exhaust the stack of whoever walks through it. `JSON.parse` itself does not mind. */
+/** Detects nesting that would overflow the stack of recursive code. `JSON.parse` itself accepts such nesting. */
 function isDeeperThan(levels: number, value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false
   return levels === 0 || Object.values(value).some((inner) => isDeeperThan(levels - 1, inner))
 }
 
-/** Names that objects or functions have of their own, such as `constructor`: valibot skips some in silence. */
+/**
+ * Rejects field names that objects or functions inherit, such as `constructor`, because valibot silently skips some of
+ * them.
+ */
 function inheritedNames(value: unknown, path: readonly (string | number)[]): Fault[] {
   if (typeof value !== 'object' || value === null) return []
   if (Array.isArray(value)) return value.flatMap((inner, i) => inheritedNames(inner, [...path, i]))
@@ -184,7 +194,10 @@ function unknownExpectations(
   })
 }
 
-/** Longest time that a scenario may let pass, in seconds: three years. More does not fit exact virtual time. */
+/**
+ * The maximum total time of a scenario's `advance` actions, in seconds (about three years). Longer runs would not fit
+ * in exact virtual time.
+ */
 const MAX_ADVANCE_s = 1e8
 
 function tooMuchTime(fields: Record<string, unknown>, sound: (path: readonly (string | number)[]) => boolean): Fault[] {
@@ -199,7 +212,7 @@ function tooMuchTime(fields: Record<string, unknown>, sound: (path: readonly (st
     : []
 }
 
-/** Actions happen in their order, so a time before that of an earlier action can never be met. */
+/** Actions run in order, so an action's time must not be earlier than the time of a previous action. */
 function impossibleTimes(
   fields: Record<string, unknown>,
   sound: (path: readonly (string | number)[]) => boolean,
@@ -208,7 +221,7 @@ function impossibleTimes(
   const faults: Fault[] = []
   let latest = 0
   fields.actions.forEach((action: { at_ms?: number; at_step?: number }, i) => {
-    // What is done by hand does not stand in the order of the others.
+    // User actions (those with `at_step`) are not ordered with the scripted actions.
     if (!sound(['actions', i]) || action.at_step !== undefined) return
     const { at_ms } = action
     if (at_ms === undefined) return

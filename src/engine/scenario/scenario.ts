@@ -4,22 +4,22 @@ import type { NetworkConfig } from '../network/network.ts'
 /** The version of the format that this code reads and writes. */
 export const SCHEMA = 'clusterscope/1'
 
-/** What every action may say. The lab's own fields stand beside these. */
+/** The fields that every action may have. Each lab adds its own fields. */
 export interface Action {
   readonly do: string
   /**
-   * Virtual time of the action. Without it: when the action before has settled. Beside `at_step` the clock moves on to it,
-   * and what was due before comes later.
+   * The virtual time of the action. By default, the action starts when the previous action has settled. If `at_step` is
+   * also given, the clock advances to this time, and events that were due earlier happen later.
    */
   readonly at_ms?: number
   /**
-   * The action happens right after this step, whatever is in flight: an intervention made by hand. It does
-   * not stand in the order of the others.
+   * Marks a user action, which happens right after this step even if messages are in flight. It is not ordered with the
+   * scripted actions.
    */
   readonly at_step?: number
-  /** The name of that step's event. Corrections move the numbers of steps; see `placeActions`. */
+  /** The name of the event at `at_step`. Protocol fixes can shift step numbers; see `realignUserActions`. */
   readonly at_event?: string
-  /** Milestone on the scrubber. */
+  /** The label of a milestone that marks this action on the timeline. */
   readonly mark?: string
   /** The id of that milestone, if it differs from its label. */
   readonly mark_id?: string
@@ -32,99 +32,101 @@ export interface Expectation {
   readonly outcome: 'holds' | 'violated' | 'undecided'
 }
 
-/** A moment that a lecture stops at, with one claim in plain words. */
+/** A key step: a moment at which a lecture stops, with a one-sentence claim. */
 export interface Beat {
   /** The id of a milestone, the name of an event such as `notify 50>58`, `start` or `end`. */
   readonly at: string
-  /** A few words for the timeline. */
+  /** A short name for the timeline. */
   readonly label?: string
-  /** `*…*` marks what matters most, `[…]` draws a node. */
+  /** The headline. `*…*` highlights a phrase, and `[…]` draws a node. */
   readonly claim: string
-  /** What makes the claim true. Where an edited run differs, the claim is not made. */
+  /** The conditions under which the claim is true. If an edited run does not meet them, the claim is not shown. */
   readonly check: readonly Check[]
-  /** What a lecturer may ask there. */
+  /** A question that the lecturer can ask at this key step. */
   readonly question?: string
-  /** For the speaker alone. */
+  /** Speaker notes, which the audience does not see. */
   readonly notes?: string
 }
 
 export interface Check {
-  /** A field of what a run prints, such as `nodes.50.successor`; items of a list go by their id, name or number. */
+  /**
+   * The path of a field in the run's result, such as `nodes.50.successor`. List items are selected by id, name or
+   * index.
+   */
   readonly path: string
-  /** Numbers agree when they do to as many decimals as this one has. */
+  /** The expected value. A number is compared only to as many decimal places as it has. */
   readonly equals: unknown
 }
 
-/** What a challenge asks for. */
 export interface Goal {
-  /** In one sentence, as a task. */
+  /** The task, in one sentence. */
   readonly says: string
-  /** All of them have to be so at the end of the run. */
+  /** The conditions that must all hold at the end of the run. */
   readonly parts: readonly GoalPart[]
 }
 
 export interface GoalPart {
-  /** In a few words, as a fact. */
+  /** A short statement of the condition. */
   readonly says: string
   readonly check: readonly Check[]
-  /** It is enough that it was so after any one step. */
+  /** If true, the condition only needs to hold after at least one step. */
   readonly ever?: boolean
 }
 
-/** What may be done by hand in a challenge. */
+/** A kind of action that the user may perform in a challenge. */
 export interface Allowance {
-  /** As an action says it. */
+  /** The action's `do` value. */
   readonly do: string
   readonly times: number
-  /** To whom; without it, to any node. */
+  /** The nodes that the action may target. By default, any node. */
   readonly nodes?: readonly Address[]
 }
 
-/** A scenario that was read and checked: it says everything that a run needs. */
+/** A validated scenario. It contains everything that a run needs. */
 export interface Scenario {
   readonly schema: typeof SCHEMA
   readonly lab: string
   readonly title: string
   readonly summary: string
-  /** The built-in scenario that this one is an edited version of: its title and summary say in what. */
+  /** The built-in scenario that this scenario is an edited copy of. The title and summary describe the edits. */
   readonly basedOn?: string
   readonly seed: number
   readonly network: NetworkConfig
-  /** The lab's own part, checked by the lab's schema. */
+  /** The lab-specific configuration, validated by the lab's schema. */
   readonly config: unknown
   readonly actions: readonly Action[]
-  /** Lines of the pseudo-code that are left out, by what the listing calls them. */
+  /** The ids of the disabled pseudocode lines. */
   readonly without?: readonly string[]
-  /** Lines that have another form, which each of them names. */
+  /** Maps the id of each replaced pseudocode line to the name of its variant. */
   readonly instead?: Readonly<Record<string, string>>
-  /** What may happen besides, at any time and as often as one likes, where every order of events is explored. */
+  /** Additional actions that the model checker may perform at any time and any number of times. */
   readonly may?: readonly Action[]
   readonly until_ms?: number
-  /** What nodes choose, in the order of their choices, where the seed is not to draw it. */
+  /** The outcomes of the nodes' first random choices, in order. Later choices depend on the seed. */
   readonly choices?: readonly number[]
   readonly expect: readonly Expectation[]
-  /** In the order in which they come. */
+  /** The key steps, in order. */
   readonly beats?: readonly Beat[]
-  /** Makes it a challenge: what is done by hand is to reach this. */
+  /** Turns the scenario into a challenge: the user's actions must reach this goal. */
   readonly goal?: Goal
-  /** Without it, anything may be done by hand. */
+  /** The moves that are allowed in a challenge. By default, all moves are allowed. */
   readonly allowed?: readonly Allowance[]
-  /** From the first push to the last step before the answer. */
+  /** Hints for a challenge, from the most general to the most specific. */
   readonly hints?: readonly string[]
-  /** A shortest way to the goal: what a branch does that reaches it. */
+  /** One of the shortest lists of user actions that reach the goal. */
   readonly solution?: readonly Action[]
   /**
-   * The texts of the files that the scenario names, by their paths. Whoever loads the scenario loads them;
-   * they are no part of the document.
+   * The contents of the files that the scenario refers to, by path. The loader adds them; they are not part of the
+   * scenario file.
    */
   readonly files?: Readonly<Record<string, string>>
 }
 
 /**
- * What a scenario does by itself, and what was done by hand before a step was over. What was done by hand after it belongs
- * to one future of that step, which others do not share.
+ * Returns the scripted actions and the user actions before `step`. Later user actions belong to only one of the
+ * branches that start at that step.
  *
- * @param begun how many actions of the script count; without it, all.
+ * @param scriptedCount The number of scripted actions to include. By default, all of them.
  */
 export function actionsUpTo(
   { actions }: Pick<Scenario, 'actions'>,
@@ -135,14 +137,14 @@ export function actionsUpTo(
   return actions.filter(({ at_step }) => (at_step === undefined ? scripted++ < begun : at_step < step))
 }
 
-/** A scenario as it is written down: without the texts of the files that it names. */
+/** Returns the scenario as it is saved, without the contents of the files that it refers to. */
 export function documentOf(scenario: Scenario): Omit<Scenario, 'files'> {
   const document: { -readonly [K in keyof Scenario]: Scenario[K] } = { ...scenario }
   delete document.files
   return document
 }
 
-/** A scenario with the texts of the files that it names. */
+/** Returns the scenario with the contents of the files that it refers to. */
 export function withFiles(scenario: Scenario, files: Scenario['files']): Scenario {
   return files === undefined ? scenario : { ...scenario, files }
 }

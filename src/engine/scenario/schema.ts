@@ -4,16 +4,16 @@ import { DEFAULT_NETWORK } from '../network/network.ts'
 import { SCHEMA } from './scenario.ts'
 import { about, choice, fields, isObject } from './shapes.ts'
 
-/** Greatest number of actions in a scenario, and of nodes that one names. */
+/** The maximum number of actions in a scenario, of nodes in a list, and of characters in a text field. */
 export const LIMITS = { actions: 10_000, nodes: 1_000_000, text: 2_000 } as const
 
-/** An integer in a range; every fault of it reads the same. */
+/** Returns a schema for an integer in a range. All of its errors have the same message. */
 export function integer(min: number, max: number, what = 'an integer') {
   const words = `${what} from ${min} to ${max}`
   return v.pipe(v.number(words), v.integer(words), v.minValue(min, words), v.maxValue(max, words))
 }
 
-/** A finite number of at least `min`. */
+/** Returns a schema for a finite number from `min` to `max`. */
 export function atLeast(min: number, max = 1e9) {
   const words = `a number from ${min} to ${max}`
   return v.pipe(v.number(words), v.finite(words), v.minValue(min, words), v.maxValue(max, words))
@@ -86,10 +86,9 @@ function isInOrder(latency: Latency): boolean {
   return latency.kind !== 'uniform' || latency.min <= latency.max
 }
 
-/** The longest name of an event: two names of nodes, and what happens. */
+/** The limit is long enough for an event name, which has two node names and a kind. */
 const name = v.pipe(v.string(), v.maxLength(300, 'at most 300 characters'))
 
-/** Fields that every action may have. */
 export const actionFields = {
   at_ms: v.optional(
     about(
@@ -122,12 +121,12 @@ export const actionFields = {
 
 type Schema = v.GenericSchema
 
-/** One action: what it does, the fields of its own and those of every action. */
+/** Returns the schema of one action: its `do` value, its own fields and the common fields. */
 export function action<D extends string, F extends Fields>(name: D, meaning: string, own: F) {
   return about(meaning, fields({ do: v.literal(name), ...own, ...actionFields }))
 }
 
-/** The actions that every lab knows; `address` is how the lab names a node. */
+/** Returns the schemas of the actions that all labs support. `address` is the lab's schema for a node address. */
 export function commonActions<A extends Schema, B extends Schema = A>(address: A, whom: A | B = address) {
   const message = about(
     'The id of a message in flight, as shown in the trace.',
@@ -243,7 +242,7 @@ const goal = fields({
   ),
 })
 
-/** The fields of a challenge; `step` is one action of the lab. */
+/** Returns the schemas of the challenge fields. `step` is the lab's action schema. */
 function challengeFields<Step extends Schema>(step: Step) {
   const { options } = step as unknown as { options: { entries: { do: { literal: string } } }[] }
   const verbs = options.map(({ entries }) => entries.do.literal)
@@ -289,7 +288,7 @@ function challengeFields<Step extends Schema>(step: Step) {
 /** The name of a file in `public/scenarios`. */
 const BUILT_IN = /^[a-z0-9][a-z0-9-]{0,99}$/
 
-/** A whole scenario of one lab, from the lab's schemas of its configuration and of one action. */
+/** Builds a lab's scenario schema from the schemas of its configuration and its actions. */
 export function scenarioSchema<L extends string, Config extends Schema, Step extends Schema>(
   lab: L,
   config: Config,

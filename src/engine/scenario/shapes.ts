@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { expectationOf } from './fault.ts'
 
-/** Puts what a field means into the published JSON Schema. */
+/** Adds a description to a schema. It appears in the published JSON Schema. */
 export function about<S extends v.GenericSchema>(meaning: string, schema: S) {
   return v.pipe(schema, v.description(meaning))
 }
@@ -11,9 +11,8 @@ export function isObject(value: unknown): value is Record<string, unknown> {
 }
 
 /**
- * An object with these fields and no others. Unlike valibot's `strictObject`, which it is made of, it takes no
- * list for an object, finds every unknown field rather than the first, and says of a missing field what
- * belongs there.
+ * Returns a schema for an object with these fields and no others. It extends valibot's `strictObject`: it rejects
+ * arrays, reports every unknown field instead of only the first, and describes the expected value of a missing field.
  */
 export function fields<const E extends v.ObjectEntries>(entries: E) {
   const schema = v.strictObject(entries, (issue) => {
@@ -45,8 +44,8 @@ export function fields<const E extends v.ObjectEntries>(entries: E) {
 }
 
 /**
- * A union whose option is chosen by a look at the value, so that the faults are those of the shape that was
- * meant. `meant` gives the option's index; undefined: none of them.
+ * Returns a union schema that selects one option by inspecting the value, so the errors refer to the shape that the
+ * author intended. `selectOption` returns the option's index, or undefined if no option applies.
  */
 export function choice<const O extends v.UnionOptions>(
   options: O,
@@ -62,7 +61,7 @@ export function choice<const O extends v.UnionOptions>(
   })
 }
 
-/** The schema, read in another way. */
+/** Returns a copy of the schema with a custom validation function. */
 function withRun<S extends v.GenericSchema>(
   schema: S,
   run: (dataset: v.UnknownDataset, config: v.Config<v.BaseIssue<unknown>>) => unknown,

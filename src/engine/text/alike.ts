@@ -1,11 +1,11 @@
-/** More names than these are no help. */
+/** A longer list of suggestions is not helpful. */
 const MOST = 3
-/** A part of a name that is shorter says nothing. */
+/** A shorter substring matches too many names to be useful. */
 const SHORTEST_PART = 3
 /** Longer text is not a misspelled name, and would be slow to compare. */
 const MAX_NAME_LENGTH = 100
 
-/** The names that a misspelt one is most like, or is a part of; few, or none. */
+/** Returns the few names that are closest to a misspelled name. If none is close, returns names that contain it. */
 export function alike(given: string, names: readonly string[]): string[] {
   const sought = given.toLowerCase()
   const edits = new Map(names.map((name) => [name, editsBetween(sought, name.toLowerCase())]))
@@ -16,8 +16,8 @@ export function alike(given: string, names: readonly string[]): string[] {
 }
 
 /**
- * A stricter `alike`, for lists with very short or numbered names: "x" is no misspelling of "n", and "S9" is equally close
- * to every server.
+ * A stricter `findSimilarNames`, for lists with very short or numbered names: "x" is not a misspelling of "n", and "S9"
+ * is equally close to every server.
  */
 export function likelySpellings(given: string, names: readonly string[]): string[] {
   if (given.length > MAX_NAME_LENGTH || names.includes(given)) return []
@@ -32,7 +32,7 @@ export function likelySpellings(given: string, names: readonly string[]): string
 
 export const formatSuggestions = (names: readonly string[]): string => `Did you mean ${names.join(' or ')}?`
 
-/** Letters to insert, delete or replace (Levenshtein). */
+/** Returns the Levenshtein distance: the number of characters to insert, delete or replace. */
 function editsBetween(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, i) => i)
   for (let i = 1; i <= a.length; i++) {

@@ -1,6 +1,6 @@
 /**
- * A value as text, the same for equal values however they came to be: the fields of a record stand in their order, and
- * one that is undefined is none.
+ * Serializes a value so that equal values give the same text. Object fields are sorted by name, and undefined fields
+ * are omitted.
  */
 export function canonicalText(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null'

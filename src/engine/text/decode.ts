@@ -1,11 +1,14 @@
-/** What a file's bytes say, or why they say nothing. Both read on after the file's name: `notes.txt is a PDF`. */
+/**
+ * The text of a file, or the reason why it cannot be decoded. `note` and `why` are written to follow the file name:
+ * `notes.txt is a PDF`.
+ */
 export type Decoded =
   | {
       readonly ok: true
       readonly text: string
-      /** As people call it: "UTF-8". */
+      /** The display name of the encoding, such as "UTF-8". */
       readonly encoding: string
-      /** What the reader should know of how it was read; nothing where that is beyond doubt. */
+      /** A warning about the decoding. Undefined if the encoding is certain. */
       readonly note: string | undefined
     }
   | { readonly ok: false; readonly why: string }
@@ -21,12 +24,12 @@ const NAMES: Readonly<Record<Encoding, string>> = {
 
 interface Found {
   readonly encoding: Encoding
-  /** Where the text begins: after its byte order mark. */
+  /** The byte offset at which the text starts, after any byte order mark. */
   readonly start: number
   readonly note?: string
 }
 
-/** The text of a file, in whatever encoding its author's program has saved it. */
+/** Detects the encoding of a file and returns its text. */
 export function decode(bytes: Uint8Array): Decoded {
   const found = encodingOf(bytes)
   if (typeof found === 'string') return { ok: false, why: found }
@@ -38,7 +41,10 @@ export function decode(bytes: Uint8Array): Decoded {
   }
 }
 
-/** The same as UTF-8. What is UTF-8 already is not copied: a text to count may be as large as the memory allows. */
+/**
+ * Converts a file to UTF-8 bytes. A file that is already UTF-8 is not copied, because a word count input may fill most
+ * of the memory.
+ */
 export function decodeToUtf8(
   bytes: Uint8Array<ArrayBuffer>,
 ):
@@ -54,12 +60,12 @@ export function decodeToUtf8(
     : { ok: true, bytes: new TextEncoder().encode(withLineFeeds(textOf(bytes, found))), encoding, note }
 }
 
-/** The beginning of a file shows what it is. */
+/** The number of bytes at the start of a file that are inspected to detect its type. */
 export const HEAD_BYTES = 65_536
 
 /**
- * Where the text begins in a file that can be read piece by piece, by its head: behind its mark. Undefined where the file
- * does not begin as lines in UTF-8, so that it must be looked at as a whole.
+ * Given the first bytes of a file, returns the offset of its text after any byte order mark, so that the file can be
+ * streamed. Returns undefined if the file does not start with UTF-8 lines and must be decoded as a whole.
  */
 export function utf8Start(head: Uint8Array<ArrayBuffer>): number | undefined {
   const decoded = decodeToUtf8(head.subarray(0, head.lastIndexOf(LF) + 1))
@@ -69,12 +75,12 @@ export function utf8Start(head: Uint8Array<ArrayBuffer>): number | undefined {
 
 const [LF, CR] = [10, 13]
 
-/** Lines that end with CR alone, as on the first Macs, end with LF. */
+/** Converts line endings that are only CR, as on classic Mac OS, to LF. */
 function withLineFeeds(text: string): string {
   return text.includes('\n') ? text : text.replaceAll('\r', '\n')
 }
 
-/** How bytes are to be read, or why they are no text. */
+/** Returns the encoding of the bytes, or the reason why they are not text. */
 function encodingOf(bytes: Uint8Array): Found | string {
   const marked = MARKS.find(({ mark }) => startsWith(bytes, mark))
   if (marked !== undefined && marked.encoding !== 'utf-8') {
@@ -98,7 +104,7 @@ const MARKS: readonly { readonly encoding: Encoding; readonly mark: readonly num
 
 const ascii = (text: string) => Array.from(text, (char) => char.charCodeAt(0))
 
-/** What people take for a text, by its first bytes. */
+/** The first bytes of file types that users may mistake for text files. */
 const KINDS: readonly { readonly name: string; readonly signature: readonly number[] }[] = [
   { name: 'a PNG image', signature: [0x89, ...ascii('PNG')] },
   { name: 'a JPEG image', signature: [0xff, 0xd8, 0xff] },
@@ -114,10 +120,10 @@ function startsWith(bytes: Uint8Array, start: readonly number[]): boolean {
   return start.every((byte, i) => bytes[i] === byte)
 }
 
-/** So many bytes are looked at together: they show how a text is written. */
+/** The number of bytes that are sampled or decoded at a time. */
 const PIECE = 65_536
 
-/** UTF-16 without a mark, where it is plain: mostly Latin letters, of whose two bytes one is zero. */
+/** Detects UTF-16 without a byte order mark. This works for mostly Latin text, where one byte of each pair is zero. */
 function unmarkedUtf16(bytes: Uint8Array): Encoding | undefined {
   const sample = bytes.subarray(0, PIECE)
   const zeros = [0, 0]
@@ -129,7 +135,10 @@ function unmarkedUtf16(bytes: Uint8Array): Encoding | undefined {
   return even === 0 ? 'utf-16le' : odd === 0 ? 'utf-16be' : undefined
 }
 
-/** Bytes that are no UTF-8 throughout: damaged in places, or in a code page that no byte names. */
+/**
+ * Handles bytes that are not valid UTF-8. They are either damaged UTF-8 or text in a legacy code page, which must be
+ * guessed.
+ */
 function unmarked(bytes: Uint8Array, start: number): Found | string {
   const { foreign, damaged } = charactersOf(bytes)
   if (damaged * 4 <= foreign) {
@@ -155,7 +164,7 @@ function isUtf8(bytes: Uint8Array): boolean {
   }
 }
 
-/** How many characters are not ASCII when bytes are read as UTF-8, and how many of them are no characters. */
+/** Decodes the bytes as UTF-8, and counts the non-ASCII characters and how many of them are invalid. */
 function charactersOf(bytes: Uint8Array): { foreign: number; damaged: number } {
   const decoder = new TextDecoder()
   let [foreign, damaged] = [0, 0]
@@ -170,7 +179,10 @@ function charactersOf(bytes: Uint8Array): { foreign: number; damaged: number } {
   return { foreign, damaged }
 }
 
-/** Pieces that begin with a character: decoding them one by one is much faster than as a stream, and needs little room. */
+/**
+ * Splits the bytes at character boundaries. Decoding such chunks separately is much faster than streaming and needs
+ * little memory.
+ */
 function* piecesOf(bytes: Uint8Array): Generator<Uint8Array> {
   for (let start = 0; start < bytes.length; ) {
     let end = start + PIECE
@@ -182,7 +194,10 @@ function* piecesOf(bytes: Uint8Array): Generator<Uint8Array> {
 
 const isWithinCharacter = (byte: number | undefined) => byte !== undefined && byte >> 6 === 0b10
 
-/** Whether the bytes above 127 mostly have none beside them, as the accented letters of Western Europe. */
+/**
+ * Whether most bytes above 127 have no such byte next to them, as is typical of accented letters in Western European
+ * text.
+ */
 function standSingly(bytes: Uint8Array): boolean {
   let [single, all] = [0, 0]
   for (let i = 0; i < bytes.length; i++) {
@@ -193,7 +208,10 @@ function standSingly(bytes: Uint8Array): boolean {
   return single * 2 > all
 }
 
-/** What Windows-1252 has where Latin-1 has control characters. Several versions of Node decode it as Latin-1. */
+/**
+ * The Windows-1252 characters 0x80 to 0x9f, which are control characters in Latin-1. Several versions of Node decode
+ * Windows-1252 as Latin-1.
+ */
 const WINDOWS = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ'
 
 function textOf(bytes: Uint8Array, { encoding, start }: Found): string {

@@ -18,7 +18,10 @@ const CAUSES: readonly (readonly [before: RegExp, after: RegExp, cause: string])
   [/[:,[{]\s*$/, /^(?!tru|fals|nul)\p{L}/u, 'Put field names and text in double quotes.'],
 ]
 
-/** The likely cause of the JSON syntax error at index `at`, to append to its message; empty if it is unknown. */
+/**
+ * Returns the likely cause of the JSON syntax error at index `at`, to append to its message. Returns an empty string if
+ * the cause is unknown.
+ */
 export function formatJsonErrorCause(text: string, at: number): string {
   const before = text.slice(Math.max(0, at - CONTEXT_LENGTH), at)
   const after = text.slice(at, at + CONTEXT_LENGTH)

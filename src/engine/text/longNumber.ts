@@ -1,4 +1,7 @@
-/** A number with more digits than JavaScript's have, such as a time in nanoseconds: kept as it was written. */
+/**
+ * A number with more digits than a JavaScript number can hold, such as a time in nanoseconds. It is stored as its
+ * original text.
+ */
 export class LongNumber {
   readonly text: string
 
@@ -6,16 +9,16 @@ export class LongNumber {
     this.text = text
   }
 
-  /** Rounded, for a message. */
+  /** Returns a rounded value, for use in messages. */
   toJSON(): number {
     return Number(this.text)
   }
 }
 
-/** Doubles keep so many digits of any number. */
+/** A double can always represent this many decimal digits. */
 const SAFE_DIGITS = 15
 
-/** A number as it is written: a plain one where that rounds nothing. */
+/** Parses a number. Returns a `LongNumber` if a plain number would lose digits. */
 export function numberFrom(text: string): number | LongNumber {
   const value = Number(text)
   const isShort = text.replace(/\D/g, '').length <= SAFE_DIGITS || /e/i.test(text)
@@ -23,7 +26,7 @@ export function numberFrom(text: string): number | LongNumber {
   return isShort || isExact ? value : new LongNumber(text)
 }
 
-/** The places of times in their order, from 0 on; equal ones have one. */
+/** Returns the rank of each time in sorted order, starting at 0. Equal times get the same rank. */
 export function placesOf(times: readonly (number | LongNumber)[]): number[] {
   const texts = times.map((time) => (typeof time === 'number' ? decimal(time) : time.text).split('.'))
   const digits = Math.max(0, ...new Set(texts.map(([, fraction = '']) => fraction.length)))
@@ -33,7 +36,6 @@ export function placesOf(times: readonly (number | LongNumber)[]): number[] {
   return values.map((value) => places.get(value) as number)
 }
 
-/** A number without an exponent. */
 function decimal(value: number): string {
   const text = String(value)
   if (!text.includes('e')) return text

@@ -1,13 +1,13 @@
 import { formatJsonErrorCause } from './jsonErrorCause.ts'
 import { type LongNumber, numberFrom } from './longNumber.ts'
 
-/** A value of a document, and the line that it begins in. */
+/** A parsed value and the line on which it starts. */
 export interface Placed {
   readonly line: number
   readonly value: unknown
 }
 
-/** Where a text stops being one of its kind. */
+/** A syntax error in EDN or JSON text, with its line number. */
 export class ReadError extends Error {
   readonly line: number
 
@@ -17,13 +17,13 @@ export class ReadError extends Error {
   }
 }
 
-/** Lists and maps may be nested this deep: far deeper than any history, far less than the stack. */
+/** The maximum nesting depth of lists and maps. It is far deeper than any history, and far below the stack limit. */
 const MAX_DEPTH = 100
 
 /**
- * The values that stand in a text one after the other, in EDN or in JSON, with every digit of their numbers; those of a
- * list that holds all of them. Keywords and symbols are their names, sets are lists, tags are passed over. JSON's commas
- * are not asked for, as in EDN. Throws a ReadError.
+ * Parses the top-level values of an EDN or JSON text, or the items of its enclosing list. Numbers keep all their
+ * digits. Keywords and symbols become strings, sets become lists, and tags are ignored. Commas are optional in JSON, as
+ * they are in EDN. Throws an `EdnJsonSyntaxError`.
  */
 export function readValues(text: string, syntax: 'edn' | 'json'): Placed[] {
   const reader = new Reader(text, syntax === 'json')
@@ -35,7 +35,7 @@ export function readValues(text: string, syntax: 'edn' | 'json'): Placed[] {
   }
 }
 
-/** The first of them. */
+/** Parses only the first value that `readEdnOrJsonValues` would return. */
 export function readFirst(text: string, syntax: 'edn' | 'json'): unknown {
   return new Reader(text, syntax === 'json').next()?.value
 }
@@ -51,9 +51,9 @@ class Reader {
   readonly #isJson: boolean
   #at = 0
   #line = 1
-  /** Up to where lines are counted. */
+  /** The text offset up to which lines have been counted. */
   #counted = 0
-  /** What ends the list that holds all values. */
+  /** The closing bracket of the list that encloses all values, if there is such a list. */
   #closer: string | undefined
 
   constructor(text: string, isJson: boolean) {
@@ -61,7 +61,7 @@ class Reader {
     this.#isJson = isJson
   }
 
-  /** The next value of the text; undefined at its end. */
+  /** Returns the next value, or undefined at the end of the text. */
   next(): Placed | undefined {
     const isFirst = this.#at === 0
     this.#skip()
@@ -137,7 +137,7 @@ class Reader {
     const literal = this.#match(STRING)
     if (literal === undefined) throw this.#error('a string has no closing quote')
     try {
-      // EDN's texts may go on over several lines.
+      // EDN strings may span several lines.
       return JSON.parse(literal.replace(/\p{Cc}/gu, (char) => JSON.stringify(char).slice(1, -1))) as string
     } catch {
       throw this.#error('a string contains an invalid "\\" escape sequence')
