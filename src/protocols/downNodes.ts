@@ -1,13 +1,13 @@
 import { type Fault, fault, pathText } from '../engine/scenario/fault.ts'
 
-/** Who is down by then, from one planned action of a script to the next. */
+/** Tracks which nodes are down while a scenario's actions are validated in order. */
 export class DownNodes {
   readonly #down = new Set<unknown>()
   readonly #uncertain: Set<unknown>
 
   /**
-   * Of some nodes nothing is known: interventions (`at_step`), which happen somewhere in between, or faulty actions
-   * name them.
+   * `uncertain` lists the nodes whose status is unknown, because they appear in an invalid action or in a user action
+   * (`at_step`), which can happen between any two scripted actions.
    */
   constructor(uncertain: Iterable<unknown>) {
     this.#uncertain = new Set(uncertain)
@@ -17,7 +17,7 @@ export class DownNodes {
     this.#down.add(name)
   }
 
-  /** Some of these may be down from now on: only the run says which. */
+  /** Records that some of these nodes may be down from now on. Only running the scenario would show which ones. */
   crashSomeOf(names: Iterable<unknown>): void {
     for (const name of names) this.#uncertain.add(name)
   }
@@ -30,12 +30,12 @@ export class DownNodes {
     return this.#down.has(name) && !this.isUncertain(name)
   }
 
-  /** It is up again, by whatever way. */
+  /** Records that the node is up again, for any reason. */
   comesBack(name: unknown): void {
     this.#down.delete(name)
   }
 
-  /** `recover` brings back who is down, and nobody else. */
+  /** Validates a `recover` action, which is allowed only for a node that is down, and marks the node as up. */
   recover(name: unknown, path: readonly (string | number)[]): Fault[] {
     const isFine = this.#down.has(name) || this.isUncertain(name)
     this.comesBack(name)

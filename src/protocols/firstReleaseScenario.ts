@@ -3,12 +3,16 @@ import { SCHEMA, type Scenario, withFiles } from '../engine/scenario/scenario.ts
 import { canonicalText } from '../engine/text/canonical.ts'
 import { formats } from './registry.ts'
 
-/** An exported file spells out the defaults of its release. These have changed since the first release. */
+/**
+ * Defaults that have changed since the first release. An exported file contains the defaults of the release that wrote
+ * it.
+ */
 const CHANGED_DEFAULTS: Readonly<Record<string, object>> = { mesos: { report_interval_s: 10 } }
 
 /**
  * Finds the built-in scenario of the first release that runs like `scenario`, apart from actions with `at_step`.
- * Titles, marks and expectations do not count. Both sides are read by today's schema, so both have today's defaults.
+ * Titles, marks and expectations are ignored. Both scenarios are parsed with the current schema, so both have the
+ * current defaults.
  */
 export async function findFirstReleaseScenario(
   scenario: Scenario,

@@ -1,8 +1,8 @@
 import { type Fault, fault, pathText } from '../engine/scenario/fault.ts'
 
 /**
- * What is wrong with the groups that an action cuts the network into. `expected` says what should stand in place of
- * a name that is none of the nodes.
+ * Validates the groups of a network partition action. For a name that is not a node, `expected` returns a description
+ * of the valid names.
  */
 export function groupFaults<Name>(
   groups: readonly (readonly Name[])[],

@@ -1,6 +1,8 @@
 import type { Procedure } from '../engine/run/protocol.ts'
 
-/** A procedure of a listing from its lines by their names; two spaces before a text indent it. */
+/**
+ * Builds a pseudocode procedure from a map of line names to line texts. Two leading spaces indent a line by one level.
+ */
 export function procedure(name: string, signature: string, lines: Readonly<Record<string, string>>): Procedure {
   return {
     name,

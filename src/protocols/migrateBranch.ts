@@ -8,16 +8,17 @@ import { findFirstReleaseScenario } from './firstReleaseScenario.ts'
 import { protocolOf } from './registry.ts'
 import { namesWithoutLater, type ReleasedNames, releasedNames } from './releasedNames.ts'
 
-// A branch exported by the first release gives steps and messages by number only, and some numbers have moved since.
+// A branch exported by the first release identifies steps and messages only by number, and some numbers have changed
+// since.
 
-/** Each action needs a few runs of its own, so files with more are left as they are. */
+/** Migrating one action takes several runs, so files with more actions than this are not migrated. */
 const MAX_ACTIONS = 200
 
 /** The built-in scenarios of the first release have fewer than 600 steps. */
 const MAX_STEPS = 5000
 
 export interface MigratedAction {
-  /** Its position in the scenario's `actions`. */
+  /** The action's index in the scenario's `actions`. */
   readonly index: number
   readonly before: Action
   readonly after: Action
@@ -30,16 +31,16 @@ export interface Migration {
 
 type Names = Pick<ReleasedNames, 'event' | 'message'>
 
-/** An action with the numbers of the first release, and the same action with today's numbers. */
+/** An action with the numbers of the first release, and the same action with the current numbers. */
 interface Translation {
   readonly old: Action
   readonly now: Action
 }
 
 /**
- * Moves the actions of a first-release branch to the events and messages that they meant. Files do not name their
- * release, so an action is migrated only if it has `at_step` without `at_event`, the run is otherwise a built-in
- * scenario of that release, and the action finds nothing to act on as written.
+ * Moves the actions of a first-release branch to the events and messages that they originally referred to. Files do not
+ * state their release, so an action is migrated only if it has `at_step` without `at_event`, the run is otherwise a
+ * built-in scenario of that release, and the action has no effect as written.
  */
 export async function migrateBranch(scenario: Scenario): Promise<Migration> {
   const unchanged = { scenario, migrated: [] }
@@ -56,7 +57,10 @@ export async function migrateBranch(scenario: Scenario): Promise<Migration> {
   const migrated: MigratedAction[] = []
   /** The earlier actions as they will run. */
   const kept: Action[] = []
-  /** The earlier actions where the user made them. They differ from `kept` if one has an effect as written. */
+  /**
+   * The earlier actions at the points where the user made them. They differ from `kept` if an action has an effect as
+   * written.
+   */
   const intended: Translation[] = []
   for (const [index, before] of candidates) {
     const original = withActions(intended.map(({ now }) => now))
@@ -100,9 +104,9 @@ function hasEffect(action: Action, scenario: Scenario): boolean {
 }
 
 /**
- * The action with today's numbers and names, or undefined if its message is unknown.
+ * Returns the action with the current numbers and names, or undefined if its message is unknown.
  *
- * @param scenario the run with the earlier actions where the user made them.
+ * @param scenario the run with the earlier actions at the points where the user made them.
  * @param trunk the numbering of the built-in scenario, which is valid until the first action changes the run.
  */
 function translate(
@@ -142,8 +146,9 @@ function translateByNames(action: Action, names: Names, run: Traced): Action | u
 }
 
 /**
- * Today's number of an old step. Timers have been added and removed, so the third timer of a kind may be another timer
- * today. Its name counts only if it falls between the same two other events as before.
+ * Returns the current number of a first-release step. Timers have been added and removed, so the third timer of a kind
+ * may now be a different timer. A timer's name is trusted only if the timer still falls between the same two other
+ * events.
  */
 function stepAfter(oldStep: number, names: Names, run: Traced): number {
   const events = eventNames(run)
@@ -160,7 +165,7 @@ function stepAfter(oldStep: number, names: Names, run: Traced): number {
   return from <= step && step <= to ? step : from
 }
 
-/** The step, from `earliest` on, that is nearest to `expected` and at which the page would allow the action. */
+/** Returns the step nearest to `expected`, but not before `earliest`, at which the page would allow the action. */
 function nearestPossibleStep(
   action: Action,
   scenario: Scenario,
@@ -180,7 +185,7 @@ function nearestPossibleStep(
   return nearest
 }
 
-/** A translated action at the same event and on the same message in the run that will be shown. */
+/** Moves a translated action to the same event and the same message in the run that will be shown. */
 function carryOver(action: Action, scenario: Scenario): Action | undefined {
   const run = outline(scenario)
   const at_step = eventNames(run).indexOf(action.at_event ?? '') + 1 || Math.min(stepOf(action), run.steps.length)
@@ -193,7 +198,7 @@ function findMessage(run: Traced, name: unknown): TracedMessage | undefined {
   return run.messages[messageNames(run).indexOf(String(name))]
 }
 
-/** The action on a message, at the step nearest to `step` at which the message is in flight. */
+/** Returns the action applied to the given message, at the step nearest to `step` at which the message is in flight. */
 function onMessage(action: Action, { id, sentStep, endStep }: TracedMessage, step: number, run: Traced): Action {
   return named({ ...action, message: id, at_step: Math.max(sentStep, Math.min(step, endStep - 1)) }, run)
 }

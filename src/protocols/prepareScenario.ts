@@ -4,7 +4,7 @@ import { loadProtocol, protocolOf } from './registry.ts'
 export interface Environment {
   /** Reads a file that the scenario names. Not needed if the scenario already has its `files`. */
   readFile?(name: string): Promise<string>
-  /** The time in milliseconds. With it, user functions also have a time limit. */
+  /** Returns the time in milliseconds. If this function is given, user functions also have a time limit. */
   now?(): number
 }
 

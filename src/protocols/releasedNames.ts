@@ -5,13 +5,13 @@ import { Run } from '../engine/run/run.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { protocolOf } from './registry.ts'
 
-/** What the steps and the messages of a built-in scenario were in the first release, by their numbers then. */
+/** Maps the step and message numbers that a built-in scenario had in the first release to stable names. */
 export interface ReleasedNames {
   event(step: number): string | undefined
   message(id: MessageId): string | undefined
-  /** The step that sent a message. */
+  /** Returns the step that sent a message. */
   sentStep(id: MessageId): number | undefined
-  /** The event at a position beside the other variants of the protocol. */
+  /** Returns the name of the event at a position on the page that compares protocol variants. */
   besideVariants(position: number): string | undefined
 }
 
@@ -24,11 +24,12 @@ interface ReleasedRun {
 }
 
 /**
- * The first release's links name steps and messages by number alone. Its runs are written down in `firstRelease.json`:
- * of each message its id and its words, of each step the id of the message that ended in it, or its words; and the step
- * at each position of the page that compares variants.
+ * Loads the names of a built-in scenario's steps and messages, because links from the first release give only their
+ * numbers. For each run, `firstRelease.json` stores the id and description of each message; for each step, the id of
+ * the message that ended in it, or else a description; and the step at each position of the page that compares
+ * variants.
  *
- * @returns undefined for a scenario that came later.
+ * @returns undefined for a scenario that was added after the first release.
  */
 export async function releasedNames(scenario: string): Promise<ReleasedNames | undefined> {
   const { default: runs } = await import('./firstRelease.json')
@@ -54,10 +55,11 @@ export async function releasedNames(scenario: string): Promise<ReleasedNames | u
 }
 
 /**
- * The same of a scenario that a link carries, from its run as it is now, without the timers that came later.
+ * Like `loadFirstReleaseNames`, for a scenario that is encoded in a link. Runs the scenario and skips the timers that
+ * were added after the first release.
  *
- * @param step the last step of then that is asked for.
- * @returns undefined where no timer came later: the numbers are those of today.
+ * @param step the last first-release step that the caller needs.
+ * @returns undefined if the protocol has no such timers, in which case the numbers have not changed.
  */
 export function namesWithoutLater(
   scenario: Scenario,
@@ -69,7 +71,7 @@ export function namesWithoutLater(
   const later: MessageId[] = []
   const run = new Run(protocol, scenario)
   const outline = outlining(run, (seq, _, timer) => isLater(timer) && later.push(seq))
-  // Each of them has a step of then behind it.
+  // Each added timer is set by a first-release step, so twice as many steps are enough.
   run.toEnd(2 * step)
   const names = eventNames(outline).filter((_, i) => {
     const { kind, input } = outline.steps[i] ?? {}

@@ -4,9 +4,9 @@ import type { ScenarioWarning } from '../engine/scenario/warning.ts'
 import { formats } from './registry.ts'
 
 /**
- * The probable mistakes in a valid scenario. The protocol of its lab must be loaded.
+ * Returns the probable mistakes in a valid scenario. The lab's protocol must be loaded.
  *
- * @param source the JSON text that the scenario was read from, if there is one.
+ * @param source the JSON text that the scenario was read from, if any.
  */
 export function scenarioWarnings(scenario: Scenario, source = ''): ScenarioWarning[] {
   return [...duplicateFieldWarnings(source), ...(formats[scenario.lab]?.warnings?.(scenario) ?? [])]

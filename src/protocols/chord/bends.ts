@@ -1,8 +1,12 @@
 import type { Bend } from '../../engine/scenario/bends.ts'
 
-/** Lines of Chord that can be left out or have another form. What then breaks is for the explorer to find. */
+/**
+ * The lines of Chord's pseudocode that the user can disable or replace. The model checker finds what breaks as a
+ * result.
+ */
 export const bends: readonly Bend[] = [
-  // The successor of a node names that node itself: it would turn into a ring of its own.
+  // If the successor's predecessor is the node itself, this mutation makes the node its own successor, forming a
+  // separate ring.
   { line: 'stabilize.if', instead: { withSelf: 'if x ∈ [n, succ)' } },
   { line: 'stabilize.adopt', canGo: true },
   { line: 'stabilize.notify', canGo: true },

@@ -1,22 +1,21 @@
 import type { Address, Behaviour, Context, OperationId } from '../../engine/kernel/role.ts'
 import { type Id, ownerOf } from '../dht/identifiers.ts'
 
-/** The address of the one directory. */
 export const DIRECTORY = 'directory'
 
-/** The directory knows the nodes, ascending: with consistent hashing one entry a node is enough (slide 11). */
+/** The node identifiers in ascending order. With consistent hashing, one entry per node is enough (slide 11). */
 export interface DirectoryState {
   readonly entries: readonly Id[]
 }
 
 interface Question {
   readonly key: Id
-  /** The node that the user asked, which gets the answer. */
+  /** The node where the lookup started, which receives the answer. */
   readonly origin: Address
   readonly operation: OperationId
 }
 
-/** A query goes to the directory, from there to the key's node, and that answers. */
+/** A query goes to the directory, which forwards it to the key's owner. The owner sends the answer. */
 export type DirectoryMessage =
   | { readonly kind: 'query'; readonly query: Question }
   | { readonly kind: 'answer'; readonly query: Question; readonly owner: Id }
@@ -27,8 +26,8 @@ export interface DirectoryCommand {
 }
 
 /**
- * What Chord takes the place of (CS162 slide 11): nodes that store keys, and one directory beside them that every
- * query asks. Without it nobody is found.
+ * The design that Chord replaces (CS162 slide 11): nodes store the keys, and every lookup goes through one central
+ * directory. If the directory fails, all lookups fail.
  */
 export const centralDirectory: Behaviour<DirectoryState, DirectoryMessage, never, DirectoryCommand> = {
   role: () => ({
@@ -51,7 +50,7 @@ function answer(query: Question, ctx: Context<DirectoryMessage, never>): void {
   ctx.send(query.origin, { kind: 'answer', query, owner: ctx.self as Id })
 }
 
-/** The directory and its nodes, which know nothing but it. */
+/** Yields the directory and the storage nodes. The nodes know only the directory. */
 export function* directoryPopulation(ids: readonly Id[]): Generator<[Address, DirectoryState]> {
   yield [DIRECTORY, { entries: ids }]
   for (const id of ids) yield [id, { entries: [] }]

@@ -19,7 +19,7 @@ import {
   withNames,
 } from '../dht/schema.ts'
 
-/** A round is the whole maintenance of every node. */
+/** In one round, every node runs all of its maintenance procedures. */
 const MAX_ROUNDS = 10_000
 export const MAX_SUCCESSORS = 64
 const nodeState = fields({

@@ -10,27 +10,30 @@ import type { ChordSettings } from './settings.ts'
 import { setSuccessors, successorsOf } from './state.ts'
 import { replicateOwned } from './storage.ts'
 
-/** The requests of the two halves of stabilize. */
+/** The requests of the two phases of stabilize. */
 const STABILIZE_REQUESTS: readonly Waiting['for'][] = ['stabilize', 'better']
 
 export interface CorrectedRules extends MaintenanceRules {
-  /** Answers a question about this node's state now, or once its own question is answered. */
+  /**
+   * Whether the node is in the middle of stabilize. If so, it must `defer` requests for its state until it has
+   * finished.
+   */
   isBusy(n: ChordState): boolean
   defer(n: ChordState, question: Deferred, ctx: ChordContext): void
-  /** Takes the entries before `successor` out of the list: they have not answered a query. */
+  /** Removes the entries before `successor` from the successor list, because they did not answer a query. */
   dropUntil(n: ChordState, successor: Id, ctx: ChordContext): void
-  /** Gives a question up without an answer: nothing is concluded from it. */
+  /** Abandons an unanswered request without concluding that its receiver is dead. */
   abandon(n: ChordState, waiting: Waiting, ctx: ChordContext): void
 }
 
 /**
- * The maintenance that Zave proves correct ("Reasoning about identifier spaces: how to make Chord correct",
- * 2017): stabilize from the successor, stabilize from its predecessor, and rectify. Successor lists are always
- * full: where a dead node is taken out, an artificial entry fills the end. A node reads another one's list
- * before it adopts that node, so it never adopts a dead one.
+ * The maintenance that Zave proves correct ("Reasoning about identifier spaces: how to make Chord correct", 2017):
+ * stabilize from the successor, stabilize from its predecessor, and rectify. Successor lists are always full: when a
+ * dead node is removed, an artificial entry is appended. A node reads another node's list before adopting that node, so
+ * it never adopts a dead node.
  *
- * A node that waits for the answer to a question about another's state does not answer questions about its own
- * until it has it. So nobody sees a list between the reading and the change that follows from it.
+ * While a node waits for another node's state, it defers requests for its own state. This makes reading and updating a
+ * list appear atomic.
  */
 export function correctedMaintenance(
   rules: MaintenanceRules,
@@ -44,7 +47,7 @@ export function correctedMaintenance(
 
   const isBusy = (n: ChordState) => isWaitingFor(n, STABILIZE_REQUESTS)
 
-  /** Stabilize from the successor: reads the list and the predecessor of the head of the list. */
+  /** Stabilize from the successor: requests the successor's list and predecessor. */
   function stabilize(n: ChordState, ctx: ChordContext): void {
     if (isAwaitedContext(ctx)) cancelStabilize(n, ctx)
     if (n.successor === null || isBusy(n)) {
@@ -90,14 +93,14 @@ export function correctedMaintenance(
     })
   }
 
-  /** Stabilize from the predecessor of the successor: it is alive, so it becomes the successor. */
+  /** Stabilize from the successor's predecessor: that node has replied, so it becomes the new successor. */
   const successorsTold: MaintenanceRules['successorsTold'] = (n, message, from, ctx) => {
     if (endWait(n, message.request, ctx) === undefined) return
     adoptList(n, [from, ...message.successors], 'sfp.adopt', ctx)
     finish(n, ctx)
   }
 
-  /** Takes over a list that was read from its head; the last entry falls off the end. */
+  /** Replaces the successor list with `list`, truncated to the configured length. */
   function adoptList(n: ChordState, list: readonly Id[], line: string, ctx: ChordContext): void {
     const before = successorsOf(n)
     setSuccessors(n, list, length)
@@ -116,7 +119,7 @@ export function correctedMaintenance(
     if (changed) replicateOwned(n, settings, ctx)
   }
 
-  /** The end of stabilize: the successor hears of this node, and those that wait get their answers. */
+  /** Ends stabilize: notifies the successor, and answers the deferred requests. */
   function finish(n: ChordState, ctx: ChordContext): void {
     const successor = n.successor as Id
     if (notifies) {
@@ -135,7 +138,7 @@ export function correctedMaintenance(
     if (waiting === undefined || waiting.length === 0) return
     n.deferred = []
     for (const { from, about, request, isAwaited } of waiting) {
-      // An answer belongs to the operation that asked, not to the one that has just ended.
+      // A reply belongs to the operation that sent the request, not to the operation that has just ended.
       const answering = awaitedIf(isAwaited, ctx)
       if (about === 'predecessor') rules.tellPredecessor(n, from, request, answering)
       else if (about === 'successors') rules.tellSuccessors(n, from, request, answering)
@@ -172,7 +175,7 @@ export function correctedMaintenance(
     else rules.tellSuccessors(n, to, request, ctx)
   }
 
-  /** Rectify: a better predecessor is adopted; another one if the old predecessor is dead. */
+  /** Rectify: adopts the candidate as predecessor if it is closer, or if the current predecessor is dead. */
   function rectify(n: ChordState, candidate: Id, ctx: ChordContext): void {
     const old = n.predecessor
     const closer = old === null || inOpen(candidate, old, idOf(ctx))
@@ -220,7 +223,7 @@ export function correctedMaintenance(
     }
   }
 
-  /** The head of the list is dead: it goes, and an artificial entry keeps the list full. */
+  /** Removes the dead successor, and appends an artificial entry to keep the list full. */
   function dropSuccessor(n: ChordState, tries: number, ctx: ChordContext): void {
     const list = successorsOf(n)
     const next = dropHead(n)
@@ -230,7 +233,7 @@ export function correctedMaintenance(
       says: say`Node ${node(ctx.self)} gets no reply from node ${node(list[0] as Id)}, so its successor list ${change(`becomes ${formatList(next)}`)}`,
       milestone: milestones.drop(idOf(ctx), list[0] as Id),
     })
-    // With a live node in every list, one of them is reached; without one, trying for ever would not find it.
+    // If the list contains a live node, it is found within `length` tries. Further tries could not succeed.
     if (tries < length) query(n, next[0] as Id, tries, ctx)
     else answerDeferred(n, ctx)
   }

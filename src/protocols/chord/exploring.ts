@@ -6,16 +6,19 @@ import type { ChordMessage, ChordState, ChordTimer } from './messages.ts'
 import { roundOf, settingsOf } from './settings.ts'
 import { successorsOf } from './state.ts'
 
-/** Chord as Zave 2012 explores it: every node may run its maintenance at any time, one operation after the other. */
+/**
+ * Returns the model checker's settings, following Zave 2012: any node may run maintenance at any time, one operation at
+ * a time.
+ */
 export function exploring(scenario: Scenario, property?: string): Exploring<ChordState, ChordMessage, ChordTimer> {
-  // Fingers make lookups shorter; no other pointer depends on them.
+  // Fingers only shorten lookups. No other pointer depends on them.
   const verbs = new Set(roundOf(settingsOf(scenario)).flat())
   if (property !== 'FingersCorrect') verbs.delete('fixFingers')
   const may = [...verbs].map((verb) => ({ do: verb, node: 'all' }))
   return { essence: withoutNumbers, allows, may, settles: true }
 }
 
-/** How many requests a node has made makes no difference once all of them are answered. */
+/** Drops the request counter, which is irrelevant once all of a node's requests are answered. */
 function withoutNumbers(n: ChordState): ChordState {
   if (n.requests === undefined || (n.waiting ?? []).length > 0) return n
   const { requests: _requests, waiting: _waiting, ...rest } = n
@@ -23,8 +26,8 @@ function withoutNumbers(n: ChordState): ChordState {
 }
 
 /**
- * A node fails only where every other one keeps a live node in its list, and a name is taken once: that is what the paper
- * assumes.
+ * Enforces the paper's assumptions: a node may crash only if every other node keeps a live successor, and identifiers
+ * are not reused.
  */
 function allows(action: Action, world: World<ChordState>): boolean {
   const isUp = (id: Id) => world.status(id) === 'up' && world.state(id)?.successor !== null

@@ -9,5 +9,5 @@ export interface FingerNote extends Explanation {
   readonly candidate?: { readonly node: Id; readonly key: Id; readonly isDead: boolean }
 }
 
-/** Adds the facts of a `FingerNote` to an explanation. */
+/** Lets an explanation carry the extra fields of a `FingerNote`. */
 export const fingerNote = (note: FingerNote): Explanation => note

@@ -1,13 +1,13 @@
 import type { Id } from '../dht/identifiers.ts'
 
 /**
- * The finger tables of all nodes in ascending order. The start n + 2^i of finger i moves up with n, so its finger
- * does, too: all tables together cost one sweep over the ring for each i.
+ * Computes the correct finger tables of all nodes, in ascending order. Finger i only moves forward as n increases, so
+ * all tables together need one sweep around the ring for each i.
  */
 export class FingerSweep {
   readonly #ids: readonly Id[]
   readonly #size: number
-  /** For each i: how far finger i has come, in positions that go on counting after one turn. */
+  /** For each i, the node index that finger i has reached. Indexes keep increasing after a full turn. */
   readonly #at: number[]
 
   constructor(ids: readonly Id[], bits: number) {
@@ -16,13 +16,13 @@ export class FingerSweep {
     this.#at = Array.from({ length: bits }, () => 0)
   }
 
-  /** The table of the next node, which is `id`. */
+  /** Returns the table of node `id`. Nodes must be passed in ascending order. */
   next(id: Id): Id[] {
-    // Of its exact length from the start: a list that grows keeps room to spare, and there may be a million.
+    // `map` allocates the exact length. A growing array would keep spare capacity, and there may be a million tables.
     return this.#at.map((_, i) => this.#finger(i, id + 2 ** i))
   }
 
-  /** Whether `fingers` is the complete and correct table of the next node, which is `id`. */
+  /** Whether `fingers` is the complete and correct table of node `id`. Nodes must be passed in ascending order. */
   matches(id: Id, fingers: readonly Id[]): boolean {
     for (let i = 0, distance = 1; i < this.#at.length; i++, distance *= 2) {
       if (fingers[i] !== this.#finger(i, id + distance)) return false
@@ -30,7 +30,7 @@ export class FingerSweep {
     return true
   }
 
-  /** The first node from `start` on; starts that are asked for one after the other never go back. */
+  /** Returns the first node at or after `start`. For each `i`, successive starts must not decrease. */
   #finger(i: number, start: Id): Id {
     let at = this.#at[i] as number
     while (this.#unrolled(at) < start) at++

@@ -6,25 +6,25 @@ import type { ChordState, Query } from './messages.ts'
 import type { ChordContext } from './requests.ts'
 import type { ChordSettings } from './settings.ts'
 
-/** Where finger `i` of node `id` begins: n + 2^i (slide 29; Stoica et al. 2003, table I). */
+/** Returns the start of finger `i` of node `id`: n + 2^i (slide 29; Stoica et al. 2003, table I). */
 export function fingerStart(id: Id, i: number, size: number): Id {
   return (id + 2 ** i) % size
 }
 
 /**
- * `n.fix_fingers()` (Stoica et al. 2003, figure 6): finger[i] = find_successor(n + 2^i), one entry after the
- * other. An entry that begins before the node that the last one points to points there, too, without a message.
+ * `n.fix_fingers()` (Stoica et al. 2003, figure 6): sets finger[i] = find_successor(n + 2^i), one entry at a time. If
+ * an entry starts at or before the previous entry's node, it gets the same node without a lookup.
  */
 export function fingerFixing(
   { bits, size, routing }: ChordSettings,
   find: (n: ChordState, query: Query, ctx: ChordContext) => void,
 ) {
-  /** The whole table, on command. */
+  /** Rebuilds the whole table, in response to an action. */
   function fixAll(n: ChordState, ctx: ChordContext): void {
     fix(n, 0, true, ctx)
   }
 
-  /** The next entry that needs a message, by the timer. */
+  /** Refreshes the next entry that needs a lookup, in response to the timer. */
   function fixNext(n: ChordState, ctx: ChordContext): void {
     fix(n, (n.nextFinger ?? 0) % bits, false, ctx)
   }
@@ -46,7 +46,7 @@ export function fingerFixing(
         line: 'fix.ask',
         fingerIndex: i,
         value: `find_successor(${ctx.self} + 2^${i} = ${start})`,
-        // On the whole table, entries that needed no message have been named already.
+        // During a full rebuild, the sentence has already named this node for the entries that needed no lookup.
         says: say`${pass || first === 0 ? 'It' : say`Node ${node(ctx.self)}`} looks up identifier ${start} to find finger ${i}`,
       }),
     )
@@ -59,11 +59,15 @@ export function fingerFixing(
       operation: 0,
       path: [],
     }
-    // Around a large ring by successors, the tables of all nodes would take millions of messages.
+    // Always route by fingers here. Routing by successors on a large ring would take millions of messages for all
+    // tables.
     find(n, routing === 'finger' ? query : { ...query, routing: 'finger' }, ctx)
   }
 
-  /** Sets finger `i` and those after it that begin before `finger`; returns the first that does not. */
+  /**
+   * Sets finger `i`, and all later fingers that start at or before `finger`, to that node. Returns the index of the
+   * first finger that was not set.
+   */
   function setNear(n: ChordState, i: number, finger: Id, ctx: ChordContext): number {
     const self = idOf(ctx)
     const table = [...n.fingers]
@@ -86,7 +90,7 @@ export function fingerFixing(
     return next
   }
 
-  /** An answer of find_successor has come. */
+  /** Handles the result of find_successor for a finger. */
   function found(n: ChordState, query: Query, finger: Id, ctx: ChordContext): void {
     const i = query.finger as number
     if (i > n.fingers.length) {

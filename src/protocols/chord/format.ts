@@ -11,7 +11,7 @@ import { type ChordConfig, chordActionSchema, chordConfigSchema } from './config
 import { identifiers } from './population.ts'
 import { chordProperties } from './properties.ts'
 
-/** How a scenario of Chord is read: its schema, and what must fit between fields. */
+/** The format of Chord scenarios: the schema, and the constraints between fields. */
 export const chordFormat: ScenarioFormat = {
   schema: scenarioSchema('chord', chordConfigSchema, chordActionSchema),
   resolve: resolveIdentifiers,
@@ -54,13 +54,13 @@ function configFaults(config: ChordConfig, sound: Sound): Fault[] {
 
 type Range = (path: readonly (string | number)[], found: number) => void
 
-/** How many machines the scenario names or counts; undefined when that is not clear. */
+/** Returns the number of machines in the scenario, or undefined if `nodes` is missing or invalid. */
 function machineCount(config: ChordConfig, sound: Sound): number | undefined {
   if (!sound(['config', 'nodes']) || config.nodes === undefined) return undefined
   return Array.isArray(config.nodes) ? config.nodes.length : (config.nodes as { count: number }).count
 }
 
-/** All pointers of a ring together: more would fill the memory of a page. */
+/** The limit on all pointers of a ring together. More would exhaust the page's memory. */
 const MAX_POINTERS = 40_000_000
 
 function tableFaults(config: ChordConfig, count: number, sound: Sound): Fault[] {
@@ -93,7 +93,7 @@ function tableFaults(config: ChordConfig, count: number, sound: Sound): Fault[] 
   return faults
 }
 
-/** A state of its own belongs to a node of the ring, and fits the length of the lists. */
+/** Checks that each entry of `config.state` belongs to a node of the ring and fits the successor list length. */
 function stateFaults(config: ChordConfig, sound: Sound, range: Range): Fault[] {
   const faults: Fault[] = []
   const length = sound(['config', 'successors']) ? (config.successors ?? 1) : undefined
@@ -131,7 +131,7 @@ function actionFaults(document: Fields, config: ChordConfig, sound: Sound): Faul
   return [...scriptFaults(actions, { size, first, whole: 'ring' }, sound), ...roundFaults(actions, config, sound)]
 }
 
-/** Rounds of maintenance times nodes: more would keep a page busy for hours. */
+/** The limit on maintenance rounds × nodes. More would keep the page busy for hours. */
 const MAX_NODE_ROUNDS = 10_000_000
 
 function roundFaults(actions: readonly Fields[], config: ChordConfig, sound: Sound): Fault[] {

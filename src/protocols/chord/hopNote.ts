@@ -5,16 +5,16 @@ import { fingerNote } from './fingerNote.ts'
 import { type ChordState, type Query, queryLabel, type Routing } from './messages.ts'
 import type { ChordContext } from './requests.ts'
 
-/** How a hop is chosen, besides what the node and the query say. */
+/** The inputs to the choice of a hop, other than the node's state and the query. */
 export interface Choice {
-  /** Iterative: the node is asked for the next one; it does not get the query. */
+  /** Whether the next node is only asked for the following hop (iterative lookup) instead of receiving the query. */
   readonly asks: boolean
-  /** Nodes that did not answer. */
+  /** The nodes that did not answer. */
   readonly dead: readonly Id[]
   readonly routing: Routing
 }
 
-/** Says where a node hands a query, and why there. */
+/** Narrates which node a query goes to next, and why. */
 export function explainHop(
   n: Readonly<ChordState>,
   query: Query,
@@ -25,7 +25,7 @@ export function explainHop(
   if (ctx.explain === undefined) return
   const self = ctx.self as Id
   const k = query.key
-  // After a timeout the successor that counts is one that is left.
+  // After a timeout, the effective successor is the first one that has not failed.
   const successor = owner && dead.length > 0 ? next : (n.successor as Id)
   const procedure = query.do === 'join' ? 'find' : 'lookup'
   ctx.explain({ line: `${procedure}.if`, value: `${k} ∈ (${self}, ${successor}]`, outcome: owner })
@@ -37,7 +37,7 @@ export function explainHop(
   ctx.explain({
     line: owner ? 'lookup.last' : `${procedure}.forward`,
     value: owner ? `${next}` : `${next}.${procedure === 'find' ? 'find_successor' : procedure}(${k})`,
-    // What fix_fingers looks up has been said already where it begins.
+    // fix_fingers has already narrated which identifier it looks up.
     ...(query.do === 'finger' && query.origin === self ? {} : { says: reason() }),
     sends: asks
       ? say`asks node ${node(next)} for the next hop`
@@ -45,7 +45,7 @@ export function explainHop(
   })
 
   function reason(): Sentence {
-    // After a timeout the node has been named already.
+    // After a timeout, the sentence has already named this node.
     if (dead.length > 0)
       return owner || routing === 'successor'
         ? say`It tries its next successor`
@@ -58,7 +58,7 @@ export function explainHop(
   }
 }
 
-/** A next hop, with the pointer that names it: "node 20 (finger 6)" or "node 96 (its successor)". */
+/** Describes a next hop and the pointer that it comes from: "node 20 (finger 6)" or "node 96 (its successor)". */
 export function closestWords(n: Readonly<ChordState>, next: Id): Sentence {
   if (next === n.successor) return say`node ${node(next)} (its successor)`
   const i = n.fingers.lastIndexOf(next)
@@ -66,9 +66,9 @@ export function closestWords(n: Readonly<ChordState>, next: Id): Sentence {
 }
 
 /**
- * Says how `closest_preceding_node` came to its node: each different node of the table that it tried, the furthest
- * finger first, as the condition of the line with its outcome. A node that did not answer is passed over. The successor
- * is the first finger, also of a node that has no table yet.
+ * Annotates the lines of `closest_preceding_node` with each distinct finger that it tested, farthest first, and the
+ * result of the test. Nodes that did not answer are skipped. The successor counts as the first finger, even if the node
+ * has no table yet.
  */
 export function explainClosest(
   { fingers, successor }: Readonly<ChordState>,

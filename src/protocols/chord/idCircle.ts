@@ -1,15 +1,15 @@
 import { type Id, ownerIndex } from '../dht/identifiers.ts'
 
-/** A set of identifiers in their order on the circle. Finding one takes log n, putting one in moves those after it. */
+/** A sorted set of identifiers that wraps around. A search takes O(log n) time, and an insertion O(n). */
 export class IdCircle {
   readonly #ids: Id[]
 
-  /** @param ids ascending. */
+  /** @param ids must be in ascending order. */
   constructor(ids: Iterable<Id> = []) {
     this.#ids = [...ids]
   }
 
-  /** Ascending. */
+  /** The identifiers in ascending order. */
   get ids(): readonly Id[] {
     return this.#ids
   }
@@ -34,28 +34,28 @@ export class IdCircle {
     if (this.#ids[place] === id) this.#ids.splice(place, 1)
   }
 
-  /** Where `id` stands, or the first one after it. */
+  /** Returns the index of `id`, or of the first identifier after it. */
   place(id: Id): number {
     return ownerIndex(id, this.#ids)
   }
 
-  /** The one at a place, counted on around the circle; undefined where there is none. */
+  /** Returns the identifier at an index that may wrap around, or undefined if the set is empty. */
   at(place: number): Id | undefined {
     const { size } = this
     return this.#ids[place < 0 ? place + size : place >= size ? place % size : place]
   }
 
-  /** `id` itself, or the first one after it. */
+  /** Returns `id` if it is in the set, or else the next identifier. */
   from(id: Id): Id | undefined {
     return this.#ids[this.place(id)]
   }
 
-  /** The first one after `id`; itself where it is alone. */
+  /** Returns the first identifier after `id`, or `id` itself if it is the only element. */
   after(id: Id): Id | undefined {
     return this.from(id + 1)
   }
 
-  /** The first one before `id`; itself where it is alone. */
+  /** Returns the last identifier before `id`, or `id` itself if it is the only element. */
   before(id: Id): Id | undefined {
     return this.at(this.place(id) - 1)
   }

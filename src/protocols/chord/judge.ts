@@ -4,12 +4,12 @@ import { type Id, inHalfOpen } from '../dht/identifiers.ts'
 import { LiveRing } from './liveRing.ts'
 import type { ChordState, Query } from './messages.ts'
 
-/** Up to this many nodes every answer is judged on the whole ring. */
+/** Up to this many nodes, every lookup result is checked against the whole ring. */
 const SMALL = 2048
 
 /**
- * Whether the node that answered owns the key (slide 9). The first live member at or after the key is always right, even
- * if a crash has broken the ring. While that member is still joining, the first node on the ring is right, too.
+ * Whether the node that answered owns the key (slide 9). The first live member at or after the key is always correct,
+ * even if a crash has broken the ring. While that member is still joining, the first node on the ring is also correct.
  */
 export function isRightOwner(operation: Operation, world: LiveWorld<ChordState>): boolean {
   const { key } = operation.description as Pick<Query, 'key'>
@@ -21,8 +21,8 @@ export function isRightOwner(operation: Operation, world: LiveWorld<ChordState>)
 }
 
 /**
- * Whether the node and its predecessor point at each other and the key lies between. Then no ring member stands
- * between them, unless the ring has fallen apart. Most answers on a large ring need no more than this look.
+ * Whether the node and its predecessor point to each other and the key lies between them. If so, no ring member is
+ * between them, unless the ring has split. This cheap test suffices for most results on a large ring.
  */
 function ownsByNeighbour(owner: Id, key: Id, world: World<ChordState>): boolean {
   const predecessor = world.state(owner)?.predecessor ?? null
@@ -30,10 +30,10 @@ function ownsByNeighbour(owner: Id, key: Id, world: World<ChordState>): boolean 
   return world.state(predecessor)?.successor === owner && inHalfOpen(key, predecessor, owner)
 }
 
-/** The ring of each run in which an answer was judged, and after how many steps it was looked at last. */
+/** The cached ring of each run, and the step count at which it was last updated. */
 const rings = new WeakMap<LiveWorld<ChordState>, { readonly ring: LiveRing; steps: number }>()
 
-/** The ring as it is now. Only nodes are looked at that have done something since the last answer. */
+/** Returns the current ring. Updates only the nodes that have taken a step since the last check. */
 function ringOf(world: LiveWorld<ChordState>): LiveRing {
   const known = rings.get(world)
   if (known === undefined) {

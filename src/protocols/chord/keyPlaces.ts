@@ -2,12 +2,15 @@ import type { Id } from '../dht/identifiers.ts'
 import type { LiveRing } from './liveRing.ts'
 import type { ChordMessage, Store } from './messages.ts'
 
-/** The keys of nodes, live or not, and of messages on their way; and which of them a lookup around the ring misses. */
+/**
+ * Tracks the keys on all nodes, live or not, and in messages in flight. Detects keys that a lookup around the ring
+ * would not find.
+ */
 export class KeyPlaces {
   readonly #ring: LiveRing
-  /** What a node stores. */
+  /** Returns the keys that a node stores. */
   readonly #storeOf: (id: Id) => Store | undefined
-  /** How many nodes and messages have a key. */
+  /** For each key, the number of nodes and messages that hold it. */
   readonly #copies = new Map<Id, number>()
   readonly #missed = new Set<Id>()
   #signature = ''
@@ -21,7 +24,7 @@ export class KeyPlaces {
     return this.#copies.size === 0
   }
 
-  /** Whether some key is not on the ring member where a lookup for it ends. */
+  /** Whether some key is missing from the ring member at which its lookup ends. */
   get isMissed(): boolean {
     if (this.isEmpty) return false
     const { signature } = this.#ring
@@ -30,7 +33,7 @@ export class KeyPlaces {
     return this.#missed.size > 0
   }
 
-  /** Somebody has other keys than before. */
+  /** Records that the keys of one node or message changed from `before` to `after`. */
   replace(before: Store, after: Store): void {
     if (before === after) return
     for (const key in after) if (!(key in before)) this.#count(Number(key), 1)
@@ -57,7 +60,7 @@ export class KeyPlaces {
 
 const NO_KEYS: Store = {}
 
-/** The keys that a message hands over. */
+/** Returns the keys that a message transfers to a new owner. */
 export function keysOf(message: ChordMessage): Store {
   return message.kind === 'transfer' || message.kind === 'leaving' ? message.keys : NO_KEYS
 }

@@ -3,8 +3,8 @@ import type { Action } from '../../engine/scenario/scenario.ts'
 import type { ChordSettings } from './settings.ts'
 
 /**
- * The pseudo-code of the lecture. `stabilize` and `notify` are those of CS162 slide 14; `join` and `lookup`
- * put slides 13 and 16 in the same form.
+ * The pseudocode of the lecture. `stabilize` and `notify` are from CS162 slide 14. `join` and `lookup` restate slides
+ * 13 and 16 in the same style.
  */
 const LECTURE: readonly Procedure[] = [
   {
@@ -96,7 +96,9 @@ const LECTURE: readonly Procedure[] = [
   },
 ]
 
-/** Stoica et al. 2003, figure 5: the closest node before a key, by fingers and successor list. */
+/**
+ * Stoica et al. 2003, figure 5: finds the closest node that precedes a key, using the fingers and the successor list.
+ */
 const FINGER_LOOKUP: readonly Procedure[] = [
   {
     name: 'lookup',
@@ -122,7 +124,7 @@ const FINGER_LOOKUP: readonly Procedure[] = [
   },
 ]
 
-/** How a lookup may be asked to travel by successors on a ring where others go by fingers. */
+/** An extra line for scenarios in which some lookups follow successors and others use fingers. */
 const BY_SUCCESSORS: ListingLine = {
   id: 'lookup.successor',
   indent: 1,
@@ -174,7 +176,10 @@ const RECONCILE: readonly Procedure[] = [
   },
 ]
 
-/** The authors' simulator: a new node begins with the list of its successor, which must live, and stabilizes at once. */
+/**
+ * As in the authors' simulator, a new node copies the list of its successor, which must be alive, and stabilizes
+ * immediately.
+ */
 const JOIN_WITH_LIST: Procedure = {
   name: 'join',
   signature: 'n.join(n′)',
@@ -186,7 +191,7 @@ const JOIN_WITH_LIST: Procedure = {
   ],
 }
 
-/** What a node does about another that does not answer in time (Stoica et al. 2003, section IV-E.3). */
+/** How a node handles a timeout (Stoica et al. 2003, section IV-E.3). */
 const TIMEOUT: Procedure = {
   name: 'timeout',
   signature: 'n.timeout(n′)',
@@ -259,10 +264,10 @@ const CORRECTED: readonly Procedure[] = [
   },
 ]
 
-/** What the actions of a scenario use of the protocol. */
+/** The parts of the protocol that a scenario's actions use. */
 export interface Uses {
   readonly verbs: ReadonlySet<string>
-  /** Lookups that say themselves by which pointers they travel. */
+  /** The routing modes that individual lookups request. */
   readonly routings: ReadonlySet<unknown>
 }
 
@@ -275,7 +280,7 @@ export function usesOf(actions: readonly Action[]): Uses {
 
 const NOTHING: Uses = { verbs: new Set(), routings: new Set() }
 
-/** The pseudo-code of the protocol as a scenario runs it. */
+/** Returns the pseudocode for the protocol variant and the features that a scenario uses. */
 export function listing(settings: ChordSettings, { verbs, routings }: Uses = NOTHING): readonly Procedure[] {
   const { variant, routing, successors, waits, replicas, looksAtItself } = settings
   const shown = new Map<string, Procedure>(LECTURE.map((procedure) => [procedure.name, procedure]))
@@ -307,25 +312,25 @@ export function listing(settings: ChordSettings, { verbs, routings }: Uses = NOT
   return [...shown.values()]
 }
 
-/** find_successor of Stoica et al. (figure 5) does not look whether the key is the node's own. */
+/** find_successor in Stoica et al. (figure 5) does not check whether the node itself owns the key. */
 function withoutOwn(lookup: Procedure): Procedure {
   const lines = lookup.lines.filter(({ id }) => id !== 'lookup.own' && id !== 'lookup.answer')
   return { ...lookup, lines }
 }
 
-/** Slide 30: the answer to stabilize carries the successor's list, too. */
+/** Slide 30: the reply to stabilize also carries the successor's list. */
 const LIST_OF_SUCCESSOR: ListingLine = {
   id: 'stabilize.list',
   indent: 1,
   text: 'succ_list = [succ] + succ.succ_list',
 }
 
-/** With a successor list: one of its nodes may be closer than any finger (section IV-E.3). */
+/** A node in the successor list may be closer to the key than any finger (section IV-E.3). */
 function withList(closest: Procedure): Procedure {
   return withLine(closest, { id: 'closest.list', indent: 1, text: 'or a closer node from succ_list' }, 1)
 }
 
-/** A procedure with one line more, before its last `after` lines. */
+/** Returns a procedure with `line` inserted before its last `after` lines. */
 function withLine(procedure: Procedure, line: ListingLine, after: number): Procedure {
   const at = procedure.lines.length - after
   return { ...procedure, lines: [...procedure.lines.slice(0, at), line, ...procedure.lines.slice(at)] }

@@ -5,7 +5,10 @@ import type { ChordState } from './messages.ts'
 import type { Pointers } from './state.ts'
 import { findCycles } from './survey.ts'
 
-/** Members that each point to the next one; the last of them points on to another stretch, or back to the first. */
+/**
+ * A run of members that each point to the next member. The last member points into another segment, or back to the
+ * first member.
+ */
 interface Stretch {
   readonly first: Id
   readonly last: Id
@@ -14,29 +17,29 @@ interface Stretch {
 const NOBODY: readonly Id[] = []
 
 /**
- * Who is alive, who is a member, and which members form a ring, kept up to date from node to node: the same as `survey`
- * finds by looking at all of them.
+ * Incrementally tracks which nodes are alive, which are members, and which members form a ring. It gives the same
+ * results as `surveyRing`, which inspects all nodes.
  *
- * Nearly every member's best successor is the next member. Those whose is not, `#strays`, cut the circle of members into
- * stretches, so cycles are looked for among them alone.
+ * For almost every member, the best successor is the next member. The exceptions (`#irregular`) divide the members into
+ * segments, so the cycle search needs to visit only the exceptions.
  */
 export class LiveRing {
   readonly live: IdCircle
   readonly members: IdCircle
-  /** The pointers of each member, as they were seen last. */
+  /** The last seen pointers of each member. */
   readonly pointers = new Map<Id, Pointers>()
-  /** The members whose successor lists name a node. */
+  /** For each node, the members whose successor lists contain it. */
   readonly #listedBy = new Map<Id, Set<Id>>()
   readonly #best = new Map<Id, Id | null>()
   readonly #strays = new Set<Id>()
   #cutOff = 0
-  /** How often a member has come or gone. */
+  /** The number of membership changes so far. */
   #changes = 0
-  /** The stretches that are on cycles, ascending by their last members. */
+  /** The segments that are part of a cycle, sorted by their last member. */
   #stretches: readonly Stretch[] | undefined
   #cycles = 0
 
-  /** @param nodes those that are alive. */
+  /** @param nodes the live nodes. */
   constructor(nodes: Iterable<readonly [Id, Pointers]>) {
     const all = [...nodes].sort(([a], [b]) => a - b)
     const members = all.filter(([, { successor }]) => successor !== null)
@@ -54,18 +57,18 @@ export class LiveRing {
     return new LiveRing(live.map((id) => [id, world.state(id) as ChordState]))
   }
 
-  /** Members without a live member in their lists. */
+  /** The number of members that have no live member in their successor list. */
   get cutOff(): number {
     return this.#cutOff
   }
 
-  /** How many rings there are. */
+  /** The number of rings. */
   get cycles(): number {
     this.#findStretches()
     return this.#cycles
   }
 
-  /** The first live member of a member's successor list. */
+  /** Returns the first live member in a member's successor list. */
   best(id: Id): Id | null {
     return this.#best.get(id) ?? null
   }
@@ -74,7 +77,7 @@ export class LiveRing {
     return this.#listedBy.get(id) ?? NOBODY
   }
 
-  /** The ring member at or after a key: where a lookup around the ring ends. */
+  /** Returns the ring member at or after a key, which is where a lookup around the ring ends. */
   owner(key: Id): Id | undefined {
     const member = this.members.from(key)
     if (member === undefined || this.#strays.size === 0) return member
@@ -87,7 +90,7 @@ export class LiveRing {
   /**
    * Whether each ring member's best successor is the next ring member.
    *
-   * @param exceptAlone leaves out members that point to themselves.
+   * @param exceptAlone whether to ignore members that point to themselves.
    */
   isOrdered(exceptAlone: boolean): boolean {
     const stretches = this.#findStretches()
@@ -97,13 +100,16 @@ export class LiveRing {
     })
   }
 
-  /** Says who is on a ring: while it stays the same, they do. */
+  /** A string that changes whenever the set of ring members changes. */
   get signature(): string {
     const stretches = this.#findStretches().map(({ first, last }) => `${first}-${last}`)
     return `${this.#changes} ${this.#cycles} ${stretches.join(' ')}`
   }
 
-  /** Takes notice of a node as it is now. Returns what is new: whether it takes part, or whom it points to. */
+  /**
+   * Records a node's current state. Returns whether its membership or its successor list changed, or undefined if
+   * neither did.
+   */
   look(id: Id, isLive: boolean, now: Pointers): 'membership' | 'list' | undefined {
     if (isLive !== this.live.has(id)) {
       if (isLive) this.live.add(id)
@@ -156,7 +162,7 @@ export class LiveRing {
     for (const one of [successor as Id, ...backups]) this.#listedBy.get(one)?.delete(id)
   }
 
-  /** Finds the best successor of a member. */
+  /** Recomputes the best successor of a member. */
   #choose(id: Id): void {
     const { successor, backups } = this.pointers.get(id) as Pointers
     const isMember = (one: Id) => this.pointers.has(one)
@@ -183,7 +189,7 @@ export class LiveRing {
       return []
     }
     const ends = new IdCircle([...this.#strays].sort((a, b) => a - b))
-    /** Where the stretch ends that a stray points to. */
+    /** Maps each irregular member to the end of the segment that it points into. */
     const next = new Map(
       ends.ids.map((id) => {
         const best = this.best(id)

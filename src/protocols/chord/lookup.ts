@@ -25,11 +25,14 @@ import type { ChordSettings } from './settings.ts'
 import { storeKeys } from './state.ts'
 import { passOn, replicate } from './storage.ts'
 
-/** What becomes of a query of the ring's own, when the node before its key has been found. */
+/**
+ * Handlers for the protocol's internal queries (joins and finger lookups), called once the key's successor has been
+ * found.
+ */
 export interface OwnQueries {
-  /** The node between which and `successor` a joining node belongs tells it so. */
+  /** Sends a joining node its successor. Runs on the node that precedes the joining node. */
   welcome(n: ChordState, query: Query, successor: Id, ctx: ChordContext): void
-  /** The node that looks a finger up has found it. */
+  /** Delivers the result of a finger lookup to the node that started it. */
   fingerFound(n: ChordState, query: Query, finger: Id, ctx: ChordContext): void
 }
 
@@ -39,14 +42,14 @@ type Message<K extends ChordMessage['kind']> = Extract<ChordMessage, { kind: K }
 type UserCommand = Extract<ChordCommand, { key: Id }>
 
 /**
- * Lookups (slide 13; Stoica et al. 2003, figure 5): by successors or fingers, recursive or iterative, and with
- * `waits` on to the next best node when one does not answer.
+ * Chord lookups (slide 13; Stoica et al. 2003, figure 5): by successors or by fingers, recursive or iterative. If
+ * `settings.waits` is set, a node tries the next best node after a timeout.
  */
 export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
   const { bits } = settings
   const ways = { successor: { routing: 'successor', bits }, finger: { routing: 'finger', bits } } as const
 
-  /** A user asks this node for a key. */
+  /** Starts a user's lookup, get or put at this node. */
   function ask(n: ChordState, command: UserCommand, ctx: ChordContext): void {
     const { do: verb, key: sought } = command
     const routing = command.do === 'lookup' ? command.routing : undefined
@@ -57,7 +60,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     start(n, { do: verb, key: sought, value, routing, origin: idOf(ctx), operation, path: [] }, ctx)
   }
 
-  /** A query begins at this node. */
+  /** Starts a query at this node. */
   function start(n: ChordState, query: Query, ctx: ChordContext): void {
     lookup(n, query, false, ctx)
   }
@@ -67,7 +70,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     lookup(n, query, owner, ctx)
   }
 
-  /** `n.lookup(key)`: this node answers, or the query goes on towards the node that is responsible. */
+  /** `n.lookup(key)`: answers the query, or forwards it toward the key's owner. */
   function lookup(n: ChordState, query: Query, told: boolean, ctx: ChordContext): void {
     const here = withNode(query, idOf(ctx), told)
     const k = query.key
@@ -79,7 +82,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     else serve(n, here, ctx)
   }
 
-  /** Whether the node can tell by its predecessor that the key is its own. */
+  /** Whether the key lies between this node's predecessor and the node itself. */
   function owns(n: ChordState, k: Id, ctx: ChordContext): boolean {
     if (!settings.looksAtItself) return false
     const own = n.predecessor !== null && inHalfOpen(k, n.predecessor, idOf(ctx))
@@ -91,12 +94,12 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     return own
   }
 
-  /** By which pointers a query travels: those of the scenario, unless the user has said otherwise. */
+  /** Returns the routing mode of a query: the scenario's mode, unless the user chose another. */
   function waysOf({ routing }: Query): Pick<ChordSettings, 'routing' | 'bits'> {
     return routing === undefined ? settings : ways[routing]
   }
 
-  /** The query goes to the next node that may be alive. */
+  /** Sends the query to the best next hop that is not known to be dead. */
   function handOn(n: ChordState, query: Query, dead: readonly Id[], ctx: ChordContext): void {
     const hop = nextHop(n, idOf(ctx), query.key, waysOf(query), dead)
     if (hop === null) return dead.length === 0 ? notInTheRing(query, ctx) : giveUp(n, query, ctx)
@@ -116,7 +119,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     ctx.send(hop.next, { kind: 'query', query, owner: hop.owner, request })
   }
 
-  /** Iterative: asks a node on the way which one comes next. */
+  /** Iterative lookup: asks a node on the path for the next hop. */
   function askNext(n: ChordState, query: Query, hop: Hop, via: Id, dead: readonly Id[], ctx: ChordContext): void {
     const request = expectTaken(n, query, hop, via, dead, ctx)
     ctx.send(hop.next, { kind: 'ask', query, dead: [...dead], request })
@@ -134,7 +137,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     return expectAnswer(n, next, { for: 'hop', query, owner, via, dead: [...dead] }, settings, ctx)
   }
 
-  /** Iterative: another node asks which node comes next for its query. */
+  /** Iterative lookup: answers another node's request for the next hop. */
   function tellNext(n: ChordState, { query, dead, request }: Message<'ask'>, from: Id, ctx: ChordContext): void {
     const k = query.key
     const own = owns(n, k, ctx)
@@ -162,7 +165,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     })
   }
 
-  /** Iterative: the node that was asked names the next one. */
+  /** Iterative lookup: handles the reply that names the next hop. */
   function toldNext(n: ChordState, message: Message<'next'>, from: Id, ctx: ChordContext): void {
     const waiting = endWait(n, message.request, ctx)
     if (message.request !== undefined && waiting?.for !== 'hop') return late(from, ctx)
@@ -170,8 +173,8 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     const isAskedAgain = asked?.via === from
     const query = isAskedAgain ? message.query : withNode(message.query, from)
     const { next, owner } = message
-    // What it has been told stays for as long as it is asked: of two dead nodes it would else name one and the other
-    // for ever. Of those that nodes before it have named, what lies behind it does not matter any more.
+    // Keep the full list of dead nodes while asking the same node again, or it could alternate between two dead nodes
+    // forever. After moving on, drop the dead nodes that the lookup has already passed.
     const told = asked?.dead ?? NONE
     const dead = isAskedAgain ? told : told.filter((id) => inOpen(id, from, idOf(ctx)))
     if (owner && query.do === 'finger') {
@@ -190,7 +193,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     })
   }
 
-  /** The node that a query was handed to has it. */
+  /** Handles the acknowledgment of a request, and returns the request that it ends. */
   function accepted(n: ChordState, { request }: Message<'ack'>, from: Id, ctx: ChordContext): Waiting | undefined {
     const waiting = endWait(n, request, ctx)
     if (waiting === undefined) late(from, ctx)
@@ -200,7 +203,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     return waiting
   }
 
-  /** The next node does not answer: the query goes to the next best one. */
+  /** Handles a timeout of the next hop by trying the next best node. */
   function hopTimedOut(n: ChordState, waiting: Extract<Waiting, { for: 'hop' }>, ctx: ChordContext): void {
     const { to, via, query } = waiting
     const dead = [...waiting.dead, to]
@@ -210,13 +213,13 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
       value: `no reply from ${to}`,
       says: say`Node ${node(ctx.self)} gets no reply from node ${node(to)} within ${String(settings.timeout_us / 1000)} ms`,
     })
-    // The node that has named it may be the one that has died since.
+    // If the node that suggested the hop is the one that timed out, choose another hop locally.
     if (via === ctx.self || via === to) return handOn(n, counted, dead, ctx)
     askNext(n, counted, { next: via, owner: false }, via, dead, ctx)
     ctx.explain?.({ sends: say`asks node ${node(via)} for a different next hop` })
   }
 
-  /** Nobody is left to hand the query to. */
+  /** Fails a query for which no next hop is left. */
   function giveUp(n: ChordState, query: Query, ctx: ChordContext): void {
     ctx.explain?.({ line: 'timeout.fail', says: say`It has no other node to try` })
     if (query.origin === ctx.self) return fail(n, query, say`The request for ${key(query.key)} fails`, ctx)
@@ -226,7 +229,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     })
   }
 
-  /** No answer has come: a node may have crashed with the query. */
+  /** Fails a user's operation that got no result in time. A node may have crashed while it held the query. */
   function unanswered(n: ChordState, operation: OperationId, ctx: ChordContext): void {
     if (n.unanswered?.[operation] === undefined) return
     endPatience(n, operation, ctx)
@@ -252,7 +255,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     ctx.announce?.({ says, milestone: milestones.lookupFailed(query.key) })
   }
 
-  /** The owner does what the query asks and answers its origin. */
+  /** Executes a query at the key's owner, and replies to the origin. */
   function serve(n: ChordState, query: Query, ctx: ChordContext): void {
     const k = query.key
     const old = n.keys[k]

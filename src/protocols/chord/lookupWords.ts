@@ -4,12 +4,12 @@ import { idOf } from '../dht/requests.ts'
 import { type ChordState, formatKeys, type Query, type Waiting } from './messages.ts'
 import type { ChordContext } from './requests.ts'
 
-/** What a finger is: the first node from its start on. */
+/** States that a finger is the first node at or after its start. */
 export function follows(finger: Id, { key: start }: Query): Sentence {
   return say`node ${node(finger)} is the first node at or after identifier ${start}`
 }
 
-/** What the answer to a user's query says. */
+/** Describes the result of a user's query. */
 export function learned(query: Query, owner: Id, value: string | null): Sentence {
   if (query.do === 'put') return say`receives confirmation that node ${node(owner)} has stored ${key(query.key)}`
   if (query.do === 'get' && value === null)
@@ -19,7 +19,7 @@ export function learned(query: Query, owner: Id, value: string | null): Sentence
   return say`receives the result of its lookup: node ${node(owner)} is responsible for ${key(query.key)}`
 }
 
-/** What the owner does with a query, after "is responsible for key 14". `old`: the value until now. */
+/** Describes how the owner executes a query, continuing "is responsible for key 14". `old` is the previous value. */
 export function servedWords({ do: verb, value }: Query, old: string | undefined): Sentence {
   if (verb === 'get') return old === undefined ? say`, but has no value for it` : say` and reads its value`
   if (verb !== 'put') return []
@@ -27,7 +27,7 @@ export function servedWords({ do: verb, value }: Query, old: string | undefined)
   return say` and changes its value ${change(`from ${old} to ${value}`)}`
 }
 
-/** What the sign of life that a node has waited for means to it. */
+/** Describes what an acknowledgment means to the node that was waiting for it. */
 export function acknowledged(waiting: Waiting, from: Id, ctx: ChordContext): Sentence {
   const subject = say`Node ${node(ctx.self)}`
   if (waiting.for === 'hop' || waiting.for === 'join')
@@ -42,8 +42,8 @@ export function acknowledged(waiting: Waiting, from: Id, ctx: ChordContext): Sen
 }
 
 /**
- * How a node stands to a key that it answers for. Where the owner has failed and nobody has repaired that yet, the
- * next node is asked for a key that it does not know to be its own.
+ * Returns whether a node answers as the key's owner or as a replica, as a phrase. If the owner has failed and the ring
+ * is not repaired yet, the next node is asked for a key that it does not consider its own.
  */
 export function standsFor(n: ChordState, { do: verb, key: k }: Query, ctx: ChordContext): string {
   const isOwn = n.predecessor === null || inHalfOpen(k, n.predecessor, idOf(ctx))

@@ -2,8 +2,8 @@ import { type Address, node, type Sentence, say } from '../../engine/kernel/role
 import type { ChordMessage } from './messages.ts'
 
 /**
- * What the loss of a message means to its sender: a lookup of the lecture's Chord has no timeouts (slide 13), so
- * nobody finds out. With a successor list (slide 30) requests carry a number, and their senders wait for an answer.
+ * Explains that a lost query will not be retried, because the lecture's Chord has no timeouts (slide 13). Returns
+ * undefined with successor lists (slide 30), where requests are numbered and their senders wait for a reply.
  */
 export function lossMeans(message: ChordMessage, from: Address): Sentence | undefined {
   const isForUser = message.kind === 'query' && message.query.operation !== 0

@@ -6,9 +6,9 @@ import type { ChordConfig } from './config.ts'
 import { identifiers } from './population.ts'
 
 /**
- * The machine of each identifier of a ring with virtual nodes (Stoica et al. 2003, section VI-A), 0, 1, …; empty
- * where each machine has one identifier. Hashed identifiers belong to the machine whose name gives them; of evenly
- * and randomly placed ones, machines take turns around the ring.
+ * Maps each virtual node's identifier to its machine number 0, 1, … (Stoica et al. 2003, section VI-A). Returns an
+ * empty map if each machine has one identifier. A hashed identifier belongs to the machine whose name produced it.
+ * Evenly or randomly placed identifiers are assigned round robin.
  */
 export function machinesOf({ config, seed }: Pick<Scenario, 'config' | 'seed'>): ReadonlyMap<Id, number> {
   const { nodes, virtualNodes, bits } = config as ChordConfig

@@ -15,11 +15,12 @@ import { setSuccessors, successorsOf } from './state.ts'
 import { handOver, replicateOwned } from './storage.ts'
 
 /**
- * The maintenance of the slides and of Stoica et al. 2003: stabilize and notify (slide 14), the successor list
- * (slide 30), and what a node does about nodes that have failed.
+ * Ring maintenance as in the slides and Stoica et al. 2003: stabilize and notify (slide 14), the successor list (slide
+ * 30), and failure handling.
  *
- * `lecture`: the reply to stabilize carries the successor's list. `paper`: as Zave 2012 reads it, stabilize
- * replaces at most the head of the list, reconcile copies the rest, update drops dead heads.
+ * In the `lecture` variant, the reply to stabilize carries the successor's list. The `paper` variant follows Zave's
+ * 2012 reading: stabilize replaces at most the head of the list, reconcile copies the rest, and update removes dead
+ * heads.
  */
 export function maintenance(settings: ChordSettings) {
   const { variant, successors: length, waits, code } = settings
@@ -28,10 +29,10 @@ export function maintenance(settings: ChordSettings) {
   const takesItself = code.formOf('stabilize.if') === 'withSelf'
   const onlyWhereNil = code.formOf('notify.if') === 'nilOnly'
   const forgetsDead = code.has('check.nil')
-  /** In a run with timers, a round that changes nothing is routine. */
+  /** With periodic maintenance, a round that changes nothing is a background event. */
   const routine = settings.periods === undefined ? {} : ({ routine: true } as const)
 
-  /** `n.stabilize()`, slide 14, first line: `x = succ.pred` is a question and its answer. */
+  /** The first line of `n.stabilize()` (slide 14). `x = succ.pred` takes a request and a reply. */
   function stabilize(n: ChordState, ctx: ChordContext): void {
     if (n.successor === null) {
       ctx.explain?.({
@@ -66,7 +67,7 @@ export function maintenance(settings: ChordSettings) {
     })
   }
 
-  /** `n.stabilize()` from its second line on, when x has arrived. */
+  /** The rest of `n.stabilize()`, once x has arrived: updates the successor and notifies it. */
   function adoptSuccessor(n: ChordState, x: Id | null, theirs: readonly Id[], ctx: ChordContext): void {
     const old = n.successor
     if (old === null) return
@@ -97,7 +98,7 @@ export function maintenance(settings: ChordSettings) {
     }
     const after = successorsOf(n)
     if (variant !== 'paper' && length > 1) {
-      // Slide 30: the node concatenates its successor and the list in the answer.
+      // Slide 30: the node concatenates its successor and the list in the reply.
       ctx.explain?.({ line: 'stabilize.list', value: listOfNodes(after) })
     }
     if (listChanged) {
@@ -117,7 +118,7 @@ export function maintenance(settings: ChordSettings) {
     if (closer || listChanged) replicateOwned(n, settings, ctx)
   }
 
-  /** `n.notify(n′)`, slide 14; a new predecessor gets the keys that are its own now. */
+  /** `n.notify(n′)` (slide 14). A new predecessor receives the keys that it now owns. */
   function notify(n: ChordState, candidate: Id, ctx: ChordContext): void {
     const old = n.predecessor
     const closer = old === null || (!onlyWhereNil && inOpen(candidate, old, idOf(ctx)))
@@ -141,7 +142,7 @@ export function maintenance(settings: ChordSettings) {
     }
   }
 
-  /** @param isOldDead the old predecessor did not reply, and the step's sentence has already named this node. */
+  /** @param isOldDead whether the old predecessor timed out. If so, the step's sentence has already named this node. */
   function adoptPredecessor(n: ChordState, candidate: Id, ctx: ChordContext, isOldDead = false): void {
     const old = n.predecessor
     n.predecessor = candidate
@@ -263,7 +264,7 @@ export function maintenance(settings: ChordSettings) {
     })
   }
 
-  /** The successor does not answer: the next one of the list takes its place. */
+  /** Replaces a successor that timed out with the next entry in the list. Returns whether the successor changed. */
   function dropHead(n: ChordState, dead: Id, ctx: ChordContext): boolean {
     const [next, ...rest] = n.backups
     const says = say`Node ${node(ctx.self)} gets no reply from node ${node(dead)}`
@@ -284,7 +285,7 @@ export function maintenance(settings: ChordSettings) {
     return true
   }
 
-  /** The predecessor does not answer: it is nil until another node notifies. */
+  /** Sets a predecessor that timed out to nil, until another node calls notify. */
   function dropPredecessor(n: ChordState, dead: Id, ctx: ChordContext): void {
     if (n.predecessor !== dead) {
       ctx.explain?.({
@@ -331,9 +332,9 @@ export function maintenance(settings: ChordSettings) {
   }
 
   /**
-   * Stabilize after a dead successor has been dropped. In `paper` the list is reconciled with the new successor first
-   * (Stoica et al. 2003, section IV-E.3): else the new successor's old predecessor, which may be the dead node, would
-   * take the place of the only live entry.
+   * Continues stabilize after a dead successor was removed. The `paper` variant first reconciles with the new successor
+   * (Stoica et al. 2003, section IV-E.3). Otherwise the new successor's predecessor, which may be the dead node, would
+   * replace the only live entry.
    */
   function goOnWithNext(n: ChordState, tries: number, ctx: ChordContext): void {
     const successor = n.successor as Id
@@ -341,7 +342,7 @@ export function maintenance(settings: ChordSettings) {
     else askSuccessor(n, successor, tries, ctx)
   }
 
-  /** The answer to `askPredecessor`; one that nobody waits for any more is dropped. */
+  /** Handles the reply to `askPredecessor`. A reply that arrives after its timeout is ignored. */
   function predecessorTold(
     n: ChordState,
     message: {

@@ -22,20 +22,20 @@ import { dropHanded, handOver, replicateOwned } from './storage.ts'
 type Message<K extends ChordMessage['kind']> = Extract<ChordMessage, { kind: K }>
 
 /**
- * The successor of a node that joins between this one and its own. A node that crashed and comes again may still stand
- * there itself: then it is the next one that this node knows. Stabilize corrects one that is too far.
+ * Returns the successor for a node that joins right after this node. A node that rejoins after a crash may still be in
+ * this node's list, so it is skipped. If the result is too far ahead, stabilize corrects it.
  */
 function followerOf(n: ChordState, joining: Id, self: Id): Id {
   return [...successorsOf(n), ...n.fingers].find((id) => id !== joining) ?? self
 }
 
-/** How nodes come and go: create, join (slides 15 and 16) and leave (Stoica et al. 2003, section IV-E.4). */
+/** Membership changes: create, join (slides 15 and 16) and leave (Stoica et al. 2003, section IV-E.4). */
 export function membership(settings: ChordSettings, corrected: CorrectedRules | undefined) {
   const { successors: length, size } = settings
 
   function create(n: ChordState, ctx: ChordContext): void {
     forgetRing(n)
-    // In `corrected` a list is full from the start.
+    // In the `corrected` variant, the successor list is full from the start.
     const entries = corrected === undefined ? 1 : length
     setSuccessors(
       n,
@@ -50,7 +50,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     })
   }
 
-  /** `n.join(n′)`, slides 15 and 16: the joining node asks a node that it knows for its successor. */
+  /** `n.join(n′)` (slides 15 and 16): the joining node asks a known node to find its successor. */
   function join(n: ChordState, via: Id, ctx: ChordContext): void {
     forgetRing(n)
     const id = idOf(ctx)
@@ -68,7 +68,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     })
   }
 
-  /** `n.find(id)`: routes a join to the node whose successor the new one must know. */
+  /** `n.find_successor(id)`: routes a join request to the node that precedes the new node. */
   function find(n: ChordState, joining: Id, ctx: ChordContext): void {
     const hop = nextHop(n, idOf(ctx), joining, settings)
     if (hop === null) {
@@ -106,7 +106,10 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     })
   }
 
-  /** This node is the one before a joining node: it tells the new node its successor, or its whole list. */
+  /**
+   * Runs on the node that precedes a joining node. Sends the new node its successor or, in the `corrected` variant, the
+   * whole successor list.
+   */
   function welcome(n: ChordState, { key: joining }: Query, found: Id, ctx: ChordContext): void {
     if (corrected?.isBusy(n)) return corrected.defer(n, { from: joining, about: 'join' }, ctx)
     if (corrected !== undefined) corrected.dropUntil(n, found, ctx)
@@ -127,7 +130,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     })
   }
 
-  /** The answer to a join. Returns whether the node is in the ring now. */
+  /** Handles the reply to a join request. Returns whether the join is now complete. */
   function joined(n: ChordState, message: Message<'joined'>, ctx: ChordContext): boolean {
     const { successor, backups = [], predecessor } = message
     if (n.successor !== null || isWaitingFor(n, ['takeOver'])) {
@@ -159,7 +162,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     return true
   }
 
-  /** The successor lives and has told its list: the new node takes it over, as in the authors' simulator. */
+  /** Completes a join by copying the successor's list, as in the authors' simulator. */
   function takeOver(n: ChordState, successor: Id, theirs: readonly Id[], ctx: ChordContext): void {
     const others = theirs.filter((id) => id !== successor && id !== ctx.self)
     setSuccessors(n, [successor, ...others], length)
@@ -175,7 +178,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     })
   }
 
-  /** The successor that the ring has named is dead: this node is in no ring, and may try again. */
+  /** Fails a join because the successor is dead. The node stays outside the ring and may try again. */
   function joinFails(successor: Id, ctx: ChordContext): void {
     ctx.announce?.({
       line: 'join.list',
@@ -186,8 +189,8 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
   }
 
   /**
-   * A planned departure: neighbours learn of each other, the keys move on. Where nodes wait for answers, this one goes
-   * once a successor has its keys.
+   * A voluntary departure: the node introduces its neighbors to each other and transfers its keys. With timeouts, it
+   * stops only after a successor has acknowledged the keys.
    */
   function leave(n: ChordState, ctx: ChordContext): void {
     ctx.announce?.({
@@ -203,7 +206,8 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     const keys = { ...n.keys }
     const waiting = { for: 'leave', keys: { ...keys } } as const
     const request = settings.waits ? expectAnswer(n, successor, waiting, settings, ctx) : undefined
-    // Zave's proof has no goodbye: others notice that the node is gone. Only the keys are handed over.
+    // Zave's protocol has no leave message; other nodes detect the departure as a failure. Only the keys are
+    // transferred.
     if (corrected === undefined) ctx.send(successor, { ...goodbye(n, ctx), keys, request })
     else ctx.send(successor, { kind: 'transfer', keys, request })
     const words = call(`leave(${ctx.self})`)
@@ -219,7 +223,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     return { kind: 'leaving', node: idOf(ctx), predecessor, successor, backups: others } as const
   }
 
-  /** The successor that was to have the keys is dead, or leaves, too: the next one of the list gets them. */
+  /** Retries the transfer with the next successor, because the first one is dead or is also leaving. */
   function leavesInVain(n: ChordState, dead: Id, ctx: ChordContext): void {
     ctx.explain?.({ says: say`Node ${node(ctx.self)} gets no reply from node ${node(dead)}` })
     const next = successorsOf(n).find((id, i, list) => i > list.indexOf(dead) && id !== ctx.self)
@@ -229,7 +233,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     handOverAll(n, next, ctx)
   }
 
-  /** The keys are in other hands, but for those that users have put here since. */
+  /** Departs after a key transfer. Keys that users have written since then are transferred first. */
   function departAfter(n: ChordState, handed: Store, ctx: ChordContext): void {
     dropHanded(n, handed)
     if (isEmpty(n.keys) || n.successor === null) depart(n, ctx)
@@ -280,7 +284,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     if (!isEmpty(message.keys)) {
       storeKeys(n, message.keys)
       ctx.explain?.({ line: 'left.keys', says: say`It ${change(`takes over ${formatKeys(message.keys)}`)}` })
-      // The keys come here even when a closer predecessor stands between: it gets what is its own.
+      // These keys arrive here even if a closer predecessor has joined, so pass on the keys that it owns.
       if (settings.replicas === 1 && n.predecessor !== null) handOver(n, n.predecessor, settings, ctx)
     }
     replicateOwned(n, settings, ctx)

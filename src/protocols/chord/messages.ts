@@ -5,29 +5,29 @@ import type { Id } from '../dht/identifiers.ts'
 import type { Requester, Wait } from '../dht/requests.ts'
 import type { ChordConfig } from './config.ts'
 
-/** The pointers that a query follows. */
+/** Whether a query follows successor pointers or fingers. */
 export type Routing = ChordConfig['routing']
 
-/** Keys with their values, as one node stores them. */
+/** The key-value pairs that one node stores. */
 export type Store = Readonly<Record<Id, string>>
 
-/** What a node keeps (CS162 slides 13 to 15, 29 and 30). `null` is the slide's nil. */
+/** The state of a Chord node (CS162 slides 13 to 15, 29 and 30). `null` is the slides' nil. */
 export interface ChordState extends Requester<Waiting>, SequenceState {
   /** The head of the successor list; `null` while the node is not in a ring. */
   successor: Id | null
   predecessor: Id | null
-  /** The rest of the successor list, nearest first. Frozen: replaced as a whole. */
+  /** The rest of the successor list, nearest first. The array is frozen and is replaced as a whole. */
   backups: readonly Id[]
-  /** finger[i] is the first node at or after n + 2^i, as far as the table is built. Frozen, too. */
+  /** finger[i] is the first node at or after n + 2^i. The table may be incomplete. The array is frozen. */
   fingers: readonly Id[]
   keys: Record<Id, string>
-  /** The finger that periodic fix_fingers takes next. */
+  /** The index of the finger that periodic fix_fingers refreshes next. */
   nextFinger?: number
-  /** Whether the timers of periodic maintenance run. */
+  /** Whether the periodic maintenance timers are running. */
   periodic?: boolean
-  /** Users' questions that wait for theirs, each with the timer that ends its wait. */
+  /** The timeout timer of each user operation that is waiting for its result. */
   unanswered?: Record<OperationId, TimerId>
-  /** Questions about this node's state that wait until its own request is answered (`corrected`). */
+  /** Requests for this node's state that wait until its own request is answered (`corrected` variant). */
   deferred?: Deferred[]
 }
 
@@ -35,8 +35,8 @@ export type Waiting = Wait & Request
 
 export type Request =
   /**
-   * A query was handed to `to`, which `via` has named; to `via` itself when it is asked for another node. `dead`: those
-   * that did not answer, as far as they may be named again.
+   * A query was sent to `to`, the hop that `via` suggested. `to` equals `via` when that node is asked for another
+   * suggestion. `dead` lists the nodes that timed out and could be suggested again.
    */
   | {
       readonly for: 'hop'
@@ -45,65 +45,68 @@ export type Request =
       readonly via: Id
       readonly dead: readonly Id[]
     }
-  /** `tries`: how many dead successors this operation has met already. */
+  /** `tries` is the number of dead successors that this stabilize has already encountered. */
   | { readonly for: 'stabilize'; readonly tries: number }
-  /** Asks a node that may be a better successor for its list (`corrected`). */
+  /** Requests the successor list of a node that may be a closer successor (`corrected` variant). */
   | { readonly for: 'better' }
   | { readonly for: 'join' }
-  /** A joining node asks its successor for the list that it takes over; without an answer the join fails (`paper`). */
+  /** A joining node requests its successor's list. If the request times out, the join fails (`paper` variant). */
   | { readonly for: 'takeOver' }
-  /** Keys went to the node that owns them: this node drops its own copies when they have arrived. */
+  /** Keys were sent to their owner. This node deletes them when the transfer is acknowledged. */
   | { readonly for: 'handOver'; readonly keys: Store }
-  /** A node that leaves has handed over its keys: it goes when they have arrived. */
+  /** A leaving node has sent its keys. It stops when the transfer is acknowledged. */
   | { readonly for: 'leave'; readonly keys: Store }
-  /** `tries`: where stabilize has dropped a dead successor and goes on once it has the list of the next one. */
+  /** `tries` is set if stabilize removed a dead successor and continues after it gets the next successor's list. */
   | { readonly for: 'reconcile'; readonly tries?: number }
   | { readonly for: 'update' }
   | { readonly for: 'checkPredecessor' }
-  /** Whether the predecessor is alive still, while `candidate` offers itself (`corrected`). */
+  /** Checks whether the predecessor is still alive before replacing it with `candidate` (`corrected` variant). */
   | { readonly for: 'rectify'; readonly candidate: Id }
 
-/** Set on everything that a maintenance action causes in a run with periodic maintenance: the script waits for it. */
+/**
+ * Marks everything that a maintenance action causes in a run with periodic maintenance, so that the script waits for
+ * it.
+ */
 interface Awaitable {
   readonly isAwaited?: boolean
 }
 
-/** A question about a node's state. */
+/** A request for a node's state whose reply has been postponed. */
 export interface Deferred extends Awaitable {
   readonly from: Id
   readonly about: 'predecessor' | 'successors' | 'join'
   readonly request?: number
 }
 
-/** What travels from node to node until it reaches a key's owner. */
+/** A request that is routed from node to node until it reaches a key's owner. */
 export interface Query {
-  /** `finger` and `join` are the ring's own; users ask for the others. */
+  /** `finger` and `join` are internal to the protocol. Users start the other kinds. */
   readonly do: 'lookup' | 'put' | 'get' | 'finger' | 'join'
   readonly key: Id
   /** The value of a put. */
   readonly value?: string
-  /** The node that the user asked, which gets the answer. */
+  /** The node where the query started, which receives the answer. */
   readonly origin: Id
-  /** 0: no user waits for it. */
+  /** The user's operation, or 0 for an internal query. */
   readonly operation: OperationId
-  /** The nodes that it has been at, `origin` first; at most `PATH_LIMIT` of them. */
+  /** The nodes visited so far, starting with `origin`. At most `MAX_QUERY_PATH_LENGTH` nodes are kept. */
   readonly path: readonly Id[]
-  /** How many nodes the path leaves out. */
+  /** The number of visited nodes that are omitted from `path`. */
   readonly skipped?: number
-  /** Which finger it is for, and whether the whole table is being built. */
+  /** The index of the finger that is being looked up, and whether the whole table is being rebuilt. */
   readonly finger?: number
   readonly pass?: boolean
-  /** By which pointers it travels, where that is not what the scenario says of all. */
+  /** Overrides the scenario's routing mode for this query. */
   readonly routing?: Routing
-  /** Dead nodes that it was handed to on the way to the node where it is, and at that node. */
+  /** The number of timeouts before the query reached the current node, and the number at the current node. */
   readonly timeouts?: number
   readonly lastTimeouts?: number
 }
 
-/** A longer path is cut: a query that passes a million nodes must not carry them all. */
+/** Longer paths are truncated, so that a query that visits a million nodes does not carry all of them. */
 export const PATH_LIMIT = 1024
 
-/** The number of a request, where the sender waits for its answer. */
+/** The request number, which is present if the sender waits for a reply. */
 interface Numbered {
   readonly request?: number
 }
@@ -112,7 +115,10 @@ export type ChordMessage = MessageBody & Sequenced & Awaitable
 
 type MessageBody =
   | { readonly kind: 'join'; readonly node: Id }
-  /** Answers a join: the joining node's successor; in `corrected` its predecessor's whole list, too. */
+  /**
+   * The reply to a join, with the joining node's successor. The `corrected` variant also sends the predecessor and its
+   * whole list.
+   */
   | {
       readonly kind: 'joined'
       readonly successor: Id
@@ -121,7 +127,7 @@ type MessageBody =
     }
   /** Asks a successor for its predecessor: the right-hand side of `x = succ.pred`. */
   | ({ readonly kind: 'askPredecessor' } & Numbered)
-  /** `successors`: the list of the node that answers (slide 30). */
+  /** `successors` is the successor list of the replying node (slide 30). */
   | ({
       readonly kind: 'predecessor'
       readonly predecessor: Id | null
@@ -130,27 +136,27 @@ type MessageBody =
   | { readonly kind: 'notify'; readonly node: Id }
   | ({ readonly kind: 'askSuccessors' } & Numbered)
   | ({ readonly kind: 'successors'; readonly successors: readonly Id[] } & Numbered)
-  /** Is the receiver alive? */
+  /** Checks whether the receiver is alive. */
   | ({ readonly kind: 'ping' } & Numbered)
-  /** The receiver of a request lives and has it. */
+  /** Confirms that the sender is alive and has received a request. */
   | ({ readonly kind: 'ack' } & Numbered)
-  /** The receiver of a request lives, but answers later (`corrected`). */
+  /** Confirms that the sender is alive, but will reply later (`corrected` variant). */
   | ({ readonly kind: 'wait' } & Numbered)
-  /** Keys that have a new owner. */
+  /** Transfers keys to their new owner. */
   | ({ readonly kind: 'transfer'; readonly keys: Store } & Numbered)
-  /** Copies of keys, for a node that follows their owner. */
+  /** Sends replicas of keys from their owner to one of its successors. */
   | { readonly kind: 'replicate'; readonly keys: Store }
-  /** The receiver is too far from the owner of these keys to keep copies. */
+  /** Tells a node to delete its replicas, because it is now too far from the keys' owner. */
   | { readonly kind: 'release'; readonly keys: readonly Id[] }
-  /** A query on its way. `owner`: the sender knows that the receiver owns the key. */
+  /** A forwarded query. `owner` is true if the sender has determined that the receiver owns the key. */
   | ({ readonly kind: 'query'; readonly query: Query; readonly owner: boolean } & Numbered)
-  /** Iterative: which node comes next? `dead` are known not to answer. */
+  /** Iterative lookup: requests the next hop. `dead` lists the nodes that have timed out. */
   | ({ readonly kind: 'ask'; readonly query: Query; readonly dead: readonly Id[] } & Numbered)
   | ({ readonly kind: 'next'; readonly query: Query; readonly next: Id; readonly owner: boolean } & Numbered)
   | { readonly kind: 'answer'; readonly query: Query; readonly owner: Id; readonly value: string | null }
-  /** Nobody is left to hand the query to. `request`: where this answers an `ask`. */
+  /** Reports that no next hop is left for a query. `request` is set if this is the reply to an `ask`. */
   | ({ readonly kind: 'failed'; readonly query: Query } & Numbered)
-  /** A node says goodbye: to its successor with its keys, to its predecessor with its successors. */
+  /** Announces a departure. The successor receives the node's keys, and the predecessor receives its successors. */
   | ({
       readonly kind: 'leaving'
       readonly node: Id
@@ -160,7 +166,7 @@ type MessageBody =
       readonly keys: Store
     } & Numbered)
 
-/** Maintenance that a node runs on command or by its timers. */
+/** The maintenance procedures that an action or a timer can start. */
 export const MAINTENANCE = ['stabilize', 'reconcile', 'update', 'fixFingers', 'checkPredecessor'] as const
 export type Maintenance = (typeof MAINTENANCE)[number]
 
@@ -168,31 +174,31 @@ export type ChordTimer = TimerBody & Awaitable
 
 type TimerBody =
   | { readonly kind: 'timeout'; readonly request: number }
-  /** The node that was asked has been asking for patience too long. */
+  /** The extended timeout after a `wait` reply has expired. */
   | { readonly kind: 'patience'; readonly request: number }
-  /** A user has waited long enough. */
+  /** A user's operation has timed out. */
   | { readonly kind: 'unanswered'; readonly operation: OperationId }
-  /** Time to run a piece of maintenance again. */
+  /** A periodic maintenance procedure is due. */
   | { readonly kind: 'stabilize' | 'fixFingers' | 'checkPredecessor' }
 
 export type ChordCommand =
   | { readonly do: 'create' }
   | { readonly do: 'join'; readonly via: Id }
   | { readonly do: Maintenance }
-  /** Periodic maintenance begins. */
+  /** Starts periodic maintenance. */
   | { readonly do: 'start' }
   | { readonly do: 'leave' }
   | { readonly do: 'lookup'; readonly key: Id; readonly routing?: Routing }
   | { readonly do: 'get'; readonly key: Id }
   | { readonly do: 'put'; readonly key: Id; readonly value: string }
 
-/** What a user has asked for: how an operation describes itself. */
+/** The description of a user's operation. */
 export interface Asked extends Question {
-  /** Where the user has said by which pointers. */
+  /** Set if the user chose a routing mode for this lookup. */
   readonly routing?: Routing
 }
 
-/** A message in the words of its capsule. */
+/** Returns the text that a message capsule shows. */
 export function label(message: ChordMessage): string {
   switch (message.kind) {
     case 'join':
@@ -251,7 +257,7 @@ export function shortLabel(message: ChordMessage): string {
 
 const procedureName = (query: Query): string => (query.do === 'finger' ? 'find_successor' : query.do)
 
-/** What the answer to stabilize carries besides (slide 30): ", list 20, 32". */
+/** Formats the successor list in a reply to stabilize (slide 30): ", list 20, 32". */
 function listLabel(successors: readonly Id[] | undefined): string {
   if (successors === undefined || successors.length === 0) return ''
   return `, list ${successors.slice(0, 2).join(', ')}${successors.length > 2 ? ' …' : ''}`
@@ -270,19 +276,19 @@ function answerLabel(query: Query, owner: Id, value: string | null): string {
 /** A successor list in a sentence: "[15, 20, 32]". */
 export const formatList = (ids: readonly Id[]): string => `[${listOfNodes(ids)}]`
 
-/** "15, 20, 32", cut after the third. */
+/** Formats at most three identifiers: "15, 20, 32". */
 export function listOfNodes(ids: readonly Id[]): string {
   return `${ids.slice(0, 3).join(', ')}${ids.length > 3 ? ' …' : ''}`
 }
 
-/** "keys 46, 48", cut after the third. */
+/** Formats at most three keys for a label: "keys 46, 48". */
 export function listOfKeys(keys: Store): string {
   const all = Object.keys(keys)
   const shown = all.slice(0, 3).join(', ')
   return `${all.length === 1 ? 'key' : 'keys'} ${shown}${all.length > 3 ? ` and ${all.length - 3} more` : ''}`
 }
 
-/** "keys 46 and 48": `listOfKeys` for a sentence. */
+/** Like `formatKeysLabel`, but for a sentence: "keys 46 and 48". */
 export const formatKeys = (keys: Store): string => {
   const list = listOfKeys(keys)
   return Object.keys(keys).length > 3 ? list : list.replace(/, (\d+)$/, ' and $1')

@@ -2,7 +2,6 @@ import { defineMilestones, type Milestone } from '../../engine/kernel/milestone.
 import { hopsText } from '../dht/answers.ts'
 import { RELEASED_LABELS } from './releasedLabels.ts'
 
-/** The milestones of Chord. */
 export const milestones = defineMilestones(
   {
     createRing: (_node: number) => `Ring created`,

@@ -12,7 +12,7 @@ const MODES = {
   iterative: 'iterative lookups',
 } as const
 
-/** What a user can set of a Chord scenario, in words. */
+/** Returns a short description of each Chord parameter that a user can set. */
 export function parameters({ config }: Scenario): Record<string, string> {
   const { bits, variant, routing, mode, successors, replicas, virtualNodes } = config as ChordConfig
   return {

@@ -3,17 +3,23 @@ import type { ChordState, Routing } from './messages.ts'
 import type { ChordContext } from './requests.ts'
 import type { ChordSettings } from './settings.ts'
 
-/** Dead nodes that a node on the way may meet, on average: more than half of the ring would have to be down. */
+/**
+ * A generous average for the dead nodes that a lookup meets per hop. Reaching it requires more than half of the ring to
+ * be down.
+ */
 const DEAD_A_HOP = 8
-/** Rings of more nodes than these are not walked along their successors. */
+/** Lookups by successors are not expected to take more hops than this. */
 const LONGEST_WALK = 20_000
 
-/** How many timeouts the longest way may take: one by fingers has as many hops as an identifier has bits. */
+/**
+ * Returns the worst-case duration of a lookup, in request timeouts. A lookup by fingers takes at most one hop per
+ * identifier bit.
+ */
 function mostTimeouts(routing: Routing, { bits, size }: ChordSettings): number {
   return routing === 'finger' ? DEAD_A_HOP * bits : Math.min(size, LONGEST_WALK)
 }
 
-/** The node that a user asked waits for the answer: a node may crash after it has taken the query over. */
+/** Starts the overall timeout of a user's operation, because a node may crash after it has accepted the query. */
 export function awaitAnswer(
   n: ChordState,
   operation: OperationId,
@@ -27,7 +33,7 @@ export function awaitAnswer(
   n.unanswered = { ...n.unanswered, [operation]: timer }
 }
 
-/** The user has an answer, or an apology. */
+/** Cancels the overall timeout of an operation that has succeeded or failed. */
 export function endPatience(n: ChordState, operation: OperationId, ctx: ChordContext): void {
   const timer = n.unanswered?.[operation]
   if (timer === undefined) return

@@ -6,19 +6,19 @@ import type { ChordSettings, Interval } from './settings.ts'
 
 type Kind = 'stabilize' | 'fixFingers' | 'checkPredecessor'
 
-/** One object for each kind: there may be a timer of a million nodes. */
+/** Shared timer objects, because a million nodes may each have a timer. */
 const TIMERS = {
   stabilize: Object.freeze({ kind: 'stabilize' }),
   fixFingers: Object.freeze({ kind: 'fixFingers' }),
   checkPredecessor: Object.freeze({ kind: 'checkPredecessor' }),
 } as const
 
-/** Timers that run each piece of maintenance again and again (`maintenance` of the scenario). */
+/** Manages the timers that repeat each maintenance procedure (the scenario's `config.maintenance`). */
 export function periodicMaintenance({ periods }: ChordSettings) {
   const kinds = Object.keys(periods ?? {}) as Kind[]
 
   return {
-    /** Sets the first timers, each after a part of its period: nodes that start together stay apart. */
+    /** Starts each timer at a random point of its period, so that nodes that start together do not run in lockstep. */
     start(n: ChordState, ctx: ChordContext): void {
       if (kinds.length === 0 || n.periodic) return
       n.periodic = true

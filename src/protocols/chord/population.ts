@@ -9,17 +9,17 @@ import type { ChordState } from './messages.ts'
 import { emptyState, setSuccessors, storeKeys } from './state.ts'
 
 /**
- * The nodes at the start, in ascending order: a stable, correct ring with full successor lists and finger tables,
- * and each key on its owner and the nodes that keep copies (slides 9, 10, 29 to 31).
- * A node that `state` names has the pointers that stand there instead.
+ * Yields the initial nodes in ascending order. They form a correct ring with full successor lists and finger tables,
+ * and each key is on its owner and its replicas (slides 9, 10, 29 to 31). `config.state` overrides the pointers of
+ * individual nodes.
  */
 export function* population(config: ChordConfig, workload: RandomStream): Generator<[Id, ChordState]> {
   for (const member of populationInSlices(config, workload)) if (member !== undefined) yield member
 }
 
 /**
- * The same for who must not keep a thread for long: `undefined` now and then, after `SLICE` numbers that were drawn
- * or keys that were stored, while there is no node to hand out yet.
+ * Like `chordInitialNodes`, for callers that must not block. Yields `undefined` after every `ITEMS_PER_SLICE` random
+ * numbers or keys, until the first node is ready.
  */
 export function* populationInSlices(
   config: ChordConfig,
@@ -41,14 +41,14 @@ export function* populationInSlices(
   }
 }
 
-/** The `count` identifiers after the one at `index`, once or more around. */
+/** Returns the `count` identifiers after `index`, wrapping around as often as necessary. */
 function following(ids: readonly Id[], index: number, count: number): Id[] {
   const list: Id[] = []
   for (let j = 1; j <= count; j++) list.push(ids[(index + j) % ids.length] as Id)
   return list
 }
 
-/** The identifiers of the ring at the start, ascending: those that the scenario names, or drawn ones. */
+/** Returns the initial node identifiers in ascending order, either as listed in the scenario or generated. */
 export function identifiers(
   config: Pick<ChordConfig, 'nodes' | 'bits'> & { readonly virtualNodes?: number },
   workload: RandomStream,
@@ -70,7 +70,7 @@ function* identifiersInSlices(
   return ascending(yield* distinctInSlices(wanted, size, workload))
 }
 
-/** The ring that was hashed last. Every branch and every edit of a run begins with the same nodes. */
+/** Caches the last hashed ring, because every branch and edit of a run starts with the same nodes. */
 let lastHashed: { readonly name: string; readonly ids: Id[] } | undefined
 
 function hashed(count: number, virtualNodes: number, bits: number): Id[] {
@@ -84,7 +84,7 @@ function hashed(count: number, virtualNodes: number, bits: number): Id[] {
   return lastHashed.ids
 }
 
-/** What each node stores: its own keys, and copies of those of the nodes before it. */
+/** Returns the keys of each node: the keys that it owns, and replicas of its predecessors' keys. */
 function* keyStores(
   config: ChordConfig,
   ids: readonly Id[],

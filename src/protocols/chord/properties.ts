@@ -16,22 +16,25 @@ import { RingInMotion } from './ringInMotion.ts'
 import { isEmpty, successorsOf } from './state.ts'
 import { extendedList, isSkipped, principals, type Survey, survey } from './survey.ts'
 
-/** A check of nodes: without a live one there is nothing to judge. */
+/** Wraps a check so that it holds vacuously if no node is alive. */
 function ofNodes(check: (view: Survey) => Verdict): (view: Survey) => Verdict {
   return (view) => (view.live.length === 0 ? NO_LIVE_NODE : check(view))
 }
 
-/** Ring members with another one between themselves and their best successor. One that is a ring by itself has none. */
+/**
+ * Returns the ring members whose best successor skips another ring member. A node that forms a ring by itself is not
+ * included.
+ */
 function disordered({ ring, best }: Survey): Id[] {
   return ring.filter((id, i) => best.get(id) !== id && best.get(id) !== ring[(i + 1) % ring.length])
 }
 
-/** Live nodes whose successor is not the next live identifier. */
+/** Returns the live nodes whose successor is not the next live node. */
 function wrongSuccessors({ live, states }: Survey): Id[] {
   return live.filter((id, i) => states.get(id)?.successor !== live[(i + 1) % live.length])
 }
 
-/** Live nodes whose predecessor is not the live identifier before. A ring of one may have none. */
+/** Returns the live nodes whose predecessor is not the previous live node. A single node may have a nil predecessor. */
 function wrongPredecessors({ live, states }: Survey): Id[] {
   return live.filter((id, i) => {
     const predecessor = states.get(id)?.predecessor ?? null
@@ -40,7 +43,7 @@ function wrongPredecessors({ live, states }: Survey): Id[] {
   })
 }
 
-/** Live nodes whose list is not the nodes that follow, or shorter than those of others. */
+/** Returns the live nodes whose successor list is wrong, or shorter than the longest list. */
 function wrongLists({ live, states, listLength }: Survey): Id[] {
   if (listLength <= 1) return []
   return live.filter((id, i) => {
@@ -49,7 +52,7 @@ function wrongLists({ live, states, listLength }: Survey): Id[] {
   })
 }
 
-/** Members outside the ring whose pointers do not lead to it. */
+/** Returns the members outside the ring whose pointers do not lead to the ring. */
 function lostAppendages({ members, best, ring }: Survey): Id[] {
   const reaches = new Map<Id, boolean>(ring.map((id) => [id, true]))
   const lost: Id[] = []
@@ -69,8 +72,8 @@ function lostAppendages({ members, best, ring }: Survey): Id[] {
 }
 
 /**
- * Ring members whose best successor lies past another ring member, and members whose list skips over a live node
- * that stands in the list of a node right before them.
+ * Returns the ring members whose best successor skips another ring member, and the members whose list skips a live node
+ * that is in the list of a node directly before them.
  */
 function skippingLists(view: Survey): Id[] {
   const { ring, members, states, best } = view
@@ -91,14 +94,14 @@ function isMember(id: Id, { states }: Survey): boolean {
   return (states.get(id)?.successor ?? null) !== null
 }
 
-/** Members without a live member in their successor lists. */
+/** Returns the members that have no live member in their successor list. */
 function cutOff({ members, best }: Survey): Id[] {
   return members.filter((id) => (best.get(id) ?? null) === null)
 }
 
 /**
- * Zave's base of the ring: with lists of r entries, r + 1 members that no list skips. Not asked of r = 1. As long as
- * there never were so many members, the verdict says that the ring is outside her assumption.
+ * Checks Zave's stable base: with lists of length r > 1, at least r + 1 members are skipped by no list. If the ring has
+ * never had that many members, the verdict says that her assumption does not apply.
  */
 function baseOf(view: Survey): Verdict {
   const { listLength, joined } = view
@@ -113,13 +116,13 @@ function movingBaseOf({ listLength, joined, hasBase }: RingInMotion): Verdict {
   return joined > listLength ? { holds: false } : { holds: false, outside: TOO_FEW }
 }
 
-/** Whether the corrected protocol promises to keep the base: her proof begins with a ring that has one. */
+/** Whether the corrected protocol guarantees the stable base. Zave's proof requires the initial ring to have one. */
 function beginsWithBase({ variant, nodes, virtualNodes, successors }: ChordConfig): boolean {
   const members = 'count' in nodes ? nodes.count * virtualNodes : nodes.length
   return variant === 'corrected' && members > successors
 }
 
-/** What the page says where Zave's assumption about the ring's size does not hold. */
+/** The text shown if the ring is too small for Zave's assumption. */
 const TOO_FEW = 'too few nodes for Zave’s proof'
 
 const NO_KEYS = vacuous('no keys stored')
@@ -132,7 +135,7 @@ function keysFound(view: Survey): Verdict {
   return hasKeys ? holdsUnless(misplacedKeys(view)) : NO_KEYS
 }
 
-/** Keys that are not where a lookup around the ring would look for them. */
+/** Returns the keys that a lookup around the ring would not find. */
 function misplacedKeys({ live, states, ring, moving, leftBehind }: Survey): Id[] {
   const misplaced = new Set<Id>(
     [...moving, ...leftBehind].filter((key) => states.get(ownerOf(key, ring) ?? -1)?.keys[key] === undefined),
@@ -152,18 +155,20 @@ function fingersCorrect({ live, states, bits }: Survey): Verdict {
   return holdsUnless(nodesWithWrongFingers(live, bits, (id) => (states.get(id) as ChordState).fingers))
 }
 
-/** Live nodes with any pointer that is not the right one. */
+/** Returns the live nodes with a wrong successor, predecessor or successor list. */
 export function notIdeal(view: Survey): Id[] {
   return [...new Set([...wrongSuccessors(view), ...wrongPredecessors(view), ...wrongLists(view)])]
 }
 
-/** A property that is judged on a survey of the ring, and in a run on the ring in motion, which says the same. */
+/**
+ * A property with two equivalent checks: one on a full survey of the ring, and an incremental one for use during a run.
+ */
 interface ChordProperty extends Property {
   readonly check: (view: Survey) => Verdict
   readonly follow: (motion: RingInMotion) => Verdict
 }
 
-/** A check of nodes in a run; it does not say which ones stand in the way. */
+/** Builds an incremental check. Its verdict does not list the offending nodes. */
 function inMotion(holds: (motion: RingInMotion) => boolean): (motion: RingInMotion) => Verdict {
   return (motion) => {
     if (motion.ring.live.size === 0) return NO_LIVE_NODE
@@ -173,7 +178,7 @@ function inMotion(holds: (motion: RingInMotion) => boolean): (motion: RingInMoti
 
 const followFingers = inMotion(({ fingers }) => fingers?.areAllCorrect === true)
 
-/** What must be true of a ring, and what the protocol works towards. Names as in Zave 2017. */
+/** The safety and liveness properties of a Chord ring. The names follow Zave 2017. */
 const properties: readonly ChordProperty[] = [
   {
     name: 'AtLeastOneRing',
@@ -207,7 +212,7 @@ const properties: readonly ChordProperty[] = [
     meaning: 'From any node that has joined, the successor pointers lead to the ring (Zave 2017).',
     kind: 'always',
     check: ofNodes((view) => holdsUnless(lostAppendages(view))),
-    // A way that leads to no ring ends at a node without a live successor.
+    // A path that does not lead to a ring must end at a node without a live successor.
     follow: inMotion(({ ring }) => ring.cutOff === 0),
   },
   {

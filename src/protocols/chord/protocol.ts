@@ -30,7 +30,7 @@ import { stuck } from './stuck.ts'
 
 export type ChordProtocol = LabProtocol<ChordState, ChordMessage, ChordTimer, ChordCommand>
 
-/** Chord as the engine runs it. */
+/** The protocol definition of Chord. */
 export const chord: ChordProtocol = {
   lab: 'chord',
   format: chordFormat,

@@ -1,13 +1,16 @@
 import type { Id } from '../dht/identifiers.ts'
 import { PATH_LIMIT, type Query } from './messages.ts'
 
-/** The query with the node that it has reached on its path; what timed out before was on the way. */
+/**
+ * Returns the query with the current node appended to its path. Unless that node is the owner, the last node's timeouts
+ * are added to the total.
+ */
 export function withNode(arriving: Query, id: Id, told = false): Query {
   const query = told ? arriving : withTimeoutsOnTheWay(arriving)
   const { path } = query
   if (path[path.length - 1] === id) return query
   if (path.length >= PATH_LIMIT) return { ...query, skipped: (query.skipped ?? 0) + 1 }
-  // Field by field, because this runs for every hop: a spread of so many fields takes several times as long.
+  // Copy field by field, because this runs on every hop and a spread of this many fields is several times slower.
   return {
     do: query.do,
     key: query.key,
@@ -24,7 +27,7 @@ export function withNode(arriving: Query, id: Id, told = false): Query {
   }
 }
 
-/** The path with one more node. In a list of its final length from the start, which takes half as long as a spread. */
+/** Returns the path with one more node. Preallocating the array takes half as long as a spread. */
 function extended(path: readonly Id[], id: Id): Id[] {
   const { length } = path
   // oxlint-disable-next-line unicorn/no-new-array -- a list of that length is what is wanted
@@ -34,7 +37,7 @@ function extended(path: readonly Id[], id: Id): Id[] {
   return longer
 }
 
-/** Dead nodes that were met before another node was reached count as met on the way. */
+/** Moves the timeouts of the previous node (`lastTimeouts`) into the running total (`timeouts`). */
 function withTimeoutsOnTheWay(query: Query): Query {
   const { timeouts = 0, lastTimeouts = 0 } = query
   return lastTimeouts === 0 ? query : { ...query, timeouts: timeouts + lastTimeouts, lastTimeouts: 0 }

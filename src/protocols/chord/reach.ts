@@ -5,30 +5,30 @@ import type { ChordState } from './messages.ts'
 import { nextHop } from './routing.ts'
 import type { ChordSettings } from './settings.ts'
 
-/** What lookups would come to in the ring as it is. */
+/** Statistics of the lookups that the current ring would perform. */
 export interface Reach {
-  /** Mean number of hops of the lookups that end, the last one to the owner included. */
+  /** The mean number of hops of the lookups that finish, including the last hop to the owner. */
   readonly meanHops: number
-  /** The same as Stoica et al. 2003 count: forwardings to the node before the key, the last hop left out. */
+  /** The mean path length as Stoica et al. 2003 count it, without the last hop to the owner. */
   readonly meanForwardings: number
-  /** The part of all lookups that end at the live node that is responsible, 0 to 1. */
+  /** The fraction of lookups that end at the correct live node, from 0 to 1. */
   readonly found: number
-  /** Every live node looks up every key; false: a part of the nodes, for a part of the keys. */
+  /** Whether every live node looked up every key. False if nodes or keys were sampled. */
   readonly complete: boolean
 }
 
 type Rules = Pick<ChordSettings, 'routing' | 'bits' | 'looksAtItself' | 'waits' | 'size' | 'mode'>
 
-/** At most so many nodes start lookups, for keys in at most so many parts of the ring. */
+/** The maximum number of start nodes, and of key ranges, in a sample. */
 const MOST = 96
-/** About how many hops all walks together may take: views walk again at every step. */
+/** The approximate hop budget for all lookups together. Views repeat the measurement at every step. */
 const HOPS = 200_000
 
 /**
- * Runs the lookups of every live node for every key through `nextHop`, the protocol's own step of a lookup, in the
- * ring as it stands: pointers do not change on the way, and nodes that are down do not answer.
+ * Simulates lookups from every live node for every key with the protocol's own `chordNextHop`. Pointers do not change
+ * during a lookup, and crashed nodes do not answer.
  *
- * Keys between two neighbouring identifiers take the same way, so one walk stands for all of them.
+ * All keys between two adjacent identifiers take the same path, so one lookup represents all of them.
  */
 export function reachOf(world: World<ChordState>, rules: Rules): Reach | undefined {
   const all = (world.addresses as readonly Id[]).toSorted((a, b) => a - b)
@@ -64,13 +64,13 @@ export function reachOf(world: World<ChordState>, rules: Rules): Reach | undefin
   return { meanHops: mean(hops), meanForwardings: mean(forwardings), found: right / walks, complete }
 }
 
-/** The state of a node that is up and in a ring. */
+/** Returns the state of a node if it is running and has joined a ring. */
 export function memberAt(world: World<ChordState>, id: Id): ChordState | undefined {
   const state = world.status(id) === 'up' ? world.state(id) : undefined
   return state?.successor == null ? undefined : state
 }
 
-/** Chord's step of a lookup, as all overlays have one. */
+/** Adapts Chord's routing step to the router interface that all overlays share. */
 export function chordRouter(rules: Rules): Router<ChordState> {
   return {
     nextHop(n, self, key, dead) {
@@ -82,7 +82,7 @@ export function chordRouter(rules: Rules): Router<ChordState> {
   }
 }
 
-/** At most `most` of a list, evenly over it. */
+/** Returns at most `limit` evenly spaced items of a list. */
 function spread(ids: readonly Id[], most: number): readonly Id[] {
   if (ids.length <= most) return ids
   return Array.from({ length: most }, (_, i) => ids[Math.floor((i * ids.length) / most)] as Id)

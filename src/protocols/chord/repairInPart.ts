@@ -7,16 +7,17 @@ import type { Survey } from './survey.ts'
 
 type Remedy = NonNullable<Stuck['remedy']>
 
-/** Of more wrong nodes than these the whole ring is maintained. */
+/** If more nodes than this have wrong pointers, maintenance runs on the whole ring. */
 const FEW = 16
-/** Rounds that are tried with a few nodes: one, or as many as a node needs that has to forget its successor first. */
+/** The round counts to try for a local repair: one, or enough for a node that must first drop its dead successor. */
 const ROUNDS = [1, 3] as const
 
 /**
- * A remedy for a ring that is too large to be maintained as a trial: what is wrong after `actions` is maintained alone, and
- * tried; or all nodes are, where that is known to help. Undefined where neither does.
+ * Finds a remedy for a ring that is too large for a trial of full maintenance. First tries maintenance on only the
+ * nodes that are wrong after `actions`. Otherwise suggests maintenance on all nodes, if that is known to work. Returns
+ * undefined if neither helps.
  *
- * @param after what the ring is after actions; undefined where finding out takes too long.
+ * @param after returns the ring after some actions, or undefined if simulating them would take too long.
  */
 export function repairInPart(
   label: string,
@@ -36,15 +37,15 @@ export function repairInPart(
       if (then !== undefined && notIdeal(then).length === 0) return { label, actions: all }
     }
   }
-  // Each copying of a successor's list makes one more entry of every list right; one round is for the heads.
+  // Each copy of a successor's list corrects one more entry of every list. One extra round corrects the heads.
   const copies = settings.variant === 'paper' ? 2 : 1
   const all = maintenance(['all'], Math.ceil(settings.successors / copies) + 1, settings)
   return isWhole(view) ? { label, actions: [...actions, ...all] } : undefined
 }
 
 /**
- * Those nodes and the ones beside them, who may have to tell them something. Backwards: what a node learns from its
- * successor is right when that one has been maintained before.
+ * Returns the nodes and their neighbors in descending order, so that each node runs maintenance after its successor and
+ * learns correct information.
  */
 function withNeighbours(nodes: readonly Id[], { live }: Survey): Id[] {
   const [chosen, count] = [new Set(nodes), live.length]
@@ -53,12 +54,14 @@ function withNeighbours(nodes: readonly Id[], { live }: Survey): Id[] {
     .reverse()
 }
 
-/** Whether the first live successor of each node is the next one: then maintenance repairs the rest. */
+/** Whether each node's first live successor is the next live node. If so, maintenance can repair everything else. */
 function isWhole({ live, best }: Survey): boolean {
   return live.every((id, i) => best.get(id) === live[(i + 1) % live.length])
 }
 
-/** What `maintain` does, without the fingers, which take longest and which no ring needs to be right. */
+/**
+ * Returns the actions of `maintain` without fix_fingers, which is the slowest part and is not needed for an ideal ring.
+ */
 function maintenance(
   nodes: readonly (Id | 'all')[],
   rounds: number,

@@ -6,7 +6,7 @@ import type { ChordSettings } from './settings.ts'
 
 export type ChordContext = Context<ChordMessage, ChordTimer>
 
-/** Starts to wait for an answer from `to`; returns the number that the request and its answer carry. */
+/** Records a request to `to` and starts its timeout. Returns the number that the request and its reply carry. */
 export function expectAnswer(
   n: ChordState,
   to: Id,
@@ -17,7 +17,10 @@ export function expectAnswer(
   return beginWait(n, to, request, settings.timeout_us, kindOfWait(request, settings), ctx)
 }
 
-/** Whether the run waits for the answer, too: not for that of maintenance that goes on by timers. */
+/**
+ * Returns `background` for requests of periodic maintenance, which the run does not wait for, and otherwise
+ * `foreground`.
+ */
 export function kindOfWait(request: Request, { periods }: ChordSettings): 'foreground' | 'background' {
   const isMaintenance =
     request.for === 'hop' ? request.query.do === 'finger' : !['join', 'takeOver', 'leave'].includes(request.for)
@@ -51,19 +54,19 @@ export function isRelayed(message: ChordMessage): boolean {
   return RELAYED_KINDS.has(message.kind)
 }
 
-/** Waits for the answer to a request with another timer. */
+/** Replaces the timeout timer of a pending request. */
 export function waitLonger(n: ChordState, waiting: Waiting, timer: TimerId): void {
   n.waiting = Object.freeze((n.waiting ?? []).map((one) => (one === waiting ? Object.freeze({ ...one, timer }) : one)))
 }
 
-/** A node that crashed has lost its timers: it waits for nothing when it is back. */
+/** Clears all pending requests after a crash, because their timers are lost. */
 export function forgetRequests(n: ChordState): void {
   if (n.waiting !== undefined) n.waiting = []
   if (n.unanswered !== undefined) n.unanswered = {}
   if (n.deferred !== undefined) n.deferred = []
 }
 
-/** Whether the node waits for the answer to a request of this kind. */
+/** Whether the node is waiting for the reply to a request of one of these kinds. */
 export function isWaitingFor(n: Readonly<ChordState>, kinds: readonly Request['for'][]): boolean {
   return n.waiting?.some((one) => kinds.includes(one.for)) === true
 }

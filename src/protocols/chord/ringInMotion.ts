@@ -9,7 +9,7 @@ import type { ChordMessage, ChordState, Store } from './messages.ts'
 import { emptyState, type Pointers, successorsOf } from './state.ts'
 import { isSkipped, principals } from './survey.ts'
 
-/** What was seen of a node last. */
+/** The last observed state of a node. */
 interface Seen {
   readonly state: ChordState
   readonly isLive: boolean
@@ -19,32 +19,35 @@ const UNSEEN: Seen = { state: emptyState(), isLive: false }
 const NO_KEYS: Store = {}
 
 /**
- * The ring of a run as its properties see it, kept up to date from step to step: a step costs what the neighbourhood of
- * its node costs. The nodes with a wrong pointer are kept for each kind of pointer, so that none is looked for.
+ * Incrementally tracks everything that Chord's properties need. The cost of a step depends only on the neighborhood of
+ * its node, because the nodes with wrong pointers are stored instead of searched for.
  *
- * It knows by a node's state whether the node has changed: states must not change in place.
+ * Changes are detected by object identity, so node states must not be modified in place.
  */
 export class RingInMotion {
   readonly ring: LiveRing
   /** Undefined if the world has no configuration, which gives the size of the identifier space. */
   readonly fingers: FingerTracker | undefined
-  /** Live nodes whose pointers are not those of an ideal ring. */
+  /** The live nodes whose pointers differ from those of an ideal ring. */
   readonly wrongSuccessors = new Set<Id>()
   readonly wrongPredecessors = new Set<Id>()
-  /** How many nodes have joined, those included that are down or have left. */
+  /** The number of nodes that have joined, including those that have since crashed or left. */
   joined = 0
-  /** Length of the longest successor list: r. */
+  /** The length of the longest successor list (r). */
   listLength = 0
   readonly #world: LiveWorld<ChordState>
   #steps: number
   readonly #seen = new Map<Id, Seen>()
   readonly #keys: KeyPlaces
   readonly #wrongLists = new Set<Id>()
-  /** Length of a successor list → how many live nodes have one so long. */
+  /** Maps each successor list length to the number of live nodes with that length. */
   readonly #lengths = new Map<number, number>()
-  /** Members that know a node which the list of their best successor skips. */
+  /** The members whose list contains a node that their best successor's list skips. */
   readonly #knowSkipped = new Set<Id>()
-  /** r + 1 members that no list skips, if there are so many. As long as these stand, no others are looked for. */
+  /**
+   * r + 1 members that no list skips, if that many exist. A new base is searched for only when this one becomes
+   * invalid.
+   */
   #base = new IdCircle()
 
   constructor(world: LiveWorld<ChordState>) {
@@ -58,17 +61,17 @@ export class RingInMotion {
     for (const message of world.messagesInFlight()) this.sent(message as ChordMessage)
   }
 
-  /** A message is on its way: it may carry keys. */
+  /** Records a sent message, which may carry keys. */
   sent(message: ChordMessage): void {
     this.#keys.replace(NO_KEYS, keysOf(message))
   }
 
-  /** A message is not on its way any more. */
+  /** Records that a message was delivered or lost. */
   ended(message: ChordMessage): void {
     this.#keys.replace(keysOf(message), NO_KEYS)
   }
 
-  /** Looks at the nodes that have done something since the last time. */
+  /** Processes the nodes that have taken a step since the last update. */
   keepUp(): void {
     const touched = this.#world.touchedSince(this.#steps) as Iterable<Id>
     this.#steps = this.#world.steps
@@ -82,7 +85,7 @@ export class RingInMotion {
     this.fingers?.update(touched)
   }
 
-  /** Whether a node has done anything that others look at: most steps only change what a node waits for. */
+  /** Whether a node's liveness, pointers or keys have changed. Most steps change only its pending requests. */
   #hasMoved(id: Id): boolean {
     const before = this.#seen.get(id)
     const state = this.#world.state(id) as ChordState
@@ -95,17 +98,17 @@ export class RingInMotion {
     return !this.#keys.isEmpty
   }
 
-  /** Whether some key is not where a lookup around the ring ends. */
+  /** Whether some key is missing from the node at which its lookup ends. */
   get missesKeys(): boolean {
     return this.#keys.isMissed
   }
 
-  /** Whether a list skips a live node that stands in the list of a node right before. */
+  /** Whether a successor list skips a live node that is in the list of a node directly before it. */
   get skipsKnownNodes(): boolean {
     return this.listLength > 1 && this.#knowSkipped.size > 0
   }
 
-  /** Whether a live node has any pointer that is not the right one, or a shorter list than others. */
+  /** Whether a live node has a wrong pointer, or a shorter list than other nodes. */
   get hasWrongPointers(): boolean {
     if (this.wrongSuccessors.size > 0 || this.wrongPredecessors.size > 0) return true
     if (this.listLength <= 1) return false
@@ -120,9 +123,9 @@ export class RingInMotion {
   #follow(touched: Iterable<Id>): void {
     const isFirst = this.#seen.size === 0
     const stores: (readonly [Store, Store])[] = []
-    /** Nodes that may point to others than they should, or not any more. */
+    /** The nodes whose pointers may have become wrong or correct. */
     const pointing = new Set<Id>()
-    /** Members with other lists than before, and those that have become members or ceased to be. */
+    /** The nodes whose successor list or membership has changed. */
     const listing: Id[] = []
     for (const id of touched) {
       const before = this.#seen.get(id) ?? UNSEEN
@@ -153,7 +156,7 @@ export class RingInMotion {
     if (length >= this.listLength) this.listLength = Math.max(0, ...this.#lengths.keys())
   }
 
-  /** The nodes around one that has come or gone: their pointers should be others now. */
+  /** Adds the neighbors of a node that has appeared or disappeared, because their correct pointers have changed. */
   #addNeighbours(id: Id, to: Set<Id>): void {
     const { live } = this.ring
     const place = live.place(id)
@@ -192,7 +195,7 @@ export class RingInMotion {
     return known.some((entry) => pointers.has(entry) && isSkipped(entry, list))
   }
 
-  /** Whether a node belongs to the base and is no member any more, or skips a part of the base. */
+  /** Whether a node was in the base and is no longer a member, or its list skips a node of the base. */
   #harmsBase(id: Id): boolean {
     const pointers = this.ring.pointers.get(id)
     if (pointers === undefined) return this.#base.has(id)
@@ -208,12 +211,12 @@ export class RingInMotion {
     if (members.size < wanted) return new IdCircle()
     const found = principals({ members: members.ids, states: pointers })
     if (found.length < wanted) return new IdCircle()
-    // Far from one another, so that what happens in one place harms few of them.
+    // Choose evenly spaced nodes, so that a local change affects few of them.
     return new IdCircle(Array.from({ length: wanted }, (_, i) => found[Math.floor((i * found.length) / wanted)] as Id))
   }
 }
 
-/** Whether a node takes part as before, and points to the same nodes. */
+/** Whether two snapshots of a node have the same liveness and pointers. */
 function hasSamePlace(a: Seen, b: Seen): boolean {
   return (
     a.isLive === b.isLive &&

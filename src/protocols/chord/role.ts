@@ -21,13 +21,13 @@ import { dropHanded, keepCopies, receiveKeys, releaseCopies } from './storage.ts
 
 export type ChordRole = Role<ChordState, ChordMessage, ChordTimer, ChordCommand>
 
-/** How many timeouts a node waits for an answer that was promised for later. */
+/** A node waits at least this many timeouts for a deferred reply. */
 const PATIENCE = 10
 
 /**
- * A Chord node: the parts of the protocol put together as its settings say. With the defaults it is the node of
- * CS162 slides 13 to 28: successor pointers, join, stabilize and notify, without timeouts: a lost message stays
- * lost until the next stabilize.
+ * Assembles a Chord node from the parts of the protocol that the settings select. The default is the node of CS162
+ * slides 13 to 28: successor pointers, join, stabilize and notify. That version has no timeouts, so a lost message is
+ * not retried until the next stabilize.
  */
 export function chordNode(settings: ChordSettings): ChordRole {
   const plain = maintenance(settings)
@@ -45,10 +45,10 @@ export function chordNode(settings: ChordSettings): ChordRole {
     lookup.start(n, { do: 'join', key: joining, origin: joining, operation: 0, path: [] }, ctx)
   }
 
-  /** Who is in no ring has nothing to say about it, and to others is as good as dead. */
+  /** A node that has not joined a ring ignores requests, so other nodes treat it as dead. */
   const isOutside = (n: ChordState) => settings.waits && n.successor === null
 
-  /** Says to a node that leaves that its keys are here; one that leaves itself keeps silent and takes none. */
+  /** Acknowledges a key transfer, unless this node is leaving too. Returns whether the node accepts the keys. */
   function takes(n: ChordState, { request }: { readonly request?: number }, from: Id, ctx: ChordContext): boolean {
     if (request === undefined) return true
     const leaves = isWaitingFor(n, ['leave'])
@@ -60,7 +60,7 @@ export function chordNode(settings: ChordSettings): ChordRole {
     return !leaves
   }
 
-  /** Keys have arrived where they went. */
+  /** Completes a key transfer or a departure once the keys are acknowledged. */
   function accepted(n: ChordState, waiting: Waiting | undefined, ctx: ChordContext): void {
     if (waiting?.for === 'handOver') dropHanded(n, waiting.keys)
     if (waiting?.for === 'leave') members.departAfter(n, waiting.keys, ctx)
@@ -74,12 +74,12 @@ export function chordNode(settings: ChordSettings): ChordRole {
     else if (waiting !== undefined) rules.timedOut(n, waiting, ctx)
   }
 
-  /** The node that was asked answers later: its silence does not mean that it is dead. */
+  /** Extends the timeout of a request whose receiver is alive but will reply later. */
   function promised(n: ChordState, request: number | undefined, from: Id, ctx: ChordContext): void {
     const waiting = waitingFor(n, request)
     if (waiting === undefined) return lookup.late(from, ctx)
     ctx.cancelTimer(waiting.timer)
-    // By chance, so that nodes that wait for one another in a circle do not all give up at once.
+    // Randomize the delay, so that nodes that wait for each other in a cycle do not all give up at once.
     const delay_us = settings.timeout_us * (PATIENCE + ctx.choose(PATIENCE))
     const kind = kindOfWait(waiting, settings)
     const timer = ctx.setTimer({ kind: 'patience', request: request as number }, delay_us, kind)
@@ -90,7 +90,10 @@ export function chordNode(settings: ChordSettings): ChordRole {
     })
   }
 
-  /** A list has come: a node that joins takes it over and stabilizes at once; for others it is maintenance. */
+  /**
+   * Handles a received successor list. A joining node adopts it and stabilizes immediately; otherwise it is part of
+   * maintenance.
+   */
   function listTold(
     n: ChordState,
     message: Extract<ChordMessage, { kind: 'successors' }>,
@@ -113,7 +116,7 @@ export function chordNode(settings: ChordSettings): ChordRole {
   function run(n: ChordState, what: 'stabilize' | 'fixFingers' | 'checkPredecessor', ctx: ChordContext): void {
     if (what === 'fixFingers') return fingers.fixNext(n, ctx)
     rules[what](n, ctx)
-    // The paper's stabilize copies no list: what Zave calls reconcile comes with it.
+    // The paper's stabilize does not copy the successor list, so run Zave's reconcile together with it.
     if (what === 'stabilize' && settings.variant === 'paper') rules.reconcile(n, ctx)
   }
 

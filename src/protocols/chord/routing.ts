@@ -6,8 +6,8 @@ import type { ChordSettings } from './settings.ts'
 const NOBODY: readonly Id[] = []
 
 /**
- * `n.find_successor(key)`, one step of it: the key belongs to the successor, or the query goes on to the closest
- * node before it. Nodes in `dead` are passed over; null when nobody is left.
+ * One step of `n.find_successor(key)`: either the successor owns the key, or the query goes to the closest preceding
+ * node. Skips the nodes in `dead`, and returns null if no node is left.
  */
 export function nextHop(
   n: Readonly<ChordState>,
@@ -24,8 +24,8 @@ export function nextHop(
 }
 
 /**
- * The first successor that is not known to be dead. A node whose whole list is dead takes the nearest of its
- * fingers, which may be too far (Stoica et al. 2003, section IV-E.3).
+ * Returns the first successor that is not known to be dead. If the whole list is dead, returns the nearest finger,
+ * which may be too far ahead (Stoica et al. 2003, section IV-E.3).
  */
 export function liveSuccessor(n: Readonly<ChordState>, dead: readonly Id[]): Id | null {
   const { successor, backups, fingers } = n
@@ -63,9 +63,11 @@ function closestPreceding(
   return best
 }
 
-/** The highest finger that may lie before the key: finger i is at least 2^i away. -1 where there is none. */
+/**
+ * Returns the index of the highest finger that can precede the key, or -1 if none can. Finger i is at least 2^i away.
+ */
 function furthestFinger(self: Id, key: Id, bits: number): number {
-  // One less than the distance, as `bits` bits on the left; the number of zeros before it says how long it is.
+  // Shift the distance minus 1 into the top `bits` bits. The number of leading zeros then gives its bit length.
   const distance = (key - self - 1) << (32 - bits)
   return bits - 1 - Math.clz32(distance)
 }

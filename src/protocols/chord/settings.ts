@@ -8,29 +8,31 @@ import type { Maintenance } from './messages.ts'
 export type Variant = ChordConfig['variant']
 export type Interval = number | { readonly min: number; readonly max: number }
 
-/** What the code of a node must know of its scenario. */
+/** The scenario parameters that a Chord node needs. */
 export interface ChordSettings {
   readonly bits: number
   /** Number of identifiers: 2^bits. */
   readonly size: number
-  /** Length of a successor list: r in the papers, k on slide 30. */
+  /** The length of a successor list: r in the papers, k on slide 30. */
   readonly successors: number
   readonly replicas: number
   readonly variant: Variant
   readonly routing: ChordConfig['routing']
   readonly mode: ChordConfig['mode']
-  /** Whether a node waits for the answer to what it sends, and turns to another node when none comes. */
+  /** Whether requests have timeouts, after which a node tries another node. */
   readonly waits: boolean
   /**
-   * Whether a node looks first whether it owns the key itself, as the lecture's does. find_successor of Stoica et
-   * al. (figure 5) does not: it goes to the node before the key, all around the ring if need be.
+   * Whether a node first checks if it owns the key, as in the lecture. find_successor in Stoica et al. (figure 5) does
+   * not check: it routes to the key's predecessor, around the whole ring if necessary.
    */
   readonly looksAtItself: boolean
-  /** How long it waits: longer than a message and its answer take. */
+  /** The request timeout, which is longer than a round trip. */
   readonly timeout_us: Microseconds
-  /** Milliseconds between two runs of a piece of maintenance; undefined: on command only. */
+  /**
+   * The interval of each periodic maintenance procedure in milliseconds. Undefined if only actions start maintenance.
+   */
   readonly periods: Partial<Record<'stabilize' | 'fixFingers' | 'checkPredecessor', Interval>> | undefined
-  /** The lines that run, where a user has left some out or put them differently. */
+  /** The pseudocode lines that the user has disabled or replaced. */
   readonly code: Code
 }
 
@@ -45,7 +47,7 @@ export function settingsOf(scenario: Pick<Scenario, 'config' | 'network' | 'with
     variant,
     routing,
     mode,
-    // With one successor and no rule for failures, as on slides 13 to 28, there is nobody else to turn to.
+    // With one successor and no failure handling, as on slides 13 to 28, there is no other node to try after a timeout.
     waits: variant !== 'lecture' || successors > 1,
     looksAtItself: variant === 'lecture',
     timeout_us: timeoutOf(scenario.network.latency_ms),
@@ -64,16 +66,16 @@ export function settingsOf(scenario: Pick<Scenario, 'config' | 'network' | 'with
 }
 
 /**
- * One round of maintenance, which `maintain` runs: each part by all nodes, one after the other, before the next part
- * begins.
+ * Returns the phases of one maintenance round, as `maintain` runs it. All nodes run a phase in turn before the next
+ * phase begins.
  */
 export function roundOf({ variant, successors }: ChordSettings): readonly (readonly Maintenance[])[] {
   switch (variant) {
     case 'lecture':
       return [successors === 1 ? ['stabilize', 'fixFingers'] : ['checkPredecessor', 'stabilize', 'fixFingers']]
     case 'paper':
-      // Its stabilize adopts what it is told: dead predecessors must be forgotten everywhere before it runs, and a list
-      // that update has shortened must be filled before its head may be replaced.
+      // The paper's stabilize adopts a node without checking that it is alive. All dead predecessors must therefore be
+      // cleared first, and a list that update has shortened must be refilled before its head is replaced.
       return [['checkPredecessor'], ['update', 'reconcile', 'stabilize', 'reconcile', 'fixFingers']]
     case 'corrected':
       return [['stabilize', 'fixFingers']]

@@ -7,8 +7,8 @@ import type { ChordSettings } from './settings.ts'
 import { isEmpty, storeKeys, successorsOf } from './state.ts'
 
 /**
- * Keys that belong to a new predecessor go to it (slide 9). Where keys have replicas, this node stays one of
- * those that keep a copy.
+ * Transfers to a new predecessor the keys that it now owns (slide 9). With replication, this node keeps them as
+ * replicas.
  */
 export function handOver(n: ChordState, predecessor: Id, settings: ChordSettings, ctx: ChordContext): void {
   if (!settings.code.has('notify.transfer')) return
@@ -26,7 +26,7 @@ export function handOver(n: ChordState, predecessor: Id, settings: ChordSettings
   })
 }
 
-/** Sends keys to their owner. Where nodes wait for answers, this one keeps them until they have arrived. */
+/** Sends keys to their owner. With timeouts, this node keeps them until the transfer is acknowledged. */
 function hand(n: ChordState, owner: Id, keys: Store, settings: ChordSettings, ctx: ChordContext): void {
   const moves = settings.replicas === 1
   const waits = moves && settings.waits
@@ -35,14 +35,14 @@ function hand(n: ChordState, owner: Id, keys: Store, settings: ChordSettings, ct
   ctx.send(owner, { kind: 'transfer', keys, request })
 }
 
-/** Keys are with their owner now; those that have changed since stay. */
+/** Deletes keys that were transferred, except those whose values have changed since. */
 export function dropHanded(n: ChordState, keys: Store): void {
   for (const text in keys) if (n.keys[Number(text)] === keys[Number(text)]) delete n.keys[Number(text)]
 }
 
 /**
- * A put came here, but a closer predecessor has come that the node before it does not know yet: the key is that
- * one's own.
+ * Forwards a key that was just written if this node's predecessor owns it. This happens when the predecessor is new and
+ * the node before it does not know about it yet.
  */
 export function passOn(n: ChordState, k: Id, settings: ChordSettings, ctx: ChordContext): void {
   const { predecessor } = n
@@ -63,19 +63,19 @@ export function receiveKeys(n: ChordState, keys: Store, from: Id, settings: Chor
     says: say`Node ${node(ctx.self)} receives and stores ${change(formatKeys(keys))}, which node ${node(from)} has transferred to it`,
   })
   if (settings.replicas > 1) return replicateOwned(n, settings, ctx)
-  // A closer predecessor may have come while they were on their way. One that sends them itself is leaving.
+  // A closer predecessor may have joined while the keys were in flight. If the predecessor sent them, it is leaving.
   if (n.predecessor !== null && n.predecessor !== from) handOver(n, n.predecessor, settings, ctx)
 }
 
-/** The nodes that keep copies of this node's keys: the next `replicas` - 1 (slide 31). */
+/** Returns the nodes that store replicas of this node's keys: the next `replicas` - 1 successors (slide 31). */
 function holders(n: ChordState, settings: ChordSettings, self: Id): Id[] {
   const others = successorsOf(n).filter((id) => id !== self)
   return others.slice(0, settings.replicas - 1)
 }
 
 /**
- * The owner makes sure that its keys have their replicas, after its range or its successors have changed: it
- * sends copies to the nodes that keep them, and tells the node after those that its copies are one too many.
+ * Restores the replicas of this node's keys after its range or its successors have changed. Sends the keys to the
+ * replica holders, and tells the next successor to delete its replicas.
  */
 export function replicateOwned(n: ChordState, settings: ChordSettings, ctx: ChordContext): void {
   if (settings.replicas === 1 || n.predecessor === null) return
@@ -86,7 +86,7 @@ export function replicateOwned(n: ChordState, settings: ChordSettings, ctx: Chor
   replicate(n, own, settings, ctx)
 }
 
-/** Sends copies of `keys`, which this node owns, to the nodes that keep them. */
+/** Sends `keys`, which this node owns, to the replica holders. */
 export function replicate(n: ChordState, keys: Store, settings: ChordSettings, ctx: ChordContext): void {
   const names = Object.keys(keys)
   if (names.length === 0 || settings.replicas === 1) return
@@ -116,7 +116,7 @@ export function keepCopies(n: ChordState, keys: Store, from: Id, ctx: ChordConte
   })
 }
 
-/** The keys' owner says that enough nodes before this one keep copies. */
+/** Deletes replicas that their owner no longer needs on this node. */
 export function releaseCopies(n: ChordState, keys: readonly Id[], from: Id, ctx: ChordContext): void {
   const dropped = keys.filter(
     (key) => n.keys[key] !== undefined && !(n.predecessor !== null && inHalfOpen(key, n.predecessor, idOf(ctx))),

@@ -10,27 +10,29 @@ import { notIdeal } from './properties.ts'
 import { repairInPart } from './repairInPart.ts'
 import { type Survey, survey } from './survey.ts'
 
-/** Larger rings are not maintained as a whole: that again and again would keep a page waiting. */
+/** Repeated trials of full maintenance on a larger ring would block the page. */
 const SMALL_RING = 64
 
 type Remedy = NonNullable<Stuck['remedy']>
 
-/** What the ring would be after these actions; undefined where finding out takes too long. */
+/** Returns the world after these actions, or undefined if simulating them would take too long. */
 export type Trial = (actions: readonly Action[]) => World<ChordState> | undefined
 
-/** The smallest remedy that begins with these actions and makes the ring ideal; undefined where none does. */
+/**
+ * Returns the smallest remedy that starts with these actions and makes the ring ideal, or undefined if there is none.
+ */
 type Repair = (label: string, actions: readonly Action[]) => Remedy | undefined
 
-/** Rounds of maintenance that are tried: a ring that these do not repair, none will. */
+/** The numbers of maintenance rounds to try. A ring that is not repaired by then is considered beyond repair. */
 const ROUNDS = [1, 2, 4, 8, 16] as const
-/** Of more wrong nodes than these none is tried by itself. */
+/** Stabilizing a single node is tried only if at most this many nodes have wrong pointers. */
 const FEW = 8
-/** And of more than these no two. */
+/** Stabilizing two nodes is tried only if at most this many nodes have wrong pointers. */
 const FEW_PAIRS = 4
 
 /**
- * What a run leaves undone: a cut, nodes that wait to join, pointers that nobody repairs, questions without an answer.
- * Each remedy has been tried on a copy of the ring, so what is offered helps.
+ * Returns the problems left at the end of a run: a network partition, incomplete joins, wrong pointers and unanswered
+ * operations. Each suggested repair is first tested on a copy of the ring.
  */
 export function stuck(world: World<ChordState>, config: ChordConfig, trial: Trial): readonly Stuck[] {
   const view = survey(world)
@@ -71,7 +73,7 @@ function withRemedy(says: Sentence, remedy: Remedy | undefined): Stuck {
   return remedy === undefined ? { says } : { says, remedy }
 }
 
-/** Questions that no answer came to, unless the same one was asked again and answered. */
+/** Returns the operations that got no result, unless a later identical operation succeeded. */
 function unanswered({ operations }: World<ChordState>): Operation[] {
   const answered = new Map<string, number>()
   for (const operation of operations) {
@@ -95,7 +97,7 @@ function whyUnanswered(operation: Operation, world: World<ChordState>): Sentence
     : say`${what}, because node ${node(asked)}, where it started, is down`
 }
 
-/** The same question once more, to the same node where that lives, after the ring is repaired. */
+/** Suggests repairing the ring and retrying an operation, from the same node if that node is alive. */
 function again(
   { description }: Operation,
   { members }: Survey,
@@ -108,7 +110,7 @@ function again(
   return { label: `Retry from node ${asks}`, actions: [...before, action] }
 }
 
-/** The first thing that is wrong, in words that name the nodes. */
+/** Describes the first problem of the ring, naming the nodes involved. */
 function whatIsWrong(
   world: World<ChordState>,
   view: Survey,
@@ -143,7 +145,10 @@ function whatIsWrong(
   return say`Node ${node(wrong[0] as Id)}’s successor list is still out of date`
 }
 
-/** Who joins is told its successor by the node before it; that one may still point to a node that is gone. */
+/**
+ * Explains why a node has not joined. It gets its successor from the preceding node, which may still point to a dead
+ * node.
+ */
 function whyOutside(outside: Id, world: World<ChordState>, { members, states }: Survey): Sentence {
   const before = members.findLast((id) => id < outside) ?? members.at(-1)
   const successor = before === undefined ? null : (states.get(before)?.successor ?? null)
@@ -152,7 +157,9 @@ function whyOutside(outside: Id, world: World<ChordState>, { members, states }: 
     : say`Node ${node(outside)} has not joined, because node ${node(before as Id)} still points to node ${node(successor)}, which is down`
 }
 
-/** Maintains the whole ring after some actions; of a large one no more than has to be. */
+/**
+ * Returns a function that appends maintenance to some actions. A large ring gets only the maintenance that it needs.
+ */
 function repairBy(world: World<ChordState>, config: ChordConfig, trial: Trial): Repair {
   const after = (actions: readonly Action[]) => {
     const tried = actions.length === 0 ? world : trial(actions)
@@ -168,7 +175,7 @@ function repairBy(world: World<ChordState>, config: ChordConfig, trial: Trial): 
 const isLarge = (world: World<ChordState>) => world.addresses.length > SMALL_RING
 const isIdeal = (view: Survey | undefined) => view !== undefined && notIdeal(view).length === 0
 
-/** The smallest remedy that makes the ring ideal; undefined where none does. */
+/** Returns the smallest remedy that makes the ring ideal, or undefined if there is none. */
 function repairOf(
   world: World<ChordState>,
   view: Survey,
@@ -217,7 +224,7 @@ function repairOf(
   )
 }
 
-/** Crashed nodes come back, others join, and the ring is repaired. */
+/** Suggests recovering the crashed nodes, running `joins`, and repairing the ring. */
 function recovery(world: World<ChordState>, repaired: Repair, joins: readonly Action[] = []): Remedy | undefined {
   const crashed = (world.addresses as readonly Id[]).filter((id) => world.status(id) === 'crashed')
   if (crashed.length === 0) return undefined
@@ -226,7 +233,10 @@ function recovery(world: World<ChordState>, repaired: Repair, joins: readonly Ac
   return repaired(label, [...recovers, ...joins])
 }
 
-/** The last resort: who is not on the largest ring joins that one, with its keys; without any, one node starts it. */
+/**
+ * The last resort: all nodes outside the largest ring rejoin it with their keys. If there is no ring, one node creates
+ * a new ring.
+ */
 function joinedAnew({ live, cycles }: Survey): Action[] {
   const [largest = []] = cycles.toSorted((a, b) => b.length - a.length)
   const others = live.filter((id) => !largest.includes(id))

@@ -4,7 +4,7 @@ import type { ChordConfig } from './config.ts'
 import type { ChordMessage, ChordState } from './messages.ts'
 import { type Pointers, successorsOf } from './state.ts'
 
-/** The ring as it stands: who is alive, where the pointers lead, and who is on a cycle of them. */
+/** A snapshot of the ring's structure: the live nodes, their pointers, and the cycles that the pointers form. */
 export interface Survey {
   /** The number of bits of an identifier; undefined if the world has no configuration. */
   readonly bits: number | undefined
@@ -12,24 +12,24 @@ export interface Survey {
   readonly live: readonly Id[]
   /** Live nodes that have joined: Zave's members, ascending. */
   readonly members: readonly Id[]
-  /** How many nodes have joined since the beginning, those included that are down or have left. */
+  /** The number of nodes that have joined, including those that have since crashed or left. */
   readonly joined: number
   readonly states: ReadonlyMap<Id, ChordState>
-  /** The first live member of each member's successor list; null where it has none. */
+  /** The first live member in each member's successor list, or null if there is none. */
   readonly best: ReadonlyMap<Id, Id | null>
   /** Members that reach themselves through best successors: Zave's ring members, ascending. */
   readonly ring: readonly Id[]
   /** The cycles that the ring members form. */
   readonly cycles: readonly (readonly Id[])[]
-  /** Length of the longest successor list: r. */
+  /** The length of the longest successor list (r). */
   readonly listLength: number
-  /** Keys that are on their way to another node. */
+  /** The keys that are in flight to another node. */
   readonly moving: readonly Id[]
-  /** Keys that nodes had when they failed, or when they left and nobody took them. */
+  /** The keys stored on nodes that have crashed or left. */
   readonly leftBehind: ReadonlySet<Id>
 }
 
-/** Looks at the whole ring once, in time proportional to n log n. */
+/** Analyzes the whole ring in O(n log n) time. */
 export function survey(world: World<ChordState>): Survey {
   const states = new Map<Id, ChordState>()
   const leftBehind = new Set<Id>()
@@ -56,7 +56,7 @@ export function survey(world: World<ChordState>): Survey {
   return { bits, live, members, joined, states, best, cycles, moving, leftBehind, listLength, ring }
 }
 
-/** Keys that were handed over and have not arrived. */
+/** Returns the keys that these messages are transferring. */
 function keysIn(messages: readonly ChordMessage[]): Id[] {
   return messages.flatMap((message) =>
     message.kind === 'transfer' || message.kind === 'leaving' ? Object.keys(message.keys).map(Number) : [],
@@ -95,7 +95,7 @@ interface Lists {
   readonly states: ReadonlyMap<Id, Pointers>
 }
 
-/** Whether `id` lies between two neighbours in the list. */
+/** Whether `id` lies strictly between two consecutive entries of the list. */
 export function isSkipped(id: Id, list: readonly Id[]): boolean {
   for (let i = 0; i + 1 < list.length; i++) {
     const [a, b] = [list[i] as Id, list[i + 1] as Id]
@@ -104,20 +104,20 @@ export function isSkipped(id: Id, list: readonly Id[]): boolean {
   return false
 }
 
-/** The lists of the members with the members themselves before them: Zave's extended successor lists. */
+/** Returns Zave's extended successor list: the member followed by its successor list. */
 export function extendedList(id: Id, { states }: Lists): Id[] {
   return [id, ...successorsOf(states.get(id) as Pointers)]
 }
 
 /**
- * The members that no extended successor list skips: Zave's principals. A list (…, a, b, …) skips what lies
- * between a and b.
+ * Returns Zave's principals: the members that no extended successor list skips. A list (…, a, b, …) skips the
+ * identifiers between a and b.
  */
 export function principals(view: Lists): Id[] {
   const { members } = view
   const count = members.length
   const place = new Map(members.map((id, i) => [id, i]))
-  /** skips[i + 1] - skips[i] says how many more lists skip member i + 1 than member i. */
+  /** A difference array: the sum of its entries up to index i is the number of lists that skip member i. */
   const skips = new Int32Array(count + 1)
   const skip = (first: number, end: number) => {
     skips[first] = (skips[first] as number) + 1
@@ -127,7 +127,7 @@ export function principals(view: Lists): Id[] {
     const list = extendedList(id, view)
     for (let i = 0; i + 1 < list.length; i++) {
       const [a, b] = [list[i] as Id, list[i + 1] as Id]
-      // The usual entry is the very next member: nothing to count.
+      // In the common case, the entry is the next member and skips nothing.
       const after = place.get(a)
       if (after !== undefined && members[(after + 1) % count] === b && (a !== b || count === 1)) continue
       const first = placeAfter(members, a)
@@ -147,12 +147,12 @@ export function principals(view: Lists): Id[] {
   })
 }
 
-/** How many members are at most `id`. */
+/** Returns the number of members that are less than or equal to `id`. */
 function placeAfter(members: readonly Id[], id: Id): number {
   return placeFrom(members, id + 1)
 }
 
-/** How many members are below `id`. */
+/** Returns the number of members that are less than `id`. */
 function placeFrom(members: readonly Id[], id: Id): number {
   let low = 0
   let high = members.length

@@ -1,14 +1,14 @@
 import type { Operation } from '../../engine/kernel/world.ts'
 import type { Id } from './identifiers.ts'
 
-/** What a user has asked a node. */
+/** A user's request to a node of a distributed hash table. */
 export interface Question {
   readonly do: 'lookup' | 'get' | 'put'
   readonly key: Id
   readonly from: Id
 }
 
-/** What a user gets for a query. `owner` is null where nobody was left to ask. */
+/** The result of a user's operation. `owner` is null if the lookup failed. */
 export interface Answer {
   readonly owner: Id | null
   readonly path: readonly Id[]
@@ -20,12 +20,12 @@ export interface Answer {
 
 export const NO_ANSWER: Answer = { owner: null, path: [], value: null }
 
-/** What an onlooker says of an answer at the moment when it is given. */
+/** Whether a result was correct, checked against the global state at the moment when it was returned. */
 export interface Judgement {
   readonly ok: boolean
 }
 
-/** A question with its judged answer, as results have it. */
+/** An operation with its result and verdict, as listed in a run's result. */
 export interface JudgedLookup extends Question, Judgement {
   readonly owner: Id | null
   readonly path: readonly Id[]
@@ -53,14 +53,14 @@ export function judgedLookup({ description, result, judgement }: Operation): Jud
 
 type Way = Pick<Answer, 'path' | 'skipped'>
 
-/** From the node that was asked to the owner, both included. */
+/** Returns the path from the start node to the owner, including both. */
 export function pathTo(owner: Id, path: readonly Id[]): readonly Id[] {
   return path[path.length - 1] === owner ? path : [...path, owner]
 }
 
-/** The number of forwardings, the last one to the owner included. */
+/** Returns the number of hops, including the last hop to the owner. */
 export function hopsTo(owner: Id, { path, skipped }: Way): number {
-  // What a cut path leaves out ends with the owner.
+  // If the path was truncated, the owner is among the omitted nodes.
   return skipped === undefined ? pathTo(owner, path).length - 1 : path.length - 1 + skipped
 }
 

@@ -1,9 +1,9 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
 
-/** How many numbers are drawn, or keys stored, in one slice of the work. */
+/** The number of random numbers or keys that a generator processes before it yields. */
 export const SLICE = 1024
 
-/** `count` different integers below `size`, where `count` is at most `size`. */
+/** Draws `count` distinct integers below `size`. `count` must be at most `size`. */
 export function distinct(count: number, size: number, random: RandomStream): Set<number> {
   return atOnce(distinctInSlices(count, size, random))
 }
@@ -14,7 +14,7 @@ export function* distinctInSlices(
   random: RandomStream,
 ): Generator<undefined, Set<number>> {
   const drawn = new Set<number>()
-  // Floyd's algorithm: exactly `count` draws, however full the circle gets.
+  // Floyd's algorithm needs exactly `count` draws, even if `count` is close to `size`.
   for (let limit = size - count; limit < size; limit++) {
     const candidate = random.below(limit + 1)
     drawn.add(drawn.has(candidate) ? limit : candidate)
@@ -23,7 +23,7 @@ export function* distinctInSlices(
   return drawn
 }
 
-/** What work in slices comes to, done without a rest. */
+/** Runs a generator to completion without pausing, and returns its result. */
 export function atOnce<T>(slices: Generator<undefined, T>): T {
   for (;;) {
     const { done, value } = slices.next()

@@ -2,7 +2,7 @@ import { type Context, type Note, node, type Role, say } from '../../engine/kern
 import { forwardingContext } from './forwardingContext.ts'
 import type { Id } from './identifiers.ts'
 
-/** A message that may carry its position among the numbered messages from its sender to its receiver, from 1. */
+/** A message with an optional sequence number, counted from 1 for each pair of sender and receiver. */
 export interface Sequenced {
   readonly sequence?: number
 }

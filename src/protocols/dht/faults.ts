@@ -6,15 +6,15 @@ import type { Id } from './identifiers.ts'
 type Path = readonly (string | number)[]
 type Fields = Record<string, unknown>
 
-/** Whether the schema has accepted what stands there. */
+/** Whether the schema accepted the value at a path. */
 export type Sound = (path: Path) => boolean
 
-/** The fault of a number that is none of `size` identifiers. */
+/** Returns an error if `found` is outside an identifier space of this size. */
 export function beyond(size: number, path: Path, found: number): Fault[] {
   return found < size ? [] : [fault(pathText(path), `an identifier from 0 to ${size - 1}`, found)]
 }
 
-/** Each identifier once, and within its range. */
+/** Checks that the node identifiers are unique and in range. */
 export function nodeFaults(nodes: readonly Id[], size: number): Fault[] {
   const seen = new Set<Id>()
   return nodes.flatMap((node, i) => {
@@ -36,15 +36,15 @@ export function keyFaults(keys: Fields, size: number, whole: string): Fault[] {
 }
 
 interface Start {
-  /** How many identifiers there are. */
+  /** The size of the identifier space. */
   readonly size: number
-  /** The nodes at the start; undefined where other faults leave that open. */
+  /** The initial nodes, or undefined if other errors make them unknown. */
   readonly first: readonly Id[] | undefined
-  /** What they form, such as "ring". */
+  /** The name of the overlay in error messages, such as "ring". */
   readonly whole: string
 }
 
-/** Follows who is a member from action to action: a node must be there to be asked, and away to join. */
+/** Tracks the membership through the script. A node must be present to receive a request, and absent to join. */
 export function scriptFaults(actions: readonly Fields[], { size, first, whole }: Start, sound: Sound): Fault[] {
   const inRange: boolean[] = []
   const faults = actions.flatMap((action, i) => {
@@ -78,11 +78,11 @@ function rangeFaults(action: Fields, index: number, size: number): Fault[] {
   return [...faults, ...groupFaults(groups, ['actions', index, 'groups'], expected)]
 }
 
-/** Who is a member at one point of the script. */
+/** The membership at one point of the script. */
 interface Members {
   readonly present: Set<Id>
   readonly down: DownNodes
-  /** Nodes that joined by an action. The join may have been lost, so it may be tried again. */
+  /** The nodes that joined through an action. They may join again, because the first join may have been lost. */
   readonly joined: Set<Id>
 }
 

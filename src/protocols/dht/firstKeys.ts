@@ -2,7 +2,7 @@ import type { RandomStream } from '../../engine/kernel/random.ts'
 import { distinctInSlices } from './distinct.ts'
 import { ascending, type Id } from './identifiers.ts'
 
-/** The keys that a scenario begins with, with their values; drawn in slices. */
+/** Returns a scenario's initial keys with their values. Yields periodically while it draws random keys. */
 export function* firstKeys(
   config: { readonly bits: number; readonly keys: { count: number } | Record<string, string> },
   workload: RandomStream,

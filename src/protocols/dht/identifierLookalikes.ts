@@ -20,7 +20,7 @@ const LABELED = /^(?:(?:[nk]|id|#)[\s_:=-]*|(?:node|key)\s+)(\d+)$/i
 const HEXADECIMAL = /^(?:0x)?([\da-f]+)$/i
 const LIST_ITEM = /^(?:[nk]?\d+|(?:0x)?[a-f]*\d[\da-f]*)$/i
 
-/** Undefined for an ordinary name, such as "ada" or "10.0.0.2". */
+/** Detects a name that resembles an identifier. Returns undefined for an ordinary name, such as "ada" or "10.0.0.2". */
 export function identifierLookalike(name: string, notation: IdentifierNotation): Lookalike | undefined {
   const text = name.trim()
   const single = (written: string): Lookalike => {

@@ -1,7 +1,7 @@
 /** An identifier of a node or a key: an integer in 0 .. 2^bits - 1, on a circle. */
 export type Id = number
 
-/** Whether `x` lies in the open interval (a, b) of the circle. (a, a) is the whole circle but a. */
+/** Whether `x` lies in the open interval (a, b) of the circle. (a, a) is the whole circle except a. */
 export function inOpen(x: Id, a: Id, b: Id): boolean {
   if (a < b) return a < x && x < b
   if (a > b) return x > a || x < b
@@ -14,14 +14,14 @@ export function inHalfOpen(x: Id, a: Id, b: Id): boolean {
 }
 
 /**
- * The node that owns `key`: the one with the smallest identifier that is at least `key`, wrapping
- * (CS162 slide 9). `sorted` holds identifiers in ascending order; undefined when it is empty.
+ * Returns the node that owns `key`: the first node at or after `key`, wrapping around (CS162 slide 9). `sorted` must be
+ * ascending. Returns undefined if it is empty.
  */
 export function ownerOf(key: Id, sorted: readonly Id[]): Id | undefined {
   return sorted[ownerIndex(key, sorted)]
 }
 
-/** Where in `sorted` the owner of `key` stands; 0 when it is empty. */
+/** Returns the index in `sorted` of the owner of `key`, or 0 if `sorted` is empty. */
 export function ownerIndex(key: Id, sorted: readonly Id[]): number {
   let low = 0
   let high = sorted.length

@@ -7,7 +7,7 @@ import type { Id } from './identifiers.ts'
 import { milestones } from './milestones.ts'
 import type { ToAll } from './schema.ts'
 
-/** The live nodes that fail together, drawn by a seed: the same seed draws the same nodes. At least one is drawn. */
+/** Randomly chooses `percent` of the live nodes, and at least one. The same seed chooses the same nodes. */
 export function drawnToFail(world: World<unknown>, percent: number, seed: number): Id[] {
   const live = liveNodes(world)
   const count = Math.min(live.length, Math.max(1, Math.round((live.length * percent) / 100)))
@@ -15,7 +15,7 @@ export function drawnToFail(world: World<unknown>, percent: number, seed: number
   return live.filter((_, i) => drawn.has(i))
 }
 
-/** Many nodes crash, one step each; the last one tells of all. */
+/** Crashes several nodes, one per step. The last step narrates all of the crashes. */
 function* failures(nodes: readonly Id[], world: World<unknown>): Generator<Instruction<never>> {
   const live = liveNodes(world).length
   const [count, of] = [nodes.length, live].map((number) => number.toLocaleString('en'))
@@ -31,7 +31,7 @@ function* failures(nodes: readonly Id[], world: World<unknown>): Generator<Instr
   }
 }
 
-/** The nodes that an action means: one, or every live node in identifier order. */
+/** Returns the nodes that an action applies to: one node, or every live node in identifier order. */
 export function targets(node: Id | 'all', world: World<unknown>): Id[] {
   return node === 'all' ? liveNodes(world) : [node]
 }
@@ -40,7 +40,7 @@ export function liveNodes(world: World<unknown>): Id[] {
   return (world.addresses as readonly Id[]).filter((id) => world.status(id) === 'up').sort((a, b) => a - b)
 }
 
-/** All nodes, or a part of them, crash or recover. */
+/** Returns the instructions that crash all or some of the nodes, or recover all of them. */
 export function toMany(
   action: ToAll | { readonly do: 'failPart'; readonly percent: number; readonly seed: number },
   world: World<unknown>,

@@ -6,7 +6,7 @@ import { idOfName, isName, MOST_NAMES } from './naming.ts'
 
 type Fields = Record<string, unknown>
 
-/** A configuration or an action, hashed, with the names that it keeps. */
+/** A configuration or an action after hashing, with the names that it contained. */
 export interface NamedPart {
   readonly path: string
   readonly part: Fields
@@ -14,7 +14,7 @@ export interface NamedPart {
   readonly keys: readonly string[]
 }
 
-/** @param config as it was written. */
+/** @param config the configuration before hashing. */
 export function nameFaults(parts: readonly NamedPart[], config: Fields, bits: number): Fault[] {
   const tooMany = parts.flatMap((one) =>
     (['nodes', 'keys'] as const).flatMap((kind) =>
@@ -31,7 +31,10 @@ const clash = (path: string, kind: string, other: string, name: string, bits: nu
   text: `the ${kind} ${shown(other)} and ${shown(name)} both hash to identifier ${idOfName(name, bits)} with ${bits} bits. Use more bits or a different name`,
 })
 
-/** A saved file has numbers: they do not follow when somebody changes its bits. */
+/**
+ * Reports a name that matches no node or key. A saved file contains numbers, which do not change when its `bits` are
+ * edited.
+ */
 function outdated([first]: readonly NamedPart[], bits: number): Fault[] {
   if (first?.path !== 'config') return []
   const nodes = new Set([first.part.nodes].flat())
@@ -47,7 +50,10 @@ function outdated([first]: readonly NamedPart[], bits: number): Fault[] {
   ]
 }
 
-/** A node is called by the name that it was listed or has joined with: a slip of the pen may hash to any other. */
+/**
+ * Reports hash collisions between nodes, and names that no listed or joined node has. A misspelled name could otherwise
+ * hash to any other node.
+ */
 function ofNodes(parts: readonly NamedPart[], config: Fields, bits: number): Fault[] {
   const called = new Map<Id, string>()
   const clashes = parts.flatMap(({ path, part, nodes }) =>
@@ -75,7 +81,10 @@ function unknownNode(path: string, name: string, known: Iterable<string>, bits: 
   return { path, text: `${text}. Did you mean the identifier ${intended}?`, suggestions: [intended] }
 }
 
-/** No value takes the place of another, or is read for it. Keys that are only looked up may share an identifier. */
+/**
+ * Reports hash collisions that would overwrite a value or read another key's value. Keys that are only looked up may
+ * share an identifier.
+ */
 function ofKeys(parts: readonly NamedPart[], config: Fields, bits: number): Fault[] {
   const written = Object.keys(isObject(config.keys) ? config.keys : {})
   const stored = new Map<Id, string>(written.filter((one) => !isName(one)).map((one) => [Number(one), one]))

@@ -5,7 +5,7 @@ import type { Id } from './identifiers.ts'
 import { type NamedPart, nameFaults } from './nameFaults.ts'
 import { idOfName, isName, isPrefixedNumber, MOST_NAMES } from './naming.ts'
 
-/** The names behind some identifiers. A configuration and an action keep those that were written in them. */
+/** The names from which identifiers were hashed. A configuration or an action stores the names that appeared in it. */
 export interface Names {
   readonly nodes?: readonly string[]
   readonly keys?: readonly string[]
@@ -13,7 +13,7 @@ export interface Names {
 
 type Kind = keyof Names
 type Fields = Record<string, unknown>
-/** What is to stand where a node or a key stands. */
+/** Returns the replacement for a node or a key. */
 type Replace = (found: unknown, kind: Kind) => unknown
 
 export const NAMED_FIELDS: Readonly<Record<string, Kind>> = {
@@ -26,7 +26,10 @@ export const NAMED_FIELDS: Readonly<Record<string, Kind>> = {
 }
 const SCRIPTS = ['actions', 'may', 'solution'] as const
 
-/** A configuration or an action with every node and key replaced. It may be of any shape: nobody has checked it yet. */
+/**
+ * Returns a configuration or an action with every node and key replaced. The input has not been validated, so it may
+ * have any shape.
+ */
 export function replaced(part: Fields, replace: Replace): Fields {
   const each = (found: unknown, kind: Kind): unknown =>
     Array.isArray(found) ? found.map((one) => each(one, kind)) : replace(found, kind)
@@ -40,7 +43,7 @@ export function replaced(part: Fields, replace: Replace): Fields {
   return result
 }
 
-/** A scenario with its configuration and each of its actions changed. */
+/** Applies a function to a scenario's configuration and to each of its actions. */
 export function withParts(document: Fields, changed: (part: Fields, path: string) => Fields): Fields {
   const result: Fields = { ...document, config: changed(document.config as Fields, 'config') }
   for (const script of SCRIPTS) {
@@ -56,7 +59,7 @@ export function kept({ names }: Fields, kind: Kind): string[] {
   return Array.isArray(list) ? list.slice(0, MOST_NAMES + 1).filter(isName) : []
 }
 
-/** A configuration or an action with identifiers for its names, which it keeps under `names`. */
+/** Replaces the names in a configuration or an action with identifiers, and stores the names under `names`. */
 export function hashed<Part extends Fields>(part: Part, bits: number): Part {
   const found: Partial<Record<Kind, Set<string>>> = {}
   const result = replaced(part, (name, kind) => {
@@ -72,7 +75,7 @@ export function hashed<Part extends Fields>(part: Part, bits: number): Part {
     : ({ ...result, names: { ...(part.names as Names), ...Object.fromEntries(lists) } } as Fields as Part)
 }
 
-/** Hashes the names of a document, and finds those that would mean something else than their author thinks. */
+/** Hashes the names in a scenario document, and reports collisions and unknown names. */
 export function resolveNames(document: Fields): Resolved {
   const { config } = document
   if (!isObject(config) || !isBits(config.bits)) return { document, faults: [] }
@@ -95,7 +98,7 @@ export interface Named {
   readonly identifier: Id
 }
 
-/** All names of a scenario, nodes first, in the order in which they were written. */
+/** Returns all names in a scenario in order of appearance, with nodes before keys. */
 export function namesIn({ config, actions }: Pick<Scenario, 'config' | 'actions'>): Named[] {
   const { bits } = config as { readonly bits: number }
   return (['node', 'key'] as const).flatMap((kind) => {
@@ -104,15 +107,15 @@ export function namesIn({ config, actions }: Pick<Scenario, 'config' | 'actions'
   })
 }
 
-/** What results say of a scenario's names; nothing where it has none. */
+/** Returns the `names` field of a run's result, or an empty object if the scenario has no names. */
 export function legend(scenario: Scenario): Fields {
   const names = namesIn(scenario)
   return names.length === 0 ? {} : { names }
 }
 
-/** A scenario with its names where their identifiers stand: read with other bits, they are hashed anew. */
+/** Replaces a scenario's identifiers with their names, so that the names are hashed again if `bits` changes. */
 export function asWritten(scenario: Scenario): Scenario {
-  // Older files have hashed names such as "0x2c". Written out again, these would be read as numbers.
+  // Older files contain hashed names such as "0x2c". If they were restored, they would be read as numbers.
   const byPlace = (names: readonly Named[]) =>
     new Map(
       names
@@ -120,7 +123,7 @@ export function asWritten(scenario: Scenario): Scenario {
         .map(({ kind, name, identifier }) => [`${kind}s ${identifier}`, name]),
     )
   if (namesIn(scenario).length === 0) return scenario
-  // A number stands for a name elsewhere, too, where a node has that name or a value is stored under it.
+  // If a node or a stored key has a name, its identifier is replaced with that name everywhere.
   const all = byPlace(
     namesIn({
       ...scenario,
@@ -137,13 +140,16 @@ export function asWritten(scenario: Scenario): Scenario {
   }) as unknown as Scenario
 }
 
-/** A scenario with identifiers of another length: its names are hashed anew when it is read. */
+/** Returns a scenario with a different identifier length. Its names are hashed again when it is parsed. */
 export function withBits(scenario: Scenario, bits: number): Scenario {
   const written = asWritten(scenario)
   return { ...written, config: { ...(written.config as object), bits } }
 }
 
-/** A scenario with more bits at the end of every identifier, so that each keeps its place: zeros, or those of its hash. */
+/**
+ * Appends bits to every identifier without moving it on the ring. Numbers get zeros, and names get more bits of their
+ * hash.
+ */
 export function widened(scenario: Scenario, bits: number): Scenario {
   const factor = 2 ** (bits - (scenario.config as { readonly bits: number }).bits)
   const wider: Replace = (found) => (/^\d+$/.test(found as string) ? Number(found) * factor : found)

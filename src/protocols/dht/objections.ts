@@ -3,7 +3,10 @@ import type { Fault } from '../../engine/scenario/fault.ts'
 import type { Action } from '../../engine/scenario/scenario.ts'
 import type { Names } from './names.ts'
 
-/** Why an action that a user asks for by hand cannot be done now. `whole`: what the nodes form, such as "ring". */
+/**
+ * Returns the reasons why a user action is not possible in the current state. `overlayName` is used in the messages,
+ * such as "ring".
+ */
 export function objections<S>(
   action: Action,
   world: World<S>,
@@ -16,7 +19,7 @@ export function objections<S>(
     if (typeof found !== 'number') return []
     const live = world.status(found) === 'up'
     const isNew = joins && field === 'node'
-    // A join that was lost can be tried again: the node is there, but knows nobody.
+    // A lost join may be retried: the node is running, but is not a member yet.
     if (isNew && live && !isMember(world.state(found) as S)) return []
     const name = (action.names as Names | undefined)?.nodes?.[0]
     const called = name === undefined ? `Node ${found}` : `“${name}” hashes to identifier ${found}. Node ${found}`

@@ -3,18 +3,21 @@ import { fromMilliseconds, type Microseconds } from '../../engine/kernel/time.ts
 import type { Latency } from '../../engine/network/latency.ts'
 import type { Id } from './identifiers.ts'
 
-/** What a node remembers of any request until it is answered or times out. */
+/** A request that has not been answered or timed out yet. */
 export interface Wait {
-  /** Its number, which the answer carries. */
+  /** The request number, which the reply repeats. */
   readonly request: number
   readonly timer: TimerId
   readonly to: Id
 }
 
 export interface Requester<W extends Wait> {
-  /** How many requests the node has made: each has its number. */
+  /** The number of requests that the node has sent, used to number them. */
   requests?: number
-  /** Requests that wait for their answer. Frozen with all that is in it, so that messages may hold parts of it. */
+  /**
+   * The requests that are waiting for a reply. The list and its entries are frozen, so messages may share parts of
+   * them.
+   */
   waiting?: readonly W[]
 }
 
@@ -27,7 +30,7 @@ type Timers = Context<never, Timeout>
 
 export const idOf = (ctx: Timers): Id => ctx.self as Id
 
-/** Starts to wait for an answer from `to`; returns the number that the request and its answer carry. */
+/** Records a request to `to` and starts its timeout. Returns the number that the request and its reply carry. */
 export function beginWait<R extends object>(
   n: Requester<Wait & NoInfer<R>>,
   to: Id,
@@ -39,19 +42,19 @@ export function beginWait<R extends object>(
   const request = (n.requests ?? 0) + 1
   n.requests = request
   const timer = ctx.setTimer({ kind: 'timeout', request }, timeout_us, kind)
-  // Node 20 takes a hundred times as long for a spread with further fields.
+  // In Node.js 20, a spread with extra fields is about 100 times slower than Object.assign.
   const waiting = Object.assign({}, purpose, { request, timer, to })
   Object.freeze(waiting)
   n.waiting = Object.freeze([...(n.waiting ?? []), waiting])
   return request
 }
 
-/** What the node waits for by the number of its request; undefined when it does not wait any more. */
+/** Returns the pending request with this number, or undefined if it is no longer pending. */
 export function waitingFor<W extends Wait>(n: Readonly<Requester<W>>, number: number | undefined): W | undefined {
   return number === undefined ? undefined : n.waiting?.find(({ request }) => request === number)
 }
 
-/** Ends the wait of a request; undefined when nobody waits for it any more. */
+/** Removes a pending request and cancels its timer. Returns the request, or undefined if it was no longer pending. */
 export function endWait<W extends Wait>(n: Requester<W>, number: number | undefined, ctx: Timers): W | undefined {
   const found = waitingFor(n, number)
   if (found === undefined) return undefined
@@ -60,10 +63,10 @@ export function endWait<W extends Wait>(n: Requester<W>, number: number | undefi
   return found
 }
 
-/** How long a node waits: longer than a message and its answer take. */
+/** Returns a request timeout that is longer than a round trip. */
 export const timeoutOf = (latency: Latency): Microseconds => fromMilliseconds(3 * longest_ms(latency) + 1)
 
-/** A delay that hardly any message exceeds; no message, where the distribution has a bound. */
+/** Returns the maximum delay of a bounded distribution, or else a delay that almost no message exceeds. */
 function longest_ms(latency: Latency): number {
   if (typeof latency === 'number') return latency
   switch (latency.kind) {

@@ -6,7 +6,10 @@ import { isName, MOST_NAMES, NAME, PREFIXED_NUMBER } from './naming.ts'
 
 const MAX_ID = 2 ** 32 - 1
 const idNumber = integer(0, MAX_ID, 'an identifier')
-/** An identifier that cannot be a name. The text form is here for editors: it is a number before validation. */
+/**
+ * An identifier that cannot be a name. The string form is listed only for editors, because it is converted to a number
+ * before validation.
+ */
 export const numericId = choice(
   [
     idNumber,
@@ -16,7 +19,10 @@ export const numericId = choice(
   () => 0,
 ) as v.GenericSchema<number>
 const name = v.pipe(v.string(), v.regex(NAME, 'a name'))
-/** A name stands here for editors: it has been hashed before a scenario is checked, so what is read is a number. */
+/**
+ * An identifier or a name. The name form is listed only for editors, because names are hashed to numbers before
+ * validation.
+ */
 export const id = choice(
   [
     idNumber,
@@ -40,7 +46,7 @@ export const names = v.optional(
   ),
 )
 
-/** Actions that keep the names of their nodes and keys. */
+/** Adds the `names` field to each action that refers to nodes or keys. */
 export function withNames<const Actions extends readonly (v.GenericSchema & { readonly entries: v.ObjectEntries })[]>(
   actions: Actions,
 ): Actions {
@@ -118,7 +124,7 @@ export const put = action('put', 'Stores a value under a key.', {
   value: about('The value to store.', value),
 })
 
-/** What every lab knows, done to all nodes at once. */
+/** A crash or recover action that applies to all nodes at once. */
 export interface ToAll {
   readonly do: 'crash' | 'fail' | 'recover'
   readonly node: 'all'

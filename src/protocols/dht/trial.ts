@@ -3,15 +3,15 @@ import type { Protocol } from '../../engine/run/protocol.ts'
 import { Run } from '../../engine/run/run.ts'
 import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
 
-/** More nodes are not copied. */
+/** Larger worlds are not copied. */
 const MOST_NODES = 5000
 const MOST_STEPS = 40_000
 
 /**
- * Does actions to a copy of the world, in a whole network that loses nothing, and shows what came of it. Undefined where
- * the nodes are too many to try.
+ * Returns a function that runs actions on a copy of the world, with no partition and no message loss, and returns the
+ * resulting world. That function returns undefined if there are too many nodes.
  *
- * @param forgetRequests the copy has no timers: its nodes must wait for nothing.
+ * @param forgetRequests clears a node's pending requests, because the copy has no timers.
  */
 export function trialOf<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,

@@ -1,33 +1,33 @@
 import type { Id } from './identifiers.ts'
 
-/** Where a query goes next. `owner`: that node is responsible for the key, as far as this one knows. */
+/** The next node for a query. `owner` is true if the current node believes that this node owns the key. */
 export interface Hop {
   readonly next: Id
   readonly owner: boolean
 }
 
-/** How the nodes of an overlay route: each from its own state `S` alone. */
+/** The routing rule of an overlay. Each node uses only its own state `S`. */
 export interface Router<S> {
   /**
-   * One step of a lookup; null where the node knows no way.
+   * Returns the next hop of a lookup, or null if the node has no route.
    *
-   * @param dead nodes that did not answer: they are passed over.
-   * @param before the nodes that had the query before this one.
+   * @param dead the nodes that did not answer, which are skipped.
+   * @param before the nodes that the query has already visited.
    */
   nextHop(n: S, self: Id, key: Id, dead: readonly Id[], before: readonly Id[]): Hop | null
-  /** Whether a node notices that the next one is silent. Otherwise the query is lost. */
+  /** Whether a node detects by timeout that the next hop is dead. If not, the query is lost. */
   readonly waits: boolean
-  /** Whether the nodes on the way are told who was silent. Otherwise each finds out. */
+  /** Whether the list of dead nodes is passed along with the query. If not, each node must detect them again. */
   readonly remembersDead: boolean
 }
 
-/** The nodes that answer, with their states. */
+/** The states of the nodes. A node without a state does not answer. */
 export type Members<S> = ReadonlyMap<Id, S | undefined>
 
-/** A walk of more hops has lost its way, or goes from neighbour to neighbour among too many nodes to measure. */
+/** A longer lookup is either looping or moving neighbor by neighbor through too many nodes to measure. */
 const MOST_HOPS = 4096
 
-/** One lookup through tables that stand still, without messages; undefined where it would not be answered. */
+/** Simulates one lookup on fixed routing tables, without messages. Returns undefined if the lookup would fail. */
 export function walk<S>(
   members: Members<S>,
   from: Id,

@@ -19,30 +19,28 @@ import {
 } from './state.ts'
 import { formatTask } from './taskNames.ts'
 
-/** A task that was given to a worker. */
 export interface Assigned {
   readonly task: TaskId
   readonly worker: string
 }
 
-/** What is decided about a new attempt at a task. */
+/** The master's decisions about a new task attempt. */
 interface Plan {
   readonly task: number
   readonly worker: string
-  /** Of a map: how near its split is. */
+  /** How close the worker is to the input split. Null for a reduce task. */
   readonly locality: Locality | null
-  /** Whether it starts beside an attempt that lags. */
+  /** Whether the attempt is a backup for a straggler. */
   readonly backup: boolean
 }
 
-/** Where a map runs, seen from its split. */
 const WHERE: Readonly<Record<Locality, string>> = {
   node: 'data-local',
   rack: 'same rack',
   remote: 'other rack',
 }
 
-/** Gives a map to a worker. */
+/** Assigns a map task to a worker. */
 export function assignMap(m: MasterState, job: Job, plan: Plan, ctx: MapReduceContext): Assigned {
   const { task, worker, locality } = plan
   const found = job.maps[task] as MapTask
@@ -54,7 +52,7 @@ export function assignMap(m: MasterState, job: Job, plan: Plan, ctx: MapReduceCo
   return { task: found.id, worker }
 }
 
-/** Gives a reduce to a worker, and tells it where the outputs of the maps are. */
+/** Assigns a reduce task to a worker, and sends the locations of the map outputs with it. */
 export function assignReduce(m: MasterState, job: Job, plan: Plan, ctx: MapReduceContext): Assigned {
   const { task, worker } = plan
   const found = job.reduces[task] as ReduceTask
@@ -77,7 +75,7 @@ function explainAssigned(
   ctx.announce?.({ line: backup ? 'tick.backup' : line, value: `${task} on ${worker}`, milestone })
 }
 
-/** The worker does not know of an attempt that it should run: sends the task again. */
+/** Resends an assignment that the worker never received. */
 export function assignAgain(job: Job, id: AttemptId, worker: string, ctx: MapReduceContext): void {
   const { kind, task, attempt } = taskOf(id)
   const split = job.maps[task]?.split
@@ -93,14 +91,17 @@ export function assignAgain(job: Job, id: AttemptId, worker: string, ctx: MapRed
   })
 }
 
-/** Where each map's output for a reduce is, by index of the map; null where there is none. */
+/**
+ * Returns the location of each map task's output for one reducer, indexed by map task. An entry is null if that output
+ * is not available.
+ */
 export function sourcesOf(job: Job, reduce: number): (Source | null)[] {
   return job.maps.map(({ output, report }, map) =>
     output === null || report === null ? null : { map, ...output, bytes: report.partitions[reduce]?.bytes ?? 0 },
   )
 }
 
-/** Notes a new attempt at a task, and returns its number. */
+/** Records a new attempt at a task, and returns the attempt number. */
 function begin(
   task: MapTask | ReduceTask,
   kind: TaskKind,

@@ -1,11 +1,11 @@
 import type { Bend } from '../../engine/scenario/bends.ts'
 
-/** Lines of MapReduce and HDFS that can be left out or have another form. */
+/** The lines of the MapReduce and HDFS pseudocode that the user can disable or replace. */
 export const bends: readonly Bend[] = [
-  // A reduce takes what there is, and is done before the other maps are.
+  // Without the barrier, a reducer uses only the outputs that exist so far, and finishes before the other map tasks.
   { line: 'schedule.barrier', instead: { early: 'if any map task is done (no barrier)' } },
   { line: 'map.finish', canGo: true },
-  // To combine is to reduce before: an average of averages is no average, and no sum.
+  // A combiner is a partial reduce. An average of averages is neither the overall average nor the sum.
   { line: 'map.combine', instead: { average: 'average the values of each key' } },
   { line: 'reduce.sort', canGo: true },
   { line: 'tick.rerun', canGo: true },

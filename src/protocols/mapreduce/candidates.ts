@@ -1,16 +1,18 @@
 import type { AttemptRecord, Job, Locality, MapTask, MasterState, TaskKind, TrackedWorker } from './state.ts'
 
-/** The attempts at a task so far. */
 export function attemptsAt(job: Job, kind: TaskKind, task: number): readonly AttemptRecord[] {
   return (kind === 'map' ? job.maps[task] : job.reduces[task])?.attempts ?? []
 }
 
-/** The live workers with a free slot, in their order. Who asks often keeps them: to look at all takes long. */
+/**
+ * Returns the live workers that have a free slot, in order. This scans all workers, so callers that assign many tasks
+ * should reuse the result.
+ */
 export function freeWorkers(m: MasterState, kind: TaskKind): Set<string> {
   return new Set(Object.keys(m.workers).filter((name) => isFree(m.workers[name], kind)))
 }
 
-/** Of the free workers the least loaded for a map that is as near to its split as is wanted. */
+/** Returns the least loaded free worker that has the given locality to a map task's input split. */
 export function workerForMap(
   m: MasterState,
   job: Job,
@@ -29,12 +31,15 @@ export function workerForMap(
   return leastLoaded(m, suited(m, job, 'map', task, inRack))
 }
 
-/** Of the free workers the least loaded for a reduce, whose input comes from everywhere. */
+/**
+ * Returns the least loaded free worker for a reduce task. Locality does not matter, because the input comes from all
+ * map tasks.
+ */
 export function workerForReduce(m: MasterState, job: Job, task: number, free: ReadonlySet<string>): string | undefined {
   return leastLoaded(m, suited(m, job, 'reduce', task, [...free]))
 }
 
-/** Those of the free workers on which no attempt at this task runs or has failed. */
+/** Returns the free workers on which no attempt at this task is running or has failed. */
 function suited(m: MasterState, job: Job, kind: TaskKind, task: number, free: readonly string[]): readonly string[] {
   if (free.length === 0) return free
   const attempts = attemptsAt(job, kind, task)
@@ -43,12 +48,12 @@ function suited(m: MasterState, job: Job, kind: TaskKind, task: number, free: re
     attempts.some(({ worker, state }) => worker === name && states.includes(state))
   const fresh = free.filter((name) => !ran(name, 'running', 'failed'))
   const live = Object.keys(m.workers).filter((name) => m.workers[name]?.alive)
-  // Where every worker has failed once, one of them gets another try.
+  // If the task has been tried on every live worker, a worker on which it failed may try again.
   const allTried = live.every((name) => ran(name, 'running', 'failed'))
   return allTried ? free.filter((name) => !ran(name, 'running')) : fresh
 }
 
-/** A worker that was given a task stays free only as long as it has another slot. */
+/** Removes a worker from `free` if its last slot has just been filled. */
 export function occupy(m: MasterState, worker: string, kind: TaskKind, free: Set<string>): void {
   if (!isFree(m.workers[worker], kind)) free.delete(worker)
 }
@@ -57,7 +62,7 @@ function isFree(w: TrackedWorker | undefined, kind: TaskKind): boolean {
   return w?.alive === true && (kind === 'map' ? w.maps : w.reduces).length < w.slots
 }
 
-/** Of equally loaded workers the first. */
+/** Returns the worker with the fewest running attempts. The first worker wins a tie. */
 function leastLoaded(m: MasterState, names: readonly string[]): string | undefined {
   const load = (name: string) => {
     const { maps, reduces } = m.workers[name] as TrackedWorker

@@ -10,7 +10,10 @@ import { MAX_TRIES, type MapReduceContext, type Settings } from './settings.ts'
 import { CLIENT, type ClientState, type InputFile, MASTER } from './state.ts'
 import { counted } from './words.ts'
 
-/** The user program: writes the input to HDFS, submits the job, and waits. Users read files through it, too. */
+/**
+ * The user program: writes the input to HDFS, submits the job and waits for the result. It also performs users' HDFS
+ * operations.
+ */
 export function client(settings: Settings): Role<ClientState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
   const writing = (c: ClientState, ctx: MapReduceContext, hear: (write: FileWrite) => void) => {
     if (c.write === null) return
@@ -54,7 +57,7 @@ export function client(settings: Settings): Role<ClientState, MapReduceMessage, 
       c.timer = null
       forgetUsers(c, ctx)
       if (c.write !== null) fail(c, { kind: 'crashed', node: CLIENT }, ctx)
-      // What it did not hear while it was down, the master tells again.
+      // Submit again, so that the master repeats any reply that was lost while the client was down.
       else if (c.phase === 'submitting' || c.phase === 'waiting') submit(c, settings, ctx)
     },
   }
@@ -82,7 +85,7 @@ function isInputGone({ why }: ClientState): boolean {
 
 /** "Clients can check for this condition and retry the MapReduce operation" (OSDI 2004, section 3.3). */
 function runAgain(c: ClientState, settings: Settings, ctx: MapReduceContext): void {
-  // It was down when it was to submit the job.
+  // The client was down when it should have submitted the job.
   if (c.phase === 'idle') return run(c, settings, ctx)
   c.tries = 0
   if (c.phase === 'waiting') {
@@ -110,7 +113,7 @@ function writeNext(c: ClientState, settings: Settings, ctx: MapReduceContext): v
   c.write = startWrite(CLIENT, name, data, settings, ctx)
 }
 
-/** After each thing that its writing heard. */
+/** Called after each event of the input write. Starts the next file, submits the job, or fails. */
 function writeGoesOn(c: ClientState, settings: Settings, ctx: MapReduceContext): void {
   const { write } = c
   if (write === null) return

@@ -4,9 +4,9 @@ import { about, choice, fields, isObject } from '../../engine/scenario/shapes.ts
 import { CLIENT, MASTER, NAMENODE } from './state.ts'
 
 /**
- * Greatest sizes. `publicBytes` is that of a text that comes with the page: a scenario is checked before its files are
- * loaded. `fetches` bounds maps times reducers: each reducer fetches from each map. `heartbeats` bounds workers times the
- * time that a job may take: each heartbeat is a step.
+ * The size limits of a scenario. `publicBytes` is the assumed size of a built-in text, because a scenario is validated
+ * before its files are loaded. `fetches` limits map tasks × reducers, because each reducer fetches from each map task.
+ * `heartbeats` limits workers × job duration, because each heartbeat is a step.
  */
 export const LIMITS = {
   bytes: 8_000_000,
@@ -23,7 +23,7 @@ export const LIMITS = {
   heartbeats: 1_000_000,
 } as const
 
-/** Names that worker names must not take: the other nodes, and what every JavaScript object has. */
+/** Whether a name is unavailable for workers: it names another node, or a property that every JavaScript object has. */
 const isTaken = (name: string) => [CLIENT, MASTER, NAMENODE].includes(name) || name in {}
 
 const name = v.pipe(
@@ -170,7 +170,7 @@ const workers = choice(
   (value) => (typeof value === 'number' ? 0 : Array.isArray(value) ? 1 : undefined),
 )
 
-/** At least a byte a second. */
+/** The minimum rate is one byte per second. */
 const rate = atLeast(0.000_001, 1e6)
 
 const costs = fields({
@@ -300,7 +300,7 @@ export interface Worker {
   readonly disk_mb?: number
 }
 
-/** The workers of a scenario; a mere number gives `w1`, `w2`, … on one rack, each with two slots. */
+/** Returns the workers of a scenario. A plain number gives `w1`, `w2`, … in one rack, each with two slots. */
 export function workersOf({ workers }: Pick<MapReduceConfig, 'workers'>): readonly Worker[] {
   if (typeof workers !== 'number') return workers
   return Array.from({ length: workers }, (_, i) => ({ name: `w${i + 1}`, rack: 'rack1', slots: 2, speed: 1 }))

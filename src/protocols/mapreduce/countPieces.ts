@@ -2,34 +2,37 @@ import type { MapReduceConfig } from './config.ts'
 import { CARRIAGE_RETURN, findLastLineEnding, findLineEnding, LINE_FEED, skipLineEnding } from './lineEndings.ts'
 import { isBetweenWords, type Piece, type Splits, splitOfLine, type TableData, WordTable } from './wordTable.ts'
 
-/** A text in UTF-8 that is read piece by piece. */
+/** A UTF-8 text that can be read in chunks. */
 export interface Source {
   readonly size: number
-  /** Whether all of it is known to be text. */
+  /** Whether the whole source is already known to be valid text. */
   readonly isText: boolean
-  /** Fills `target` with what stands at `offset`. */
+  /** Fills `target` with the bytes that start at `offset`. */
   read(target: Uint8Array, offset: number): void | Promise<void>
 }
 
-/** How a text is counted. */
+/** The options for counting the words of a text. */
 export interface How extends Splits {
-  /** What is a word. */
+  /** How the text is divided into words. */
   readonly words?: MapReduceConfig['words']
 }
 
-/** A piece for a thread to work on; its memory goes along. */
+/** A chunk of text for a worker to process. Its buffer is transferred to the worker. */
 export interface Task {
   readonly index: number
   readonly piece: Piece
 }
 
-/** A thread's answer, with the memory of the piece, which is used again. */
+/** A worker's result. It returns the chunk's buffer for reuse. */
 export type Done<R> = Task & R
 
-/** What does a piece of work somewhere else, one after the other. */
+/** Processes chunks one at a time, usually in a worker. */
 export type Thread<R> = (task: Task) => Promise<Done<R>>
 
-/** A thread that is reached by messages: `send` posts a task, and `hear` is given the answers, in the same order. */
+/**
+ * Wraps a worker's messages in promises. `send` posts a task, and the replies must be passed to `onReply` in the same
+ * order.
+ */
 export class FarThread<T, R> {
   readonly #send: (task: T) => void
   readonly #waiting: { resolve(done: R): void; reject(error: unknown): void }[] = []
@@ -51,23 +54,23 @@ export class FarThread<T, R> {
   }
 }
 
-/** The memory of a task that goes along to a thread. */
+/** Returns the buffers to transfer to a worker together with a task. */
 export function memoryOf({ piece, spent }: CountTask): ArrayBuffer[] {
   return [piece.bytes.buffer, ...(spent ? [spent.records.buffer, spent.letters.buffer] : [])]
 }
 
-/** So much is worked on at a time; a longer word makes its piece longer. */
+/** The size of a chunk. A chunk grows if a single word is longer. */
 export const PIECE_BYTES = 4 * 2 ** 20
-/** Each thread works on one piece while the next one is read. */
+/** Each worker processes one chunk while its next chunk is being read. */
 const PIECES_EACH = 2
 
-/** Whether a piece may end before `bytes[end]`: between words, and not after a CR that an LF may follow. */
+/** Whether a chunk may end before `bytes[end]`: between words, and not after a CR that an LF may follow. */
 function canEndPiece(bytes: Uint8Array, end: number): boolean {
   if (bytes[end - 1] === CARRIAGE_RETURN) return end < bytes.length && bytes[end] !== LINE_FEED
   return isBetweenWords(bytes[end - 1])
 }
 
-/** Reads a text in pieces that end between words. */
+/** Reads a text in chunks that end between words. */
 class Reader {
   readonly #source: Source
   readonly #pieceBytes: number
@@ -80,7 +83,7 @@ class Reader {
     this.#pieceBytes = pieceBytes
   }
 
-  /** The next piece, in `memory` where that is large enough; undefined behind the end. */
+  /** Returns the next chunk, or undefined at the end of the text. Reuses `memory` if it is large enough. */
   async next(memory?: ArrayBuffer): Promise<Task | undefined> {
     const [offset, line] = [this.#offset, this.#line]
     const left = this.#source.size - offset
@@ -104,10 +107,10 @@ class Reader {
 }
 
 /**
- * Has threads work on all pieces of a text. Memory does not grow with the text.
+ * Distributes all chunks of a text among workers. Memory use does not grow with the size of the text.
  *
- * @param add hears their answers in the order of the text. What it returns false for ends the work.
- * @returns whether all of it was done.
+ * @param add receives the results in text order. Returning false stops the work.
+ * @returns whether the whole text was processed.
  */
 export async function overPieces<R>(
   source: Source,
@@ -119,7 +122,8 @@ export async function overPieces<R>(
   const early = new Map<number, { readonly done: Done<R>; goOn(): void }>()
   let added = 0
   let goesOn = true
-  // Who is early waits with its piece for those before: so memory does not depend on the slowest one.
+  // A worker that finishes early waits for the earlier chunks, so that results do not pile up behind the slowest
+  // worker.
   const inTurn = (done: Done<R>) =>
     new Promise<void>((goOn) => {
       early.set(done.index, { done, goOn })
@@ -132,7 +136,7 @@ export async function overPieces<R>(
       if (!goesOn) for (const other of early.values()) other.goOn()
     })
   let reading: Promise<unknown> = Promise.resolve()
-  // One piece is read after the other: each begins where the one before ends.
+  // Read the chunks sequentially, because each chunk begins where the previous chunk ends.
   const next = (memory?: ArrayBuffer) => {
     const read = reading.then(() => reader.next(memory))
     reading = read
@@ -150,19 +154,20 @@ export async function overPieces<R>(
   return goesOn
 }
 
-/** Counts the words of pieces, one piece after the other. */
+/** Counts the words of one chunk at a time. */
 export class PieceCounter {
   readonly #standing = new WordTable()
   readonly #plain = new WordTable()
   #spent: TableData | undefined
 
-  /** @param spent memory of a table that was added. */
+  /** @param spent the buffers of a table that is no longer needed, for reuse. */
   count(piece: Piece, how: How, spent?: TableData): TableData {
     if (how.words !== 'plain') {
       this.#standing.count(piece, how)
       return this.#standing.take(spent)
     }
-    // Words of one split are one pair, however they stand: so each split's are put together by themselves.
+    // All spellings of a word within one split form a single pair, so normalize and merge the words of each split
+    // separately.
     for (const part of partsOf(piece, how)) {
       this.#standing.count(part, how)
       this.#spent = this.#standing.take(this.#spent)
@@ -172,7 +177,7 @@ export class PieceCounter {
   }
 }
 
-/** The parts of a piece that belong to one split each. */
+/** Divides a chunk into parts that each belong to a single input split. */
 function* partsOf({ bytes, offset, line }: Piece, how: Splits): Generator<Piece> {
   let from = 0
   while (from < bytes.length) {
@@ -186,23 +191,23 @@ function* partsOf({ bytes, offset, line }: Piece, how: Splits): Generator<Piece>
   }
 }
 
-/** A piece to count. */
+/** A chunk whose words are to be counted. */
 export interface CountTask extends Task {
-  /** The memory of a table that was added: new memory is dear. */
+  /** The buffers of a table that is no longer needed. They are reused because allocation is slow. */
   readonly spent?: TableData | undefined
 }
 
-/** A thread's answer to a piece that it has counted. */
+/** A worker's word counts for one chunk. */
 export interface Counted {
   readonly table: TableData
-  /** Whether the bytes are a text in UTF-8. */
+  /** Whether the bytes are valid UTF-8 text. */
   readonly isPlain: boolean
 }
 
 /**
- * Counts a text. Memory grows with the number of different words, not with the text.
+ * Counts the words of a text. Memory use grows with the number of distinct words, not with the size of the text.
  *
- * @returns undefined where a piece is no UTF-8 and nobody has looked at it before.
+ * @returns undefined if a chunk is not valid UTF-8 and the source is not already known to be text.
  */
 export async function countPieces(
   source: Source,
@@ -223,7 +228,7 @@ export async function countPieces(
   return (await overPieces(source, counting, add, pieceBytes)) ? all : undefined
 }
 
-/** Counts in this thread alone. */
+/** Returns a chunk processor that counts on the current thread, without a worker. */
 export function countHere(how: How): (task: CountTask) => Promise<Done<Counted>> {
   const counter = new PieceCounter()
   return async ({ spent, ...task }) => ({

@@ -1,6 +1,6 @@
 import type { MapReport, ReduceReport } from './state.ts'
 
-/** Hadoop's counters of records and bytes, from the reports of the attempts that count. */
+/** Returns Hadoop's record and byte counters, computed from the reports of the successful attempts. */
 export function countersOf(maps: readonly MapReport[], reduces: readonly ReduceReport[]) {
   return {
     MAP_INPUT_RECORDS: sum(maps, ({ inputRecords }) => inputRecords),
@@ -12,7 +12,7 @@ export function countersOf(maps: readonly MapReport[], reduces: readonly ReduceR
     REDUCE_INPUT_RECORDS: sum(reduces, ({ inputRecords }) => inputRecords),
     REDUCE_OUTPUT_RECORDS: sum(reduces, ({ outputRecords }) => outputRecords),
     REDUCE_SHUFFLE_BYTES: sum(reduces, ({ shuffledBytes }) => shuffledBytes),
-    // No counter of Hadoop's: the keys and values alone, for who reads the results of the first release.
+    // Not a Hadoop counter: the bytes of keys and values only. Kept for users of the first release's results.
     SHUFFLED_BYTES: sum(reduces, ({ pairBytes }) => pairBytes),
   }
 }

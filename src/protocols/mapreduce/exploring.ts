@@ -25,13 +25,13 @@ const TIMINGS: Partial<Record<MapReduceTimer['kind'], Timing>> = {
 const SIGNS: ReadonlySet<MapReduceMessage['kind']> = new Set(['ping', 'pong', 'heartbeat'])
 
 /**
- * A job, or HDFS alone. Where the master may back up what lags, it goes by its clock, which tells states apart without end:
- * then an exploration stops at its bounds.
+ * Returns the model checker's settings for a job, or for HDFS alone. With backup tasks, the master's behavior depends
+ * on its clock. The state space is then infinite, and the search stops at its bounds.
  */
 export function exploring({ config }: Scenario): Exploring<MapReduceState, MapReduceMessage, MapReduceTimer> {
   const settings = settingsOf(config as MapReduceConfig)
   return {
-    // Only users of HDFS alone ask and hear.
+    // Users' operations matter only in scenarios without a job.
     forgetsOperations: !settings.hdfsAlone,
     timing: ({ kind }) => TIMINGS[kind] ?? 'timeout',
     isSign: ({ kind }) => SIGNS.has(kind),
@@ -59,7 +59,7 @@ function essence(state: MapReduceState, settings: Settings): MapReduceState {
   }
 }
 
-/** Clocks show how long ago something was, as far as anybody looks back. */
+/** Replaces absolute ticks with ages, capped at the largest age that affects behavior. */
 function ofMaster(m: MasterState, { patience, speculative }: Settings): MasterState {
   const { job } = m
   if (job === null) return m
@@ -103,7 +103,7 @@ function ofNamenode(n: NamenodeState, { patience }: Settings): NamenodeState {
   return { ...n, tick: 0, datanodes: Object.fromEntries(datanodes) }
 }
 
-/** What an attempt has worked with is of no use once it has gone on. */
+/** Drops the data that attempts no longer need in their current phase. */
 function ofWorker(w: WorkerState): WorkerState {
   const each = <T>(attempts: Readonly<Record<string, T>>, essence: (a: T) => T) =>
     Object.fromEntries(Object.entries(attempts).map(([id, a]) => [id, essence(a)]))
@@ -127,7 +127,7 @@ function ofMap(a: MapAttempt): MapAttempt {
 
 function ofReduce(a: ReduceAttempt): ReduceAttempt {
   const copied = a.copied.toSorted((x, y) => x - y)
-  // In which order pieces came, and from whom, makes no difference to what is counted.
+  // The order and origin of the fetched partitions do not affect the result.
   const pieces = a.pieces.map((piece) => ({ ...piece, attempt: 0, worker: '' })).sort((x, y) => x.map - y.map)
   if (a.phase === 'copying') return { ...a, copied, pieces }
   const past = {

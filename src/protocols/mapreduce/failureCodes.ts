@@ -1,8 +1,8 @@
-// The `why` fields of a job's states and messages enter the hash of a run. They hold the sentences of release c050a76
-// as codes, which never change. The text that users read is in failures.ts.
+// The `why` fields of a job's states and messages are part of the hash of a run. They therefore hold fixed codes: the
+// sentences of release c050a76, which must never change. The text that users read is in failures.ts.
 import { type Failure, type FunctionName, formatFailure, type SandboxLimit } from './failures.ts'
 
-/** An encoded `Failure`. */
+/** An encoded `JobFailure`. */
 export type FailureCode = string & { readonly brand: 'FailureCode' }
 
 const LIMIT_CODES: Readonly<Record<SandboxLimit, string>> = {
@@ -15,7 +15,7 @@ const LIMIT_CODES: Readonly<Record<SandboxLimit, string>> = {
   time: 'stopped, because it takes too long',
 }
 
-/** Each `{field}` stands for that field of the failure. Decoding takes the first template that matches. */
+/** Each `{field}` is replaced by that field of the failure. Decoding uses the first template that matches. */
 const TEMPLATES: Readonly<Record<Exclude<Failure['kind'], `function${string}`>, string>> = {
   taskFailed: '{task} failed {times} times: {cause}',
   inputMissing: 'the input is not in HDFS',
@@ -77,6 +77,6 @@ export function decodeFailure(code: FailureCode): Failure {
   throw new Error(`Unknown failure code: ${code}`)
 }
 
-/** The text for users; empty where nothing has failed. */
+/** Returns the user-facing text of a failure code, or an empty string for null. */
 export const formatFailureCode = (code: FailureCode | null): string =>
   code === null ? '' : formatFailure(decodeFailure(code))

@@ -1,7 +1,7 @@
 import { formatHdfsFailure, type HdfsFailure } from './hdfs/failures.ts'
 import { formatTask } from './taskNames.ts'
 
-/** The functions of a job, by the names that its scenario gives them. */
+/** The functions of a job, as named in its scenario. */
 export type FunctionName = 'map' | 'combine' | 'reduce'
 
 /** The sandbox stops a user's function when it exceeds one of these limits. */
@@ -52,10 +52,10 @@ export function formatFailure(failure: Failure): string {
 function formatLocation(failure: FunctionFailure): string {
   const { name, line } = failure
   if (line === null) return name
-  // An empty loop has no line of its own: the interpreter names the line before it.
+  // An empty loop has no line of its own, so the interpreter reports the line before it.
   const isLoop = failure.kind === 'functionStopped' && failure.limit === 'steps'
   return isLoop ? `${name}, at or after line ${line}` : `${name}, line ${line}`
 }
 
-/** For a job that gave up on a task, the failure of the task's last attempt. */
+/** If a job failed because a task failed repeatedly, returns the failure of that task's last attempt. */
 export const rootCause = (failure: Failure): Failure => (failure.kind === 'taskFailed' ? failure.cause : failure)

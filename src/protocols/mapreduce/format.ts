@@ -19,7 +19,7 @@ type Sound = (path: readonly (string | number)[]) => boolean
 type Fields = Record<string, unknown>
 type Sizes = Pick<MapReduceConfig, 'workers'> & Partial<Pick<MapReduceConfig, 'block_bytes'>>
 
-/** How a scenario of MapReduce is read: its schema, and what must fit between fields. */
+/** The format of MapReduce scenarios: the schema, and the constraints between fields. */
 export const mapReduceFormat: ScenarioFormat = {
   schema: scenarioSchema('mapreduce', mapReduceConfigSchema, mapReduceActionSchema),
   properties: mapReduceProperties.properties.map((property) => property.name),
@@ -42,20 +42,20 @@ export const mapReduceFormat: ScenarioFormat = {
         ...actionFaults(document, config, sound),
       ]
     }
-    // What the schema refused may have any shape; the names of the workers may be sound all the same.
+    // A config that the schema rejected may have any shape, but its worker names may still be valid.
     if (!sound(['config', 'workers']) || !isObject(document.config)) return []
     const { workers } = document.config as { workers?: MapReduceConfig['workers'] }
     return workers === undefined ? [] : actionFaults(document, { workers }, sound)
   },
 }
 
-/** The configuration with its defaults; undefined when the schema refuses it. */
+/** Returns the configuration with its defaults, or undefined if the schema rejects it. */
 function readConfig({ config }: Fields): MapReduceConfig | undefined {
   const read = v.safeParse(mapReduceConfigSchema, config)
   return read.success ? read.output : undefined
 }
 
-/** Names that stand for two things. */
+/** Reports duplicate worker names and file names. */
 function nameFaults({ workers, input }: MapReduceConfig): Fault[] {
   const faults: Fault[] = []
   const once = (names: readonly string[], path: readonly (string | number)[]) => {
@@ -72,7 +72,7 @@ function nameFaults({ workers, input }: MapReduceConfig): Fault[] {
 
 const names = (list: readonly { readonly name: string }[]) => list.map(({ name }) => name)
 
-/** Bytes of each file. Of a text that comes with the page the size is not known here: the largest is meant. */
+/** Returns the size of each input file in bytes. A built-in text is not loaded yet, so the maximum size is assumed. */
 function fileSizes(config: MapReduceConfig): number[] {
   const { input } = config
   return input !== undefined && 'file' in input
@@ -101,7 +101,7 @@ function sizeFaults(config: MapReduceConfig, document: Fields): Fault[] {
       fault('config.reducers', most(LIMITS.fetches, 'shuffle fetches (map tasks × reducers)'), maps * reducers),
     )
   }
-  // The output of a reduce is written in blocks, too: a word takes up to its bytes, and a count.
+  // Reduce output is also stored in blocks. Each word needs up to its own bytes plus a count.
   const outputBlocks = Math.ceil((4 * bytes) / block_bytes) + reducers
   if (faults.length === 0 && outputBlocks > 4 * LIMITS.blocks + LIMITS.reducers) {
     faults.push(fault('config.block_bytes', most(LIMITS.blocks, 'output blocks'), outputBlocks))
@@ -114,7 +114,7 @@ function sizeFaults(config: MapReduceConfig, document: Fields): Fault[] {
   return faults
 }
 
-/** What users write must fit, too. Each record may begin a block. */
+/** Checks that users' writes and appends stay within the limits. Each record may start a new block. */
 function writeFaults({ block_bytes }: MapReduceConfig, { actions }: Fields): Fault[] {
   const writes = Array.isArray(actions)
     ? (actions as Fields[]).filter((action) => action?.do === 'write' || action?.do === 'append')
@@ -127,12 +127,12 @@ function writeFaults({ block_bytes }: MapReduceConfig, { actions }: Fields): Fau
   return [fault('config.block_bytes', `at most ${LIMITS.blocks} written blocks in total`, blocks)]
 }
 
-/** How often a task may wait for an answer that does not come before somebody gives it up. */
+/** The number of timeouts that the estimate of a job's duration allows for. */
 const WAITS = 8
 
 /**
- * Heartbeats of all workers while the tasks are done one after the other by the slowest worker, each reduce fetches
- * from each map, and some answers do not come.
+ * Estimates the worst-case number of heartbeats of all workers. Assumes that the slowest worker runs all tasks in
+ * sequence, each reducer fetches from each map task, and some requests time out.
  */
 function heartbeats(config: MapReduceConfig, bytes: number, maps: number, document: Fields): number {
   const workers = workersOf(config)
@@ -140,14 +140,14 @@ function heartbeats(config: MapReduceConfig, bytes: number, maps: number, docume
   const factors = actions.map((action) => (typeof action?.factor === 'number' ? action.factor : 1))
   const slowest = Math.max(1, ...factors) / Math.min(...workers.map(({ speed }) => speed))
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = config.costs
-  // Pairs take at most five times the bytes of their text: a letter and a value.
+  // Pairs are at most five times as large as their text. The worst case is a one-letter key plus its value.
   const perByte = 1 / read_mb_s + 1 / map_mb_s + 5 / reduce_mb_s + 10 / net_mb_s
   const work_s = slowest * ((maps + config.reducers) * task_start_s + (bytes / 1e6) * perByte)
   const fetches_s = (2 * maps * usualDelay_ms(document)) / 1000
   return ((work_s + fetches_s + WAITS * config.timeout_s) / config.heartbeat_s) * workers.length
 }
 
-/** A delay that messages often have. What the schema refuses counts as none. */
+/** Returns a typical message delay, or 0 if the latency setting is invalid. */
 function usualDelay_ms({ network }: Fields): number {
   const read = v.safeParse(latencySchema, isObject(network) ? network.latency_ms : undefined)
   return read.success ? usual(read.output) : 0
@@ -167,7 +167,7 @@ function usual(latency: Latency): number {
   }
 }
 
-/** Nodes that there are not, and a job that is submitted twice or has no input. */
+/** Reports invalid actions, such as unknown node names, a second submit, or a submit without input. */
 function actionFaults(document: Fields, config: Sizes, sound: Sound): Fault[] {
   if (!Array.isArray(document.actions)) return []
   const workers = names(workersOf(config))

@@ -3,10 +3,10 @@ import { writePairs } from './pairs.ts'
 import type { InputFile } from './state.ts'
 import { toBytes } from './text.ts'
 
-/** The name in HDFS of an input that has none of its own. */
+/** The HDFS file name for input that is given as plain text. */
 const INPUT = 'input'
 
-/** The files that a job reads. `texts` are the texts of the files that the scenario names, by path. */
+/** Returns the files that a job reads. `texts` holds the contents of the scenario's external files, by path. */
 export function inputFiles(
   { input }: Pick<MapReduceConfig, 'input'>,
   texts: Readonly<Record<string, string>> = {},

@@ -20,7 +20,7 @@ import {
 } from './state.ts'
 import { counted } from './words.ts'
 
-/** A job is submitted: the master asks the namenode for the blocks of its input. */
+/** Accepts a submitted job, and asks the namenode for the blocks of its input. */
 export function startJob(
   m: MasterState,
   { run, files }: Extract<JobMessage, { kind: 'submit' }>,
@@ -48,7 +48,7 @@ export function startJob(
     files: [...files],
     operation: ctx.begin({ do: 'job' } satisfies Described),
     tick: 0,
-    // Workers remember the attempts of a run that has failed: those of this run are counted on from them.
+    // Workers remember the attempts of a failed run, so attempt numbers continue from there.
     maps: before?.maps ?? [],
     reduces: before?.reduces ?? [],
     waitingMaps: [],
@@ -70,7 +70,7 @@ export function startJob(
   })
 }
 
-/** The namenode has answered: one map for each split, and the reduces. */
+/** Creates one map task per input split, and the reduce tasks, once the namenode has listed the input blocks. */
 export function makeTasks(
   m: MasterState,
   job: Job,
@@ -95,7 +95,7 @@ export function makeTasks(
   job.waitingMaps = job.maps.map((_, i) => i)
   job.waitingReduces = job.reduces.map((_, i) => i)
   for (const w of Object.values(m.workers)) {
-    // Who was given up while an earlier run failed may be there again: the pings will show it.
+    // A worker that was marked dead during an earlier run may be alive again. The pings will tell.
     w.alive = true
     w.heard = 0
   }
@@ -107,8 +107,7 @@ export function makeTasks(
   })
 }
 
-/** Cuts each file into splits. A file without a byte is one split, as in Hadoop. */
-/** @param before the same task in a run that has failed */
+/** @param previous the same task in an earlier, failed run of the job. */
 function newTask(id: TaskId, before: Task | undefined): Task {
   const attempts = before?.attempts ?? []
   return { id, state: 'waiting', attempts, earlier: attempts.length }
@@ -127,7 +126,7 @@ function splitsOf(
   })
 }
 
-/** The job is over; `failure` is null if it succeeded. What still runs is stopped, and the client is told. */
+/** Ends the job, kills the running attempts and notifies the client. `failure` is null if the job succeeded. */
 export function endJob(
   m: MasterState,
   job: Job,
@@ -167,7 +166,7 @@ export function endJob(
   })
 }
 
-/** The client has taken note of the end: the last word about the job. */
+/** Handles the client's acknowledgment of the result, which is the last message of a job. */
 export function closeJob(job: Job, ctx: MapReduceContext): void {
   const isLate = job.timer === null
   stopWaiting(job, ctx)

@@ -1,6 +1,6 @@
 import type { ListingLine, Procedure } from '../../engine/run/protocol.ts'
 
-/** A procedure from its lines: two spaces before a line indent it by one. */
+/** Builds a procedure from its lines. Each two leading spaces add one level of indentation. */
 function procedure(name: string, signature: string, lines: readonly (readonly [string, string])[]): Procedure {
   return {
     name,
@@ -12,7 +12,7 @@ function procedure(name: string, signature: string, lines: readonly (readonly [s
   }
 }
 
-/** HDFS as the slides on reading and writing files have it, in Hadoop's names. */
+/** HDFS reads and writes as shown on the lecture slides, with Hadoop's names. */
 const HDFS: readonly Procedure[] = [
   procedure('write', 'client.write(file)', [
     ['allocate', 'pipeline = namenode.addBlock()'],
@@ -95,7 +95,7 @@ const BALANCE: readonly Procedure[] = [
   ]),
 ]
 
-/** How HDFS looks after its blocks: GFS (SOSP 2003), sections 4.3 and 4.4, in Hadoop's names. */
+/** HDFS block maintenance: GFS (SOSP 2003), sections 4.3 and 4.4, with Hadoop's names. */
 const UPKEEP: readonly Procedure[] = [
   procedure('repair', 'namenode.reReplicate()', [
     ['block', 'pick block with fewest replicas'],
@@ -123,8 +123,8 @@ const UPKEEP: readonly Procedure[] = [
 ]
 
 /**
- * The job as in "MapReduce: Simplified Data Processing on Large Clusters" (OSDI 2004), section 3; the numbers in
- * front of lines are those of its figure 1. HDFS is below it.
+ * The pseudocode of a job, following "MapReduce: Simplified Data Processing on Large Clusters" (OSDI 2004), section 3.
+ * The numbers before the lines refer to the paper's figure 1. The HDFS procedures come last.
  */
 export const LISTING: readonly Procedure[] = [
   procedure('submit', 'client.submit(job)', [
@@ -181,5 +181,5 @@ export const LISTING: readonly Procedure[] = [
   ...UPKEEP,
 ]
 
-/** Where HDFS runs alone. */
+/** The pseudocode for scenarios without a job. */
 export const HDFS_LISTING: readonly Procedure[] = [...HDFS, ...APPEND, ...UPKEEP, ...BALANCE]

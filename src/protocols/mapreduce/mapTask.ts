@@ -13,10 +13,10 @@ import { attemptId, MASTER, type MapAttempt, type MapReport, type WorkerState } 
 import { emittedOf, runMap } from './wordCount.ts'
 import { counted, emittedText } from './words.ts'
 
-/** How many bytes a map asks for at once to finish its last record: Hadoop's `io.file.buffer.size`. */
+/** The number of bytes that a map task requests at a time to finish its last record: Hadoop's `io.file.buffer.size`. */
 const BUFFER_BYTES = 4096
 
-/** The master gives this worker a map task: step (3), read the split. */
+/** Starts a map task that the master has assigned to this worker: step (3), read the input split. */
 export function startMap(
   w: WorkerState,
   message: Extract<MapReduceMessage, { kind: 'assignMap' }>,
@@ -54,7 +54,10 @@ export function startMap(
   mapGoesOn(w, started, settings, ctx)
 }
 
-/** After each thing that its reading heard: reads on to the end of the last record, then maps. */
+/**
+ * Called after each event of the attempt's read. Keeps reading to the end of the last record, then starts the map
+ * phase.
+ */
 export function mapGoesOn(w: WorkerState, a: MapAttempt, settings: Settings, ctx: MapReduceContext): void {
   if (a.phase !== 'reading') return
   if (a.read.phase === 'failed') return failMap(a, a.read.why as Failure, ctx)
@@ -82,8 +85,8 @@ export function mapGoesOn(w: WorkerState, a: MapAttempt, settings: Settings, ctx
 }
 
 /**
- * The time of its work is over: what map emits can be seen before it is combined. The pairs are not kept, since
- * they follow from what was read; so a large text costs no more.
+ * Narrates the pairs that map emits, before they are combined. The pairs are not stored, because they can be recomputed
+ * from the input. A large text therefore needs no extra memory.
  */
 export function emitPairs(a: MapAttempt, settings: Settings, ctx: MapReduceContext): void {
   a.phase = 'writing'
@@ -115,7 +118,7 @@ function emitted(a: MapAttempt, { shape }: Settings, ctx: MapReduceContext): Exp
   return { line: 'map.map', value: counted(pairs.length, 'pair'), says }
 }
 
-/** Combine, partition, sort, and step (4), the local write. */
+/** Combines, partitions and sorts the pairs, and performs step (4), the local write. */
 export function finishMap(a: MapAttempt, settings: Settings, ctx: MapReduceContext): void {
   const records = recordsIn(a.split, a.read.data, settings.shape.map)
   const done = orFailure(() => checkMapOutput(runMap(records, settings.shape, a.split.file), a.split, settings))
@@ -135,7 +138,7 @@ export function finishMap(a: MapAttempt, settings: Settings, ctx: MapReduceConte
   reportMap(a, ctx)
 }
 
-/** "Worker w1 combines 8 pairs into 3 and writes the result to its local disk". */
+/** Returns a sentence such as "Worker w1 combines 8 pairs into 3 and writes the result to its local disk". */
 function wrote(emitted: number, written: number, settings: Settings, ctx: MapReduceContext): Sentence {
   if (emitted === 0)
     return say`Worker ${node(ctx.self)} has no pairs, so it ${change('writes empty partitions')} to its local disk`
@@ -148,7 +151,7 @@ function wrote(emitted: number, written: number, settings: Settings, ctx: MapRed
   return say`Worker ${node(ctx.self)} ${change(`combines ${counted(emitted, 'pair')} into ${written}`)} and writes the result to its local disk`
 }
 
-/** Tells the master that the map is done; told again when the master asks. */
+/** Reports to the master that the map task is done. The report is repeated if a ping still lists the attempt. */
 export function reportMap(a: MapAttempt, ctx: MapReduceContext): void {
   const { task, attempt } = a
   ctx.send(MASTER, { kind: 'mapDone', task, attempt, report: copyOf(a.report as MapReport) })
@@ -166,7 +169,7 @@ function failMap(a: MapAttempt, failure: Failure, ctx: MapReduceContext): void {
   reportFailure(a.id, a.why, ctx)
 }
 
-/** Another attempt has won. */
+/** Stops a running map attempt that the master no longer needs. */
 export function killMap(a: MapAttempt, ctx: MapReduceContext): void {
   if (a.phase === 'failed' || a.phase === 'done') return
   stopMap(a, ctx)

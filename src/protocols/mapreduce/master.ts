@@ -10,8 +10,8 @@ import { type AttemptId, CLIENT, type Job, type MasterState, NAMENODE, type Trac
 import { counted, listed } from './words.ts'
 
 /**
- * The master (OSDI 2004, sections 3.1 to 3.3 and 3.6; Hadoop's jobtracker): makes tasks of a job, gives them to
- * workers near their data, notices workers that fail, and starts again what they had.
+ * The master (OSDI 2004, sections 3.1 to 3.3 and 3.6; Hadoop's jobtracker). It divides a job into tasks, assigns them
+ * to workers near their data, detects failed workers and re-executes their tasks.
  */
 export function master(settings: Settings): Role<MasterState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
   return {
@@ -76,7 +76,10 @@ export function master(settings: Settings): Role<MasterState, MapReduceMessage, 
   }
 }
 
-/** Every heartbeat: who is silent, what lags, and a ping to each worker. */
+/**
+ * Runs once per heartbeat interval: marks silent workers dead, starts backups for stragglers, and pings each live
+ * worker.
+ */
 function tick(m: MasterState, job: Job, settings: Settings, ctx: MapReduceContext): void {
   job.tick++
   const names = Object.keys(m.workers)
@@ -104,7 +107,7 @@ function tick(m: MasterState, job: Job, settings: Settings, ctx: MapReduceContex
   })
 }
 
-/** A worker's heartbeat. What it does not know of was lost on its way, and is sent again. */
+/** Handles a worker's heartbeat. If the worker does not know an attempt, the assignment was lost and is sent again. */
 function pong(
   m: MasterState,
   job: Job,
@@ -133,14 +136,14 @@ function pong(
   })
 }
 
-/** A reducer has missed an announcement: tells it about every output. */
+/** Sends all map output locations to a reducer that has missed an update. */
 function tellAgain(job: Job, attempt: AttemptId, worker: string, ctx: MapReduceContext): void {
   const sources = sourcesOf(job, taskOf(attempt).task).filter((source) => source !== null)
   ctx.send(worker, { kind: 'outputs', attempt, version: job.version, complete: true, sources })
   ctx.explain?.({ sends: say`resends the map output locations to worker ${node(worker)}` })
 }
 
-/** A worker is back. What ran there before is gone. */
+/** Handles a worker that registers again. The tasks that ran there before are lost. */
 function register(m: MasterState, from: string, epoch: number, settings: Settings, ctx: MapReduceContext): void {
   const w = m.workers[from]
   if (w === undefined || epoch < w.epoch) return
@@ -160,7 +163,7 @@ function register(m: MasterState, from: string, epoch: number, settings: Setting
   if (job?.phase === 'running') schedule(m, job, settings, ctx)
 }
 
-/** A reduce has every piece. When all have, the outputs of the maps are not needed any more. */
+/** Records that a reducer has fetched all its input. Once all reducers have, the map outputs are no longer needed. */
 function hasCopied(job: Job, id: string, ctx: MapReduceContext): void {
   const { task, attempt } = taskOf(id)
   const record = job.reduces[task]?.attempts[attempt]
@@ -172,7 +175,7 @@ function hasCopied(job: Job, id: string, ctx: MapReduceContext): void {
   if (mayForgetOutputs(job)) ctx.announce?.({ milestone: milestones.shuffleDone() })
 }
 
-/** The namenode or the client has not answered. */
+/** Retries a request that the namenode or the client has not answered. */
 function noAnswer(m: MasterState, job: Job, settings: Settings, ctx: MapReduceContext): void {
   job.timer = null
   job.tries++

@@ -3,7 +3,7 @@ import { type HdfsMessage, type HdfsTimer, hdfsLabel } from './hdfs/messages.ts'
 import type { AttemptId, MapReport, Partition, ReduceReport, Source, Split } from './state.ts'
 import { pairsText } from './words.ts'
 
-/** Bytes of a file, and which datanodes hold each of its blocks: what splits are made from. */
+/** The size and the datanodes of each block of a file. The master builds input splits from this. */
 export interface FileBlocks {
   readonly file: string
   readonly blocks: readonly { readonly bytes: number; readonly hosts: readonly string[] }[]
@@ -14,15 +14,18 @@ export type JobMessage =
   /** Client to master: step (1) of the execution overview. */
   | { readonly kind: 'submit'; readonly run: number; readonly files: readonly string[] }
   | { readonly kind: 'submitted'; readonly run: number }
-  /** Master to namenode: where are the blocks of the input? Answered by `blocks`. */
+  /** Master to namenode: requests the block locations of the input. Answered by `blocks`. */
   | { readonly kind: 'listBlocks'; readonly files: readonly string[] }
-  /** `files` is null when the namenode does not know one of them. */
+  /** `files` is null if one of the files does not exist. */
   | { readonly kind: 'blocks'; readonly files: readonly FileBlocks[] | null }
-  /** The master asks a worker every `heartbeat_s` whether it is there (section 3.3), naming what runs there. */
+  /**
+   * The master's liveness check, sent to each worker every `heartbeat_s` (section 3.3). Lists the attempts that should
+   * be running there.
+   */
   | { readonly kind: 'ping'; readonly attempts: readonly AttemptId[] }
   /**
-   * The worker's heartbeat. `unknown`: attempts of the ping that it has not got. `versions`: how far its
-   * reducers know the outputs of the maps.
+   * The worker's heartbeat. `unknown` lists the pinged attempts that the worker never received. `versions` gives the
+   * latest map output update that each of its reducers has seen.
    */
   | {
       readonly kind: 'pong'
@@ -31,15 +34,15 @@ export type JobMessage =
       readonly versions: readonly {
         readonly attempt: AttemptId
         readonly version: number
-        /** Whether it has every piece. */
+        /** Whether the reducer has fetched all its input. */
         readonly copied: boolean
       }[]
     }
-  /** A worker that has recovered, or was not pinged, makes itself known. */
+  /** Worker to master: sent after the worker has recovered, or if it has received no pings. */
   | { readonly kind: 'register'; readonly epoch: number }
   /**
-   * `forget`: the master had given the worker up, so what it had done counts no more. `pings`: a job runs, so that
-   * pings will come.
+   * `forget`: the master had marked the worker dead, so the worker must discard its tasks. `pings`: a job is running,
+   * so the worker should expect pings.
    */
   | {
       readonly kind: 'registered'
@@ -54,15 +57,15 @@ export type JobMessage =
       readonly task: number
       readonly attempt: number
       readonly version: number
-      /** One source a map; null where there is no output yet. */
+      /** One location per map task, or null if that task has no output yet. */
       readonly sources: readonly (Source | null)[]
     }
-  /** Master to a reducer: outputs that are there now, or lost. `version` counts the announcements. */
+  /** Master to reducer: map outputs that have become available or were lost. `version` numbers these updates. */
   | {
       readonly kind: 'outputs'
       readonly attempt: AttemptId
       readonly version: number
-      /** Whether `sources` are all there are, and not only what is new. */
+      /** Whether `sources` lists all outputs instead of only the changes. */
       readonly complete: boolean
       readonly sources: readonly Source[]
     }
@@ -79,15 +82,15 @@ export type JobMessage =
       readonly report: ReduceReport
     }
   | { readonly kind: 'attemptFailed'; readonly attempt: AttemptId; readonly why: FailureCode }
-  /** Master to worker: another attempt has won. */
+  /** Master to worker: stop an attempt that is no longer needed. */
   | { readonly kind: 'kill'; readonly attempt: AttemptId }
-  /** Reducer to a map's worker: step (5). Answered by `piece`. */
+  /** Reducer to the worker of a map task: step (5). Answered by `piece`. */
   | {
       readonly kind: 'fetch'
       readonly map: number
       readonly attempt: number
       readonly partition: number
-      /** The reduce attempt that asks. */
+      /** The reduce attempt that sends the request. */
       readonly reducer: AttemptId
     }
   /** `piece` is null when the worker has no such output. */
@@ -98,7 +101,9 @@ export type JobMessage =
       readonly reducer: AttemptId
       readonly piece: Partition | null
     }
-  /** Reducer to master: a map's output cannot be had. `gone`: its worker says that it has none. */
+  /**
+   * Reducer to master: a map output could not be fetched. `gone`: the worker replied that it does not have the output.
+   */
   | {
       readonly kind: 'fetchFailed'
       readonly map: number
@@ -106,7 +111,7 @@ export type JobMessage =
       readonly reducer: AttemptId
       readonly gone: boolean
     }
-  /** Reducer to master: every piece is here. */
+  /** Reducer to master: the reducer has fetched all its input. */
   | { readonly kind: 'copied'; readonly attempt: AttemptId }
   /** Master to client: the job is over. Answered by `noted`. */
   | { readonly kind: 'jobEnded'; readonly run: number; readonly why: FailureCode | null }
@@ -115,41 +120,41 @@ export type JobMessage =
 export type MapReduceMessage = JobMessage | HdfsMessage
 
 export type MapReduceTimer =
-  /** The master's clock. */
+  /** The master's periodic timer. */
   | { readonly kind: 'tick' }
-  /** The job's last request, to the namenode or to the master, was not answered. */
+  /** A request about the job, sent by the client or the master, has timed out. */
   | { readonly kind: 'noAnswer' }
-  /** A map task has emitted its pairs. `worked` follows at once. */
+  /** A map task has emitted its pairs. `worked` follows immediately. */
   | { readonly kind: 'mapped'; readonly attempt: AttemptId }
-  /** A task has computed for as long as it takes. */
+  /** A task's computation time has elapsed. */
   | { readonly kind: 'worked'; readonly attempt: AttemptId }
   | { readonly kind: 'noPiece'; readonly attempt: AttemptId }
-  /** The master has been silent. */
+  /** A worker has received no message from the master for too long. */
   | { readonly kind: 'silence' }
   | HdfsTimer
 
-/** What an action asks of a node. */
+/** A command that a scenario action gives to a node. */
 export type MapReduceCommand =
-  /** To the client: put the input into HDFS and run the job. */
+  /** To the client: write the input to HDFS and run the job. */
   | { readonly do: 'submit' }
-  /** To the client: run the job again that has failed. */
+  /** To the client: run the failed job again. */
   | { readonly do: 'resubmit' }
-  /** To a worker. */
+  /** To a worker: change its speed. */
   | { readonly do: 'slow'; readonly factor: number }
   | UserCommand
   /** To the namenode: run the balancer. */
   | { readonly do: 'rebalance' }
-  /** To a datanode, or to the namenode: begin with the heartbeats, or to listen for them. */
+  /** To a datanode: start sending heartbeats. To the namenode: start monitoring them. */
   | { readonly do: 'beat' }
 
-/** To the client or a worker: what a user wants of HDFS. */
+/** A user's HDFS request, given to the client or a worker. */
 export type UserCommand =
   | { readonly do: 'read'; readonly file: string; readonly offset: number; readonly length: number }
   | { readonly do: 'write'; readonly file: string; readonly bytes: number }
   | { readonly do: 'delete'; readonly file: string }
   | { readonly do: 'append'; readonly file: string; readonly bytes: number }
 
-/** What the operations of a run describe: the job, each attempt, and what users ask of HDFS. */
+/** The description of an operation in a run: the job, a task attempt, or a user's HDFS request. */
 export type Described =
   | { readonly do: 'job' }
   | {
@@ -161,7 +166,7 @@ export type Described =
   | { readonly do: 'rebalance' }
   | UserCommand
 
-/** A message in the words of its capsule. */
+/** Returns the text that a message capsule shows. */
 export function label(message: MapReduceMessage): string {
   switch (message.kind) {
     case 'submit':

@@ -8,7 +8,10 @@ import { dataIn } from './settings.ts'
 import { type MapReduceState, NAMENODE } from './state.ts'
 import { clusterOf } from './world.ts'
 
-/** The suite surveys every worker and every message in flight, which is too slow to repeat after each step. */
+/**
+ * Incremental invariant checks. The full property suite inspects every worker and every message in flight, which is too
+ * slow to do after each step.
+ */
 export function monitors(world: World<MapReduceState>): InvariantMonitors {
   let hasAppends = false
   const isRecordMissing = () => hasAppends && isViolation(notAppended(world, clusterOf(world)))

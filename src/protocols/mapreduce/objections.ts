@@ -5,7 +5,7 @@ import { fileNames } from './hdfs/writeLeases.ts'
 import { CLIENT, type MapReduceState, NAMENODE } from './state.ts'
 import { clusterOf } from './world.ts'
 
-/** Why an action that a user asks for by hand cannot be done in the cluster as it is. */
+/** Returns the reasons why a user action is not possible in the current state of the cluster. */
 export function objections(action: Action, world: World<MapReduceState>): Fault[] {
   const because = (text: string): Fault[] => [{ path: '', text }]
   if (action.do === 'submit' || action.do === 'resubmit') {
@@ -26,7 +26,7 @@ export function objections(action: Action, world: World<MapReduceState>): Fault[
     if (world.status(client) !== 'up') return because(`${client === CLIENT ? 'The client' : client} is down.`)
     const { namenode } = clusterOf(world)
     const isThere = fileNames(namenode).includes(file)
-    // A second writer of an open file is let through, so that the user sees the namenode refuse it.
+    // Allow a second writer on an open file, so that the user can see the namenode refuse the write.
     if (action.do === 'write' && Object.hasOwn(namenode.files, file))
       return because(`A file named ${file} already exists in HDFS.`)
     if (action.do !== 'write' && !isThere) return because(`HDFS has no file named ${file}.`)

@@ -21,13 +21,13 @@ import { formatTasks } from './words.ts'
 
 type Received<K extends JobMessage['kind']> = Extract<JobMessage, { kind: K }>
 
-/** A task whose attempts have failed so often fails its job: Hadoop's `mapred.map.max.attempts`. */
+/** The job fails when this many attempts at one task have failed: Hadoop's `mapred.map.max.attempts`. */
 const MAX_FAILURES = 4
 
-/** So many reducers, or one of them so often, must miss a map's output before the map runs again. */
+/** A map task is re-executed after this many failed fetches of its output, counted over all reducers. */
 const MAX_FETCH_FAILURES = 2
 
-/** A map is done. The first attempt counts; its output stays on its worker's disk. */
+/** Handles a finished map attempt. The first attempt to finish wins, and its output stays on its worker's disk. */
 export function mapDone(m: MasterState, job: Job, message: Received<'mapDone'>, ctx: MapReduceContext): void {
   const { task, attempt, report } = message
   const found = job.maps[task]
@@ -56,7 +56,7 @@ export function mapDone(m: MasterState, job: Job, message: Received<'mapDone'>, 
   announce(job, [task], ctx)
 }
 
-/** A reduce is done, and its output in HDFS. The first attempt counts. */
+/** Handles a finished reduce attempt, whose output is now in HDFS. The first attempt to finish wins. */
 export function reduceDone(
   m: MasterState,
   job: Job,
@@ -88,7 +88,7 @@ export function reduceDone(
   if (isLast) endJob(m, job, null, settings, ctx)
 }
 
-/** An attempt has given up; the task is tried again, but not for ever. */
+/** Handles a failed attempt. The task is retried until it has failed `MAX_FAILURES` times. */
 export function attemptFailed(
   m: MasterState,
   job: Job,
@@ -115,7 +115,7 @@ export function attemptFailed(
   if (kind === 'reduce') runLostMapsAgain(m, job, ctx)
 }
 
-/** A reducer cannot get a map's output. When it is gone, or missed repeatedly, the map runs again. */
+/** Handles a reducer's failed fetch. Re-executes the map task if its output is gone or fetches fail repeatedly. */
 export function fetchFailed(
   m: MasterState,
   job: Job,
@@ -143,7 +143,10 @@ export function fetchFailed(
   announce(job, [map], ctx)
 }
 
-/** A worker is silent: what ran there waits again, and so do its maps, whose output was on its disk (section 3.3). */
+/**
+ * Marks a worker dead and requeues its running tasks. Also requeues its finished map tasks, because their output was on
+ * its local disk (OSDI 2004, section 3.3).
+ */
 export function workerLost(
   m: MasterState,
   job: Job,
@@ -181,14 +184,14 @@ export function workerLost(
   })
 }
 
-/** Whether every reduce is done or has every piece: then no output of a map is needed any more. */
+/** Whether every reducer is done or has fetched all its input, so that the map outputs are no longer needed. */
 export function mayForgetOutputs(job: Job): boolean {
   return job.reduces.every(
     ({ state, attempts }) => state === 'done' || attempts.some((record) => record.state === 'running' && record.copied),
   )
 }
 
-/** Lets maps run again whose output is on the disk of a lost worker, as far as a reducer needs it. */
+/** Requeues the map tasks whose output is on a dead worker, unless the shuffle is complete. */
 function runLostMapsAgain(m: MasterState, job: Job, ctx: MapReduceContext): string[] {
   if (mayForgetOutputs(job)) return []
   const lost: number[] = []
@@ -212,7 +215,7 @@ function loseOutput(job: Job, task: number): void {
   job.waitingMaps.unshift(task)
 }
 
-/** Puts a task back in the queue, unless another attempt at it runs. Whether it waits now. */
+/** Puts a task back in the queue unless another attempt at it is running. Returns whether it was requeued. */
 function waitAgain(job: Job, kind: TaskKind, task: number): boolean {
   const found = (kind === 'map' ? job.maps[task] : job.reduces[task]) as MapTask | ReduceTask
   if (found.state !== 'running' || found.attempts.some(({ state }) => state === 'running')) return false
@@ -222,7 +225,7 @@ function waitAgain(job: Job, kind: TaskKind, task: number): boolean {
   return true
 }
 
-/** Tells the reducers that run where the outputs of these maps are now, or that they are lost. */
+/** Sends the running reducers the new output locations of these map tasks, or reports that the outputs are lost. */
 function announce(job: Job, maps: readonly number[], ctx: MapReduceContext): void {
   if (maps.length === 0) return
   job.version++
@@ -241,7 +244,7 @@ function announce(job: Job, maps: readonly number[], ctx: MapReduceContext): voi
   }
 }
 
-/** Where a reduce finds its partition of a map's output now. */
+/** Returns the current location of a reducer's partition of one map output. */
 function sourceOf(job: Job, map: number, reduce: number): Source {
   const { output, report, attempts } = job.maps[map] as MapTask
   if (output === null || report === null) {
@@ -250,7 +253,7 @@ function sourceOf(job: Job, map: number, reduce: number): Source {
   return { map, ...output, bytes: report.partitions[reduce]?.bytes ?? 0 }
 }
 
-/** The first attempt at a task has won: stops the others. */
+/** Kills the remaining attempts at a task after one attempt has finished. */
 function killOthers(
   m: MasterState,
   { attempts }: MapTask | ReduceTask,
@@ -271,7 +274,7 @@ function killOthers(
   }
 }
 
-/** An attempt has ended: its slot is free again. */
+/** Records the end of an attempt and frees its slot. */
 function end(
   m: MasterState,
   record: AttemptRecord,
@@ -290,7 +293,7 @@ function failures({ attempts, earlier }: MapTask | ReduceTask): number {
   return attempts.slice(earlier).filter(({ state }) => state === 'failed').length
 }
 
-/** A report that came twice, or too late. */
+/** Ignores a duplicate or outdated task report. */
 function notCounted(ctx: MapReduceContext): void {
   ctx.announce?.({
     line: 'done.first',

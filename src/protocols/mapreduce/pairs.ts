@@ -1,37 +1,40 @@
 import type { Bytes, Pair, Value } from './state.ts'
 import { withoutStringMark } from './text.ts'
 
-/** A group of a reducer: a key with the values that it got, ascending. */
+/** A key with all the values that a reducer received for it, in ascending order. */
 export type Group = readonly [key: Bytes, values: readonly Value[]]
 
-/** Bytes of a value: a Hadoop IntWritable or DoubleWritable, or a Text, which begins with its length. */
+/** Returns the size of a value as a Hadoop IntWritable, DoubleWritable or length-prefixed Text. */
 function valueBytes(value: Value): number {
   if (typeof value === 'number') return Number.isInteger(value) ? 4 : 8
   const { length } = withoutStringMark(value)
   return lengthBytes(length) + length
 }
 
-/** Bytes of a key and its value alone: what sending and sorting take their time for. */
+/** Returns the size of a key and its value without framing. Transfer and sort times are based on this size. */
 export function bytesOfPair([key, value]: Pair): number {
   return key.length + valueBytes(value)
 }
 
-/** Bytes of a pair as Hadoop writes it: a Text, which begins with its length, and an IntWritable. */
+/** Returns the size of a pair in Hadoop's serialization, where the key is a length-prefixed Text. */
 export function writtenBytes(pair: Pair): number {
   return lengthBytes(pair[0].length) + bytesOfPair(pair)
 }
 
-/** What Hadoop's file of a partition (IFile, uncompressed) has around its pairs: two marks of its end, a checksum. */
+/** The overhead of Hadoop's uncompressed partition file (IFile): two end markers and a checksum. */
 export const EMPTY_FILE_BYTES = 2 + 4
 
-/** What a pair adds to that file: the lengths of key and value stand before it. */
+/** Returns the size of a pair in an IFile, where the lengths of its key and value precede it. */
 export function bytesInFile(pair: Pair): number {
   const bytes = writtenBytes(pair)
   const value = valueBytes(pair[1])
   return lengthBytes(bytes - value) + lengthBytes(value) + bytes
 }
 
-/** Bytes of a length as Hadoop writes it: one up to 127, else one that says how many follow. */
+/**
+ * Returns the size of a length in Hadoop's variable-length encoding: one byte up to 127, otherwise a count byte plus
+ * the digits.
+ */
 function lengthBytes(length: number): number {
   return length <= 127 ? 1 : 1 + Math.ceil(Math.log2(length + 1) / 8)
 }
@@ -41,17 +44,17 @@ export function byKey(a: readonly [Bytes, ...unknown[]], b: readonly [Bytes, ...
   return a[0] < b[0] ? -1 : a[0] > b[0] ? 1 : 0
 }
 
-/** Pairs as they lie in a file: `key\tvalue\n` each. */
+/** Serializes pairs as one `key\tvalue\n` line each. */
 export function writePairs(pairs: readonly Pair[]): Bytes {
   return pairs.map(([key, value]) => `${key}\t${value}\n`).join('')
 }
 
-/** The pairs that `writePairs` wrote. */
+/** Parses the output of `serializePairs`. */
 export function pairsIn(data: Bytes): Pair[] {
   return linesOf(data).map(pairIn)
 }
 
-/** The pair of one line, `key\tvalue`. */
+/** Parses one `key\tvalue` line. */
 export function pairIn(line: Bytes): Pair {
   const tab = line.indexOf('\t')
   return [line.slice(0, tab), valueIn(line.slice(tab + 1))]
@@ -63,7 +66,7 @@ function valueIn(text: Bytes): Value {
   return Number.isFinite(number) && String(number) === text ? number : text
 }
 
-/** Numbers ascending, then texts by their bytes. */
+/** Sorts numbers first, in ascending order, and then strings by their bytes. */
 export function byValue(a: Value, b: Value): number {
   if (typeof a === 'number') return typeof b === 'number' ? a - b : -1
   if (typeof b === 'number') return 1
@@ -72,18 +75,18 @@ export function byValue(a: Value, b: Value): number {
 
 const compareBytes = (a: Bytes, b: Bytes) => (a < b ? -1 : a > b ? 1 : 0)
 
-/** A space separates the values of a group, so those in a text are written in another way. */
+/** Spaces separate the values of a group, so spaces inside a value must be escaped. */
 const ESCAPES = { ' ': '%20', '%': '%25' } as const
 const escaped = (value: Value) =>
   typeof value === 'number' ? value : value.replace(/[ %]/g, (sign) => ESCAPES[sign as ' ' | '%'])
 const unescaped = (text: Bytes) => text.replaceAll('%20', ' ').replaceAll('%25', '%')
 
-/** Groups as a reducer keeps them: `key\tvalue value …\n` each. */
+/** Serializes groups as one `key\tvalue value …\n` line each. */
 export function writeGroups(groups: readonly Group[]): Bytes {
   return groups.map(([key, values]) => `${key}\t${values.map(escaped).join(' ')}\n`).join('')
 }
 
-/** The groups that `writeGroups` wrote. */
+/** Parses the output of `serializeKeyGroups`. */
 export function groupsIn(data: Bytes): Group[] {
   return linesOf(data).map((line) => {
     const tab = line.indexOf('\t')

@@ -11,7 +11,7 @@ const PARTITIONERS = {
 
 const counted = (count: number, thing: string) => `${count} ${thing}${count === 1 ? '' : 's'}`
 
-/** What a user can set of a job, in words. */
+/** Returns a short description of each job parameter that a user can set. */
 export function parameters({ config, files }: Scenario): Record<string, string> {
   const job = config as MapReduceConfig
   const bytes = job.split_bytes ?? job.block_bytes

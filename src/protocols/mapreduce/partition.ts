@@ -2,7 +2,10 @@ import type { Partitioner } from './config.ts'
 import type { Bytes } from './state.ts'
 import { toText } from './text.ts'
 
-/** Which reducer gets a key: OSDI 2004, section 4.1. Hadoop masks the hash to keep it from being negative. */
+/**
+ * Returns the reducer that receives a key (OSDI 2004, section 4.1). Like Hadoop, masks the hash so that it is not
+ * negative.
+ */
 export function partitionOf(key: Bytes, partitioner: Partitioner, reducers: number): number {
   switch (partitioner) {
     case 'hash':
@@ -14,14 +17,14 @@ export function partitionOf(key: Bytes, partitioner: Partitioner, reducers: numb
   }
 }
 
-/** `String.hashCode` of Java: over UTF-16, as a signed 32-bit integer. */
+/** Java's `String.hashCode`: a signed 32-bit hash of the UTF-16 code units. */
 export function stringHash(text: string): number {
   let hash = 0
   for (let i = 0; i < text.length; i++) hash = (Math.imul(31, hash) + text.charCodeAt(i)) | 0
   return hash
 }
 
-/** `Text.hashCode` of Hadoop: over the signed bytes of the UTF-8, beginning with 1. */
+/** Hadoop's `Text.hashCode`: a hash of the signed UTF-8 bytes, starting from 1. */
 export function textHash(bytes: Bytes): number {
   let hash = 1
   for (let i = 0; i < bytes.length; i++) {
@@ -34,14 +37,17 @@ export function textHash(bytes: Bytes): number {
 const LETTERS = 26
 const CODE_OF_A = 97
 
-/** The first letter of the range that a reducer gets, 0 for a. `reducers` gives 26, the end. */
+/**
+ * Returns the first letter of a reducer's range, with 0 for "a". Passing `reducers` as the reducer gives 26, the end of
+ * the alphabet.
+ */
 function rangeStart(reducer: number, reducers: number): number {
   return Math.round((LETTERS * reducer) / reducers)
 }
 
 /**
- * Alphabetical ranges of about the same length: a letter in upper case goes with the one in lower case. Keys that
- * begin with another sign, such as a digit, a quotation mark or é, go to the first.
+ * Divides the alphabet into ranges of about equal length, ignoring case. Keys that begin with any other character, such
+ * as a digit, a quotation mark or é, go to the first reducer.
  */
 function letterRange(key: Bytes, reducers: number): number {
   const letter = letterOf(key)
@@ -50,13 +56,16 @@ function letterRange(key: Bytes, reducers: number): number {
   return Math.ceil(((2 * letter + 1) * reducers) / (2 * LETTERS)) - 1
 }
 
-/** The place of a key's first letter in the alphabet, 0 for a; undefined where it begins with another sign. */
+/** Returns the alphabet index of a key's first letter, with 0 for "a". Returns undefined for any other character. */
 export function letterOf(key: Bytes): number | undefined {
   const letter = (key.charCodeAt(0) | 0x20) - CODE_OF_A
   return letter >= 0 && letter < LETTERS ? letter : undefined
 }
 
-/** The letters that a reducer gets by `firstLetter`, such as "a to i"; empty when it gets none. */
+/**
+ * Returns the letters that the `firstLetter` partitioner assigns to a reducer, such as "a to i", or an empty string if
+ * there are none.
+ */
 export function lettersOf(reducer: number, reducers: number, separator = ' to '): string {
   const from = rangeStart(reducer, reducers)
   const to = rangeStart(reducer + 1, reducers) - 1

@@ -1,9 +1,12 @@
-/** One run of letters and digits with nothing but marks around it, as most words stand: no language parts it. */
+/** Matches the common case that needs no segmenter: ASCII letters and digits, surrounded only by punctuation. */
 export const SIMPLE_WORD = /^[!-/:-@[-`{-~]*([A-Za-z0-9]+)[!-/:-@[-`{-~]*$/
 
-/** `Intl.Segmenter` copies the whole text for each word, so it gets no more characters at once. */
+/** `Intl.Segmenter` copies the whole text for each word, so it is given at most this many characters at a time. */
 export const MAX_SEGMENTED_LENGTH = 1000
-/** Windows on a longer run. Each ends behind a mark that ends words in every language, if it has one. */
+/**
+ * Divides a longer token into windows. If possible, each window ends after a character that ends words in every
+ * language.
+ */
 export const SEGMENTER_WINDOWS = new RegExp(
   `[^]{0,${MAX_SEGMENTED_LENGTH - 1}}(?:[-+*/=<>()[\\]{}|!?、。！？]|[,;，；](?!\\p{N}))|[^]{1,${MAX_SEGMENTED_LENGTH}}`,
   'gu',
@@ -12,8 +15,8 @@ export const SEGMENTER_WINDOWS = new RegExp(
 let segmenter: Intl.Segmenter | undefined
 
 /**
- * The words in what stands between two spaces, without case and punctuation: "Rose," is rose, "well-known" two words. In
- * languages without spaces it is many: the tables of the browser or of Node know them.
+ * Splits a whitespace-delimited token into lowercase words without punctuation: "Rose," gives "rose", and "well-known"
+ * gives two words. In languages without spaces, the dictionaries of the browser or Node.js determine the words.
  */
 export function plainWords(text: string): readonly string[] {
   const simple = SIMPLE_WORD.exec(text)?.[1]
@@ -22,7 +25,7 @@ export function plainWords(text: string): readonly string[] {
   const words: string[] = []
   for (const part of text.length > MAX_SEGMENTED_LENGTH ? (text.match(SEGMENTER_WINDOWS) ?? []) : [text]) {
     for (const { segment, isWordLike } of segmenter.segment(part)) {
-      // Unicode takes _ for a letter; in texts it is a mark, as in _so_.
+      // Unicode treats _ as part of a word, but texts use it for emphasis, as in _so_.
       const word = isWordLike ? segment.replace(/^_+|_+$/g, '').toLowerCase() : ''
       if (word !== '') words.push(word)
     }

@@ -14,8 +14,8 @@ import {
 } from './state.ts'
 
 /**
- * The cluster as it starts (H4): client, master and namenode, and the workers, which are registered already.
- * HDFS is empty; the client has the input.
+ * Returns the initial cluster (H4): the client, the master, the namenode, and the workers, which are already
+ * registered. HDFS is empty, and the client holds the input.
  */
 export function population(
   config: MapReduceConfig,

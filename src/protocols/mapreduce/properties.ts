@@ -22,7 +22,7 @@ import { toText } from './text.ts'
 import { runMap, runReduce } from './wordCount.ts'
 import { type Cluster, clusterOf, contentOf, outputBlocks } from './world.ts'
 
-/** What the input comes to by a direct count, without maps and reduces. */
+/** The expected result of a job, computed sequentially without tasks. */
 interface DirectCount {
   readonly counts: ReadonlyMap<string, Value>
   readonly sum: number
@@ -33,8 +33,8 @@ interface DirectCount {
 const directCounts = new WeakMap<ClientState['input'], DirectCount>()
 
 /**
- * The direct count of a client's input. Its text is read in one piece, by other code than the job's. Where the job has
- * functions of its own, it is what they make of the whole input without a combiner.
+ * Returns the expected result for a client's input. The built-in word count is checked by an independent implementation
+ * that reads each file whole. User functions are run on the whole input without a combiner.
  */
 export function directCount({ input, map, own }: Pick<ClientState, 'input' | 'map' | 'own'>): DirectCount {
   const known = directCounts.get(input)
@@ -94,17 +94,17 @@ function directPairs(text: string, map: MapFunction): (readonly [string, number]
   })
 }
 
-/** An output file, compared with the direct count. */
+/** An output file, compared with the sequential result. */
 interface Part {
   readonly words: number
   readonly sum: number
-  /** The words that are counted wrong. */
+  /** The keys that have a wrong value or appear twice. */
   readonly wrong: readonly string[]
 }
 
 const parts = new WeakMap<readonly BlockInfo[], Part>()
 
-/** A file that is complete does not change, so it is read once. */
+/** Compares an output file with the expected result. A complete file does not change, so the comparison is cached. */
 function partOf(blocks: readonly BlockInfo[], cluster: Cluster, expected: DirectCount): Part {
   const known = parts.get(blocks)
   if (known !== undefined) return known
@@ -128,10 +128,10 @@ function wrongPairs(pairs: readonly Pair[], { counts }: DirectCount): string[] {
   })
 }
 
-/** How the output stands beside the direct count. */
+/** All output files, compared with the sequential result. */
 interface Output {
   readonly expected: DirectCount
-  /** Files that are complete, and how many there are to be; 0 before there is a job. */
+  /** The number of complete output files, and the number expected (0 before a job exists). */
   readonly files: number
   readonly reducers: number
   readonly words: number
@@ -139,7 +139,10 @@ interface Output {
   readonly wrong: readonly string[]
 }
 
-/** The output so far. Its cost does not grow with the text: files and input are read once. */
+/**
+ * Checks the output so far. The files and the input are cached, so repeated checks do not slow down with the size of
+ * the text.
+ */
 function outputOf(cluster: Cluster): Output {
   const expected = directCount(cluster.client)
   const reduces = cluster.master.job?.reduces ?? []
@@ -170,7 +173,10 @@ function survey(world: World<MapReduceState>): Survey {
 
 const repeated = new WeakMap<readonly number[], { readonly length: number; readonly where: readonly string[] }>()
 
-/** Maps whose output a reduce has more than once. The list only grows, so it is looked at when it has grown. */
+/**
+ * Returns the reduce attempt's id if it has fetched a map output twice, or else an empty list. `copied` only grows, so
+ * the result is cached by its length.
+ */
 export function copiedTwice({ copied, id }: ReduceAttempt): readonly string[] {
   const known = repeated.get(copied)
   if (known?.length === copied.length) return known.where
@@ -191,7 +197,7 @@ function whenComplete({ files, reducers, wrong, expected }: Output, holds: boole
   return { holds: false, ...(wrong.length > 0 ? { where: wrong } : {}) }
 }
 
-/** What must be true of a job, and what it works towards. */
+/** The safety and liveness properties of MapReduce and HDFS. */
 export const mapReduceProperties = propertySuite<MapReduceState, Survey>(survey, [
   {
     name: 'EachSplitCountedOnce',

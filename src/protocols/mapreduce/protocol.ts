@@ -42,8 +42,8 @@ const asked = (user: string | undefined, command: UserCommand): Instruction<MapR
 type AnyRole = Role<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand>
 
 /**
- * MapReduce over HDFS as the engine runs it. Nothing happens before `submit`: the client then writes the input
- * to HDFS and runs the job.
+ * The protocol definition of MapReduce on HDFS. A job starts with `submit`, when the client writes the input to HDFS
+ * and submits the job.
  */
 export const mapreduce: MapReduceProtocol = {
   lab: 'mapreduce',
@@ -58,7 +58,7 @@ export const mapreduce: MapReduceProtocol = {
   parameters,
   behaviour: (scenario) => {
     const settings = settingsOf(scenario.config as MapReduceConfig, codeOf(scenario))
-    // A node's state is the one that its role keeps: `population` sees to that.
+    // The casts are safe because `mapReduceInitialNodes` gives each node the state type of its role.
     const roles: Readonly<Record<string, AnyRole>> = {
       [CLIENT]: client(settings) as unknown as AnyRole,
       [MASTER]: master(settings) as unknown as AnyRole,
@@ -69,13 +69,14 @@ export const mapreduce: MapReduceProtocol = {
       role: (address: Address) => roles[address] ?? workerRole,
       spawn: () => undefined,
       transit: settings.transit,
-      // Who comes back is waited for.
+      // The first heartbeat of a recovered datanode is a foreground message, so the run waits for it.
       isBackground: (message) =>
         message.kind === 'heartbeat' && message.blocks !== undefined && message.isBack !== true,
     }
   },
   population: (scenario) => population(scenario.config as MapReduceConfig, scenario.files),
-  // Datanodes of a job answer the pings of its master; where there is none, they report by themselves.
+  // With a job, datanodes send heartbeats in response to the master's pings. Without a job, they must start their own
+  // timers.
   opening: ({ config }) => {
     const { input, workers } = config as MapReduceConfig
     if (input !== undefined) return []
@@ -90,7 +91,7 @@ export const mapreduce: MapReduceProtocol = {
       case 'slow':
         return [{ do: 'command', node: own.node, command: { do: 'slow', factor: own.factor } }]
       case 'read': {
-        // An action by hand comes as the page makes it, without what has a default.
+        // A user action comes directly from the UI, so fields with defaults may be missing.
         const { file, length } = own
         const offset: number | undefined = own.offset
         return [asked(own.client, { do: 'read', file, offset: offset ?? 0, length })]

@@ -2,14 +2,13 @@ import { isLineEnding } from './lineEndings.ts'
 import type { Range as Place } from './splits.ts'
 import type { Bytes, MapFunction, Split } from './state.ts'
 
-/** What the reader must know of a split. */
+/** The fields of a split that the record reader needs. */
 type Range = Pick<Split, 'offset' | 'length' | 'fileBytes'>
 
 /**
- * Records are lines. A line belongs to the split in which it begins, so a map reads past the end of its split
- * to finish the last one, and skips what another split has begun. As in Hadoop's LineRecordReader every split
- * but the first throws its first line away, and every split but the last reads one line that begins at or
- * before its end; so a line that begins exactly at a boundary is read by the split before it.
+ * Returns the records (lines) of a split. A line belongs to the split in which it begins, so a map task reads past the
+ * end of its split to finish the last line. As in Hadoop's LineRecordReader, every split except the first discards its
+ * first line. A line that begins exactly at a boundary therefore belongs to the preceding split.
  */
 export function recordsIn(split: Range, data: Bytes, map?: MapFunction): Bytes[] {
   const records: Bytes[] = []
@@ -23,13 +22,16 @@ export function recordsIn(split: Range, data: Bytes, map?: MapFunction): Bytes[]
   return records
 }
 
-/** Whether the split's last record goes on after `data`, the bytes of the file from `split.offset` on. */
+/** Whether the split's last record continues after `data`, which holds the file's bytes starting at `split.offset`. */
 export function endsWithinRecord(split: Range, data: Bytes, map?: MapFunction): boolean {
   if (split.offset + data.length >= split.fileBytes) return false
   return firstRecord(split.offset, data, 0, map) <= split.length && lineEnd(data, split.length, map) < 0
 }
 
-/** The part of a file whose lines a split's map reads: it may begin and end behind the split's own. Empty where it reads none. */
+/**
+ * Returns the byte range of the lines that a split's map task reads. The range may start and end later than the split.
+ * It is empty if the task reads no lines.
+ */
 export function rangeRead({ offset, length }: Place, file: Bytes): Place {
   const first = firstRecord(offset, file, offset)
   const start = Math.max(first, markIn(offset, file))
@@ -38,15 +40,15 @@ export function rangeRead({ offset, length }: Place, file: Bytes): Place {
   return { offset: start, length: (lastBreak < 0 ? file.length : lastBreak) - start }
 }
 
-/** The mark with which some programs begin a file in UTF-8. The first line begins with it, and does not contain it. */
+/** The UTF-8 byte order mark. It counts toward the offset of the first line, but is not part of the line's content. */
 const UTF8_MARK = '\xef\xbb\xbf'
 
-/** How many bytes of the mark are at the beginning of a split. */
+/** Returns the length of the byte order mark at the start of a split, or 0 if there is none. */
 function markIn(offset: number, data: Bytes): number {
   return offset === 0 && data.startsWith(UTF8_MARK) ? UTF8_MARK.length : 0
 }
 
-/** Where the first line begins that this split does not throw away; behind the data when there is none. */
+/** Returns the offset of the first line that belongs to the split, or Infinity if no line starts in the data. */
 export function firstRecord(offset: number, data: Bytes, from: number, map?: MapFunction): number {
   if (offset === 0) return 0
   const end = lineEnd(data, from, map)

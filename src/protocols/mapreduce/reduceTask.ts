@@ -25,7 +25,7 @@ import { briefly, counted, formatTasks } from './words.ts'
 
 type Received<K extends JobMessage['kind']> = Extract<JobMessage, { kind: K }>
 
-/** The master gives this worker a reduce task. */
+/** Starts a reduce task that the master has assigned to this worker. */
 export function startReduce(
   w: WorkerState,
   message: Received<'assignReduce'>,
@@ -70,7 +70,7 @@ export function startReduce(
   copyNext(w, started, settings, ctx)
 }
 
-/** The master announces where outputs are now, or that they are lost. */
+/** Handles the master's update about map outputs that are available or lost. */
 export function hearOfOutputs(
   w: WorkerState,
   a: ReduceAttempt,
@@ -79,7 +79,8 @@ export function hearOfOutputs(
   ctx: MapReduceContext,
 ): void {
   if (message.version <= a.version) {
-    // What has been overtaken would hide an output that is there, and nobody would tell of it again.
+    // Ignore an outdated update. It could mark an available output as lost, and the master would never send that
+    // location again.
     ctx.announce?.({
       routine: true,
       says: say`Reducer ${a.task} on ${node(ctx.self)} ignores these map output locations, because it already has newer ones`,
@@ -105,7 +106,7 @@ export function hearOfOutputs(
   copyNext(w, a, settings, ctx)
 }
 
-/** Remembers where a map's output is. */
+/** Records the location of a map output, and queues the fetch. */
 function note(a: ReduceAttempt, source: Source, ctx: MapReduceContext): void {
   const { map } = source
   if (a.copied.includes(map)) return
@@ -118,7 +119,10 @@ function note(a: ReduceAttempt, source: Source, ctx: MapReduceContext): void {
   else a.queue.push(map)
 }
 
-/** Fetches the next piece; when every piece is here, sorts. A piece on the own disk needs no network. */
+/**
+ * Fetches the next partition, or starts sorting once all partitions are present. Partitions on the local disk are read
+ * without a message.
+ */
 function copyNext(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: MapReduceContext): void {
   const localPieces: Partition[] = []
   while (a.phase === 'copying' && a.fetching === null && a.queue.length > 0) {
@@ -175,7 +179,7 @@ function take(a: ReduceAttempt, map: number, attempt: number, worker: string, pi
   a.pieces.push({ map, attempt, worker, ...piece })
 }
 
-/** Another worker asks for its partition of a map's output: step (5), the remote read. */
+/** Sends a reducer its partition of a map output: step (5), the remote read. */
 export function serveFetch(w: WorkerState, message: Received<'fetch'>, from: string, ctx: MapReduceContext): void {
   const { map, attempt, partition, reducer } = message
   const found = ownOutput(w, map, attempt)?.output[partition]
@@ -229,7 +233,7 @@ export function receivePiece(
   copyNext(w, a, settings, ctx)
 }
 
-/** The worker that has the piece does not answer: tells the master, and fetches the others first. */
+/** Handles a fetch timeout: reports it to the master, and continues with the other partitions. */
 export function noPiece(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: MapReduceContext): void {
   if (a.fetching === null) return
   const { map, attempt, worker } = a.fetching
@@ -241,7 +245,7 @@ export function noPiece(w: WorkerState, a: ReduceAttempt, settings: Settings, ct
   copyNext(w, a, settings, ctx)
 }
 
-/** Tries again what did not come, when nothing else is left to fetch. */
+/** Retries the failed fetches once nothing else is left to fetch. */
 export function retryStalled(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: MapReduceContext): void {
   if (a.phase !== 'copying' || a.fetching !== null || a.stalled.length === 0) return
   a.queue.push(...a.stalled)
@@ -264,7 +268,10 @@ function stopFetching(a: ReduceAttempt, ctx: MapReduceContext): void {
   a.timer = null
 }
 
-/** Pairs that are not sorted stay as they came: a word of two maps is met twice. */
+/**
+ * Runs reduce on the fetched partitions. If sorting is disabled, each partition is reduced separately, so a key from
+ * two map tasks appears twice.
+ */
 function reducePieces({ pieces, sources }: ReduceAttempt, { shape, lines }: Settings) {
   const whole = runReduce(pieces, sources.length, shape.own)
   if (lines.sorts) return whole
@@ -274,7 +281,7 @@ function reducePieces({ pieces, sources }: ReduceAttempt, { shape, lines }: Sett
   return { groups, output, report: { ...whole.report, outputRecords: output.length } }
 }
 
-/** The time of its work is over: sort, reduce, and step (6), write the output to HDFS. */
+/** Called when the computation time has elapsed. Sorts, reduces, and starts step (6), writing the output to HDFS. */
 export function finishSort(a: ReduceAttempt, settings: Settings, ctx: MapReduceContext): void {
   a.timer = null
   const done = orFailure(() => checkReduceOutput(reducePieces(a, settings), settings))
@@ -293,7 +300,7 @@ export function finishSort(a: ReduceAttempt, settings: Settings, ctx: MapReduceC
   a.write = startWrite(a.id, partName(a.task), formatOutputFile(output), settings, ctx)
 }
 
-/** After each thing that its writing heard. */
+/** Called after each event of the output write. Finishes or fails the attempt when the write ends. */
 export function reduceGoesOn(a: ReduceAttempt, ctx: MapReduceContext): void {
   if (a.phase !== 'writing' || a.write === null) return
   if (a.write.phase === 'failed') return failReduce(a, a.write.why as Failure, ctx)
@@ -305,7 +312,7 @@ export function reduceGoesOn(a: ReduceAttempt, ctx: MapReduceContext): void {
   reportReduce(a, ctx)
 }
 
-/** Tells the master that the reduce is done; told again when the master asks. */
+/** Reports to the master that the reduce task is done. The report is repeated if a ping still lists the attempt. */
 export function reportReduce(a: ReduceAttempt, ctx: MapReduceContext): void {
   const { task, attempt } = a
   ctx.send(MASTER, { kind: 'reduceDone', task, attempt, report: { ...(a.report as ReduceReport) } })
@@ -323,7 +330,7 @@ function failReduce(a: ReduceAttempt, failure: Failure, ctx: MapReduceContext): 
   reportFailure(a.id, a.why, ctx)
 }
 
-/** Another attempt has won. */
+/** Stops a running reduce attempt that the master no longer needs. */
 export function killReduce(a: ReduceAttempt, ctx: MapReduceContext): void {
   if (a.phase === 'failed' || a.phase === 'done') return
   stopReduce(a, ctx)

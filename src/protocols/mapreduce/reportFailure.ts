@@ -4,7 +4,7 @@ import type { MapReduceContext } from './settings.ts'
 import { type AttemptId, MASTER } from './state.ts'
 import { formatTask } from './taskNames.ts'
 
-/** Tells the master that an attempt has failed. */
+/** Reports a failed task attempt to the master. */
 export function reportFailure(attempt: AttemptId, why: FailureCode, ctx: MapReduceContext): void {
   ctx.send(MASTER, { kind: 'attemptFailed', attempt, why })
   ctx.explain?.({

@@ -19,7 +19,7 @@ import {
 import { toText, valueToText } from './text.ts'
 import { type Cluster, clusterOf, contentOf, outputBlocks } from './world.ts'
 
-/** What the command line prints of a run, by the names of the format. */
+/** Returns the result of a run as the command-line tool prints it. The field names are part of the result format. */
 export function result(world: World<MapReduceState>): Record<string, unknown> {
   const cluster = clusterOf(world)
   const { job } = cluster.master
@@ -47,7 +47,7 @@ export function result(world: World<MapReduceState>): Record<string, unknown> {
   }
 }
 
-/** What users asked of HDFS, with the answers. */
+/** Returns the users' HDFS requests of one kind, with their results. */
 function asked(
   { operations }: World<MapReduceState>,
   verb: string,
@@ -68,7 +68,7 @@ function statusOf({ client, master }: Cluster): 'waiting' | 'running' | 'done' |
   return client.phase === 'idle' ? 'waiting' : 'running'
 }
 
-/** The output files, as they lie in HDFS. */
+/** Returns the pairs in each output file in HDFS. */
 export function outputOf(world: World<MapReduceState>) {
   const { master, namenode, workers } = clusterOf(world)
   return (master.job?.reduces ?? []).flatMap((_, reducer) => {
@@ -92,8 +92,8 @@ function grouped({ reduces }: Job, { workers }: Cluster): Record<string, readonl
 }
 
 /**
- * Hadoop's counters (`TaskCounter` of the attempts that count, `JobCounter` of all that were launched). What is lost
- * with its worker, or stopped because another attempt won, was killed and has not failed.
+ * Returns Hadoop's counters: `TaskCounter` for the successful attempts, and `JobCounter` for all launched attempts. An
+ * attempt that was lost with its worker, or stopped because another attempt won, counts as killed instead of failed.
  */
 export function counters(job: Job | null): Record<string, number> {
   const maps = job?.maps ?? []

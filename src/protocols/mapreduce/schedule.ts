@@ -5,16 +5,19 @@ import type { MapReduceContext, Settings } from './settings.ts'
 import { type Job, type Locality, type MasterState, type TaskKind, taskOf } from './state.ts'
 import { formatTasks } from './words.ts'
 
-/** The nearest first: "moves processes to data" (R4). */
+/** In order of preference, because MapReduce "moves processes to data" (R4). */
 const LOCALITIES: readonly Locality[] = ['node', 'rack', 'remote']
 
-/** An attempt lags that takes longer than so many times the mean of those that are done. */
+/** An attempt is a straggler if it takes more than this multiple of the mean duration of the finished attempts. */
 const LAG = 1.5
 
-/** How many assignments a sentence names. */
+/** The maximum number of assignments that the narration lists. */
 const SHOWN = 4
 
-/** Gives waiting tasks to free workers, step (2): maps near their data, reduces after the barrier (R5). */
+/**
+ * Step (2): assigns waiting tasks to free workers. Map tasks go near their data, and reduce tasks wait for the barrier
+ * (R5).
+ */
 export function schedule(m: MasterState, job: Job, settings: Settings, ctx: MapReduceContext): void {
   if (!settings.placesTasks) return
   const given = [...giveMaps(m, job, ctx), ...giveReduces(m, job, settings, ctx)]
@@ -44,7 +47,7 @@ function giveMaps(m: MasterState, job: Job, ctx: MapReduceContext): Assigned[] {
 }
 
 export function mayReduce(job: Job, { slowstart, lines }: Settings): boolean {
-  // Once reduces have begun, a map that must run again does not hold back the others.
+  // Once some reducers have started, a re-executed map task does not block the remaining reducers.
   const haveBegun = job.waitingReduces.length < job.reduces.length
   return haveBegun || job.mapsDone >= (lines.beginsEarly ? 1 : Math.ceil(slowstart * job.maps.length))
 }
@@ -64,7 +67,10 @@ function giveReduces(m: MasterState, job: Job, settings: Settings, ctx: MapReduc
   return given
 }
 
-/** Starts a second attempt beside each attempt that lags, when nothing waits (section 3.6). How many it started. */
+/**
+ * Starts a backup attempt for each straggler if no tasks are waiting (OSDI 2004, section 3.6). Returns the number of
+ * backups started.
+ */
 export function startBackups(m: MasterState, job: Job, ctx: MapReduceContext): number {
   const given = (['map', 'reduce'] as const).flatMap((kind) =>
     laggingTasks(m, job, kind).flatMap((task) => backUp(m, job, kind, task, ctx) ?? []),
@@ -78,7 +84,7 @@ export function startBackups(m: MasterState, job: Job, ctx: MapReduceContext): n
   return given.length
 }
 
-/** Tasks whose only attempt takes much longer than those of their kind took. */
+/** Returns the tasks whose only running attempt takes much longer than the finished tasks of the same kind. */
 function laggingTasks(m: MasterState, job: Job, kind: TaskKind): number[] {
   const waiting = kind === 'map' ? job.waitingMaps : job.waitingReduces
   const { sum, count } = kind === 'map' ? job.mapTicks : job.reduceTicks

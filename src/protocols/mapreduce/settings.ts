@@ -12,7 +12,7 @@ export type MapReduceContext = Context<MapReduceMessage, MapReduceTimer>
 
 export { MAX_TRIES } from './constants.ts'
 
-/** The figures of a scenario, as the roles use them. */
+/** The parameters of a scenario, in the form that the roles use. */
 export interface Settings {
   readonly shape: JobShape
   /** The number of input files. */
@@ -22,27 +22,27 @@ export interface Settings {
   readonly slowstart: number
   readonly speculative: boolean
   readonly heartbeat_us: Microseconds
-  /** Heartbeats in a row that a node may leave unanswered. */
+  /** The number of consecutive heartbeats that a node may miss before it is marked dead. */
   readonly patience: number
-  /** How long the answer to a request with `bytes` of data is waited for, over so many hops. */
+  /** Returns the timeout for a request that carries `bytes` of data over `hops` hops. */
   wait(bytes: number, hops?: number): Microseconds
-  /** How long a map of `bytes` takes on a worker of this speed. */
+  /** Returns the time to map `bytes` on a worker of this speed. */
   mapTime(bytes: number, speed: number): Microseconds
-  /** How long a reduce takes to sort and add up `bytes`. */
+  /** Returns the time to sort and reduce `bytes` on a worker of this speed. */
   reduceTime(bytes: number, speed: number): Microseconds
-  /** How long a message takes: the network's delay, and its data at `net_mb_s`. */
+  /** Returns the transit time of a message: the network delay plus the time to transfer its data at `net_mb_s`. */
   transit(message: MapReduceMessage, network: Transit, from: Address, to: Address): Microseconds
   readonly hdfsAlone: boolean
   /**
-   * Whether block reports and re-replication run from the start. Beside the lab's job they start on demand: see
-   * `hdfs/onDemand.ts`.
+   * Whether block reports and re-replication run from the start. In the MapReduce lab's jobs, they start on demand
+   * (`startMaintenanceOnDemand`).
    */
   readonly keepsBlocks: boolean
-  /** Whether the master chooses the workers for its tasks; on Mesos it is given them. */
+  /** Whether the master chooses the workers for its tasks. On Mesos, the resource offers determine the workers. */
   readonly placesTasks: boolean
-  /** What a user has left of the lines that can go or be bent. */
+  /** The effects of the pseudocode lines that the user can disable or replace. */
   readonly lines: {
-    /** Whether the output of one map will do for a reduce. */
+    /** Whether a reducer proceeds with the output of only one map task. */
     readonly beginsEarly: boolean
     readonly finishesRecords: boolean
     readonly sorts: boolean
@@ -51,7 +51,7 @@ export interface Settings {
   }
 }
 
-/** Pairs are taken as they are; of a text the words are counted. */
+/** Returns how map treats the input: pairs are passed through, and text is split into words. */
 export function mapOf({ input, job, words }: Pick<MapReduceConfig, 'input' | 'job' | 'words'>): MapFunction {
   if (input !== undefined && 'pairs' in input) return 'pairs'
   return job === 'wordcount' && words === 'plain' ? 'plainWords' : 'words'
@@ -60,13 +60,13 @@ export function mapOf({ input, job, words }: Pick<MapReduceConfig, 'input' | 'jo
 /** HDFS sends a block in packets of 64 KB. */
 const PACKET = 64 * 1024
 
-/** So fast a datanode sends blocks for the balancer (`dfs.datanode.balance.bandwidthPerSec`). */
+/** The rate at which a datanode sends blocks for the balancer (`dfs.datanode.balance.bandwidthPerSec`). */
 const BALANCER_mb_s = 1
 
 export function settingsOf(config: MapReduceConfig, code = codeOf({})): Settings {
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = config.costs
   const timeout_us = fromSeconds(config.timeout_s)
-  // A megabyte a second is a byte a microsecond.
+  // One megabyte per second equals one byte per microsecond.
   const transfer_us = (bytes: number) => Math.ceil(bytes / net_mb_s)
   const hdfsAlone = config.input === undefined
   const racks = new Map<Address, string>(workersOf(config).map(({ name, rack }) => [name, rack]))
@@ -94,14 +94,15 @@ export function settingsOf(config: MapReduceConfig, code = codeOf({})): Settings
     reduceTime: (bytes, speed) => work_us(bytes / reduce_mb_s, speed),
     transit(message, network, from, to) {
       if (!hdfsAlone) return network.delay() + transfer_us(dataIn(message))
-      // Between racks there are twice as many links as within one (Hadoop's NetworkTopology).
+      // A path between racks has twice as many links as a path within a rack (Hadoop's NetworkTopology).
       const delay_us = network.delay() + (crossesRacks(from, to) ? network.delay() : 0)
-      // A datanode forwards each packet while the next one comes in: it is one packet behind the one before.
+      // A datanode forwards each packet while it receives the next, so each further hop adds only the time for one
+      // packet.
       const isForwarded =
         (message.kind === 'write' || message.kind === 'push') &&
         message.at > (message.route[0] === message.route[1] ? 2 : 1)
       const bytes = isForwarded ? Math.min(PACKET, dataIn(message)) : dataIn(message)
-      // The balancer leaves the network to those who work.
+      // The balancer is throttled to leave bandwidth for other traffic.
       const isMove = message.kind === 'replica' && message.moves === true
       return delay_us + (isMove ? Math.ceil(bytes / Math.min(net_mb_s, BALANCER_mb_s)) : transfer_us(bytes))
     },
@@ -118,7 +119,7 @@ export function settingsOf(config: MapReduceConfig, code = codeOf({})): Settings
   }
 }
 
-/** Bytes of data that a message carries; requests and reports count as none. */
+/** Returns the bytes of file data in a message. Requests and reports count as 0. */
 export function dataIn(message: MapReduceMessage): number {
   switch (message.kind) {
     case 'write':

@@ -1,20 +1,20 @@
-/** A part of a file that one map reads. */
+/** The part of a file that one map task reads. */
 export interface Range {
   readonly offset: number
   readonly length: number
 }
 
-/** A file is cut while more than so many splits are left: the last one may be a tenth longer (`SPLIT_SLOP`). */
+/** As in Hadoop, the last split of a file may be up to 10% larger than the split size. */
 const SLOP = 1.1
 
-/** How many splits a file of so many bytes makes. An empty file makes one, too. */
+/** Returns the number of splits for a file of this size. An empty file has one split, as in Hadoop. */
 export function splitCount(bytes: number, splitBytes: number): number {
   let cuts = Math.max(0, Math.floor(bytes / splitBytes) - 1)
   while ((bytes - cuts * splitBytes) / splitBytes > SLOP) cuts++
   return cuts + 1
 }
 
-/** The splits of a file of so many bytes: Hadoop's `FileInputFormat.getSplits`. */
+/** Returns the splits for a file of this size, like Hadoop's `FileInputFormat.getSplits`. */
 export function splitRanges(bytes: number, splitBytes: number): Range[] {
   const count = splitCount(bytes, splitBytes)
   return Array.from({ length: count }, (_, i) => {

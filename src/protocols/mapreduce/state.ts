@@ -2,51 +2,52 @@ import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
 import type { FailureCode } from './failureCodes.ts'
 import type { Appending, FileRead, FileWrite, NamenodeState, Relay, StoredBlock, User } from './hdfs/state.ts'
 
-/** The three nodes beside the workers. The master is Hadoop's jobtracker, the client the paper's user program. */
+/**
+ * The addresses of the nodes other than the workers. The master is Hadoop's jobtracker, and the client is the paper's
+ * user program.
+ */
 export const CLIENT = 'client'
 export const MASTER = 'master'
 export { NAMENODE } from './constants.ts'
 
-/** A task: `m0`, `m1`, … for maps, `r0`, `r1`, … for reduces. */
+/** `m0`, `m1`, … for map tasks, and `r0`, `r1`, … for reduce tasks. */
 export type TaskId = string
 /** One execution of a task: `m2.0` is the first attempt at m2, `m2.1` the second. */
 export type AttemptId = string
 
 export type TaskKind = 'map' | 'reduce'
 
-/** How far a map's input is from the worker that runs it: on its disk, on a node of its rack, or elsewhere. */
+/** Where a map task's input is stored relative to its worker: on the same node, in the same rack, or elsewhere. */
 export type Locality = 'node' | 'rack' | 'remote'
 
 /**
- * A string in which each character is one byte 0..255. What lies on disks and travels over the network is
- * bytes, so that sizes and boundaries are those of Hadoop; `text.ts` turns them into text.
+ * A string in which each character is one byte (0..255). Data on disks and in messages uses this form, so that sizes
+ * and boundaries match Hadoop's. `decodeUtf8` converts it to text.
  */
 export type Bytes = string
 
 /** A number, a string, or a list or object as JSON. A string that looks like a number or JSON begins with `STRING_MARK`. */
 export type Value = number | Bytes
 
-/** A key with its value; the key as bytes. */
 export type Pair = readonly [key: Bytes, value: Value]
 
 // ---- The client
 
-/** A file of the job's input. */
 export interface InputFile {
   readonly name: string
   readonly data: Bytes
 }
 
 /**
- * What map does with a record: count the words of a line, as they stand or without case and punctuation, or take the pair
- * that the line is.
+ * How map treats a record: count the words of a line as they are (`words`), count them without case and punctuation
+ * (`plainWords`), or parse the line as a pair (`pairs`).
  */
 export type MapFunction = 'words' | 'plainWords' | 'pairs'
 
-/** The sources of a job's own functions, in JavaScript. */
+/** The JavaScript source code of a job's user-defined functions. */
 export interface OwnJob {
   readonly map: string
-  /** Without it, a job that combines does so with its reduce, as in Hadoop's own examples. */
+  /** If omitted, the reduce function also serves as the combiner, as in Hadoop's examples. */
   readonly combine?: string
   readonly reduce: string
 }
@@ -55,22 +56,22 @@ export interface ClientState extends User {
   role: 'client'
   readonly input: readonly InputFile[]
   readonly map: MapFunction
-  /** The job's own functions; without them it counts words. */
+  /** The user-defined functions. If omitted, the job is the built-in word count. */
   readonly own?: OwnJob
-  /** Writes the input to HDFS, submits the job, waits for it. */
+  /** The client writes the input to HDFS, submits the job, and then waits for the result. */
   phase: 'idle' | 'writing' | 'submitting' | 'waiting' | 'done' | 'failed'
-  /** How many files of the input are in HDFS. */
+  /** The number of input files already written to HDFS. */
   written: number
   /** The file that is being written. */
   write: FileWrite | null
-  /** What users read from HDFS, by reader: `read 1`, `read 2`, … */
+  /** Users' HDFS reads, keyed by `read 1`, `read 2`, … */
   reads: Record<string, FileRead>
-  /** How often it runs its job: again only after a failure. */
+  /** The run number of the job, starting at 1. It increases when a failed job is resubmitted. */
   run: number
-  /** Submissions of the job that went unanswered. */
+  /** The number of job submissions that timed out. */
   tries: number
   timer: TimerId | null
-  /** Why the job failed. */
+  /** The reason why the job failed, or null. */
   why: FailureCode | null
 }
 
@@ -80,53 +81,53 @@ export interface MasterState {
   role: 'master'
   /** The workers by name. */
   workers: Record<string, TrackedWorker>
-  /** Undefined until a job is submitted. */
+  /** Null until a job is submitted. */
   job: Job | null
 }
 
-/** What the master knows of a worker. */
+/** The master's record of a worker. */
 export interface TrackedWorker {
   readonly rack: string
-  /** How many map tasks it runs at once, and how many reduce tasks. */
+  /** The number of map tasks that the worker can run at once. The same limit applies separately to reduce tasks. */
   readonly slots: number
-  /** False once it has not answered for `timeout_s`, until it registers again. */
+  /** False after the worker has been silent for `timeout_s`, until it registers again. */
   alive: boolean
-  /** Which life of the worker the master knows: it starts with 0 and counts its recoveries. */
+  /** The worker's restart count, as last reported to the master. */
   epoch: number
-  /** The tick (`Job.tick`) at which it was heard last. */
+  /** The tick (`MapReduceJob.tick`) of the worker's last heartbeat. */
   heard: number
-  /** Attempts that run there, as far as the master knows. */
+  /** The attempts that the master believes to be running on the worker. */
   maps: AttemptId[]
   reduces: AttemptId[]
 }
 
 export interface Job {
-  /** `splitting`: asks the namenode where the input's blocks are. */
+  /** In the `splitting` phase, the master is waiting for the input's block locations from the namenode. */
   phase: 'splitting' | 'running' | 'done' | 'failed'
   why: FailureCode | null
-  /** Which run of the client's job this is, from 1. */
+  /** The run number of the client's job, starting at 1. */
   readonly run: number
   readonly files: readonly string[]
-  /** The operation that lasts as long as the job; its times are the makespan. */
+  /** The operation that spans the whole job. Its duration is the makespan. */
   readonly operation: OperationId
-  /** Heartbeats since the submission: the master's clock, in steps of `heartbeat_s`. */
+  /** The master's clock: the number of `heartbeat_s` intervals since the submission. */
   tick: number
   maps: MapTask[]
   reduces: ReduceTask[]
-  /** Indexes of tasks that wait for a worker, in order. */
+  /** The indexes of the tasks that are waiting for a worker, in queue order. */
   waitingMaps: number[]
   waitingReduces: number[]
-  /** How many tasks are done now; a map whose output is lost is not. */
+  /** The number of finished tasks. A map task whose output was lost does not count. */
   mapsDone: number
   reducesDone: number
-  /** How often every map was done: again when an output was lost after that. */
+  /** The number of times that the map phase has ended. It ends again if a lost output is recomputed. */
   barriers: number
-  /** Ticks that the finished attempts took, summed, to know which running ones lag. */
+  /** The durations of the finished attempts in ticks, used to detect stragglers. */
   mapTicks: Durations
   reduceTicks: Durations
-  /** Counts what was announced to reducers about map outputs, to notice announcements that were lost. */
+  /** The number of map output updates sent to reducers, used to detect lost updates. */
   version: number
-  /** Requests to the namenode, and notices to the client, that went unanswered. */
+  /** The number of requests to the namenode, or notifications to the client, that timed out. */
   tries: number
   timer: TimerId | null
 }
@@ -136,12 +137,12 @@ export interface Durations {
   count: number
 }
 
-/** A part of a file that one map reads: `length` bytes from `offset`. */
+/** The part of a file that one map task reads: `length` bytes starting at `offset`. */
 export interface Split {
   readonly file: string
   readonly offset: number
   readonly length: number
-  /** Bytes of the whole file. */
+  /** The size of the whole file. */
   readonly fileBytes: number
   /** Workers that hold the block at `offset`. */
   readonly hosts: readonly string[]
@@ -151,54 +152,57 @@ export interface Task {
   readonly id: TaskId
   state: 'waiting' | 'running' | 'done'
   attempts: AttemptRecord[]
-  /** How many of the attempts belong to runs of the job that have failed. */
+  /** The number of attempts that belong to earlier, failed runs of the job. */
   readonly earlier: number
 }
 
 export interface MapTask extends Task {
   readonly split: Split
-  /** Where the output is that counts; null while there is none. */
+  /** The location of the winning attempt's output, or null if there is no output. */
   output: { worker: string; attempt: number } | null
-  /** What the attempt that counts reported. It stays when the output is lost, until the map ran again. */
+  /** The winning attempt's report. If the output is lost, the report remains until the task has been re-executed. */
   report: MapReport | null
-  /** How often reducers could not fetch the output that counts. */
+  /** The number of failed fetches of the current output. */
   fetchFailures: number
 }
 
 export interface ReduceTask extends Task {
-  /** The attempt that counts, and what it reported; null while there is none. */
+  /** The winning attempt and its report, or null until the task is done. */
   winner: { worker: string; attempt: number; report: ReduceReport } | null
 }
 
-/** One execution of a task, as the master sees it. Its times are those of its operation. */
+/** The master's record of one execution of a task. */
 export interface AttemptRecord {
   readonly attempt: number
   readonly worker: string
-  /** `lost`: its worker failed, or (a map's) its output could not be fetched. `killed`: another one won. */
+  /**
+   * `lost`: the attempt's worker failed. `killed`: another attempt won, or the job ended. A map attempt whose output
+   * cannot be fetched becomes `failed`.
+   */
   state: 'running' | 'done' | 'failed' | 'lost' | 'killed'
-  /** Of a map: how near its input is. */
+  /** How close the worker is to the input split. Null for a reduce task. */
   readonly locality: Locality | null
-  /** Whether it was started beside a slow attempt (section 3.6). */
+  /** Whether the attempt is a backup for a straggler (section 3.6). */
   readonly backup: boolean
   /** The operation whose `invoked_us` and `returned_us` are the times at which the attempt began and ended. */
   readonly operation: OperationId
   readonly startedTick: number
-  /** Of a reduce: whether it has every piece, so that the maps' outputs are not needed any more. */
+  /** Whether a reduce attempt has fetched all its input and no longer needs the map outputs. */
   copied: boolean
-  /** Why it failed. */
+  /** The reason why the attempt failed, or null. */
   why: FailureCode | null
 }
 
-/** What a map reports: counts of records, and sizes by partition. */
+/** The record counts and partition sizes that a finished map task reports. */
 export interface MapReport {
   readonly inputRecords: number
   readonly outputRecords: number
   readonly outputBytes: number
-  /** Bytes of their keys and values alone. */
+  /** The size of only the keys and values of the output records. */
   readonly pairBytes: number
   readonly combineInputRecords: number
   readonly combineOutputRecords: number
-  /** Each partition without its pairs; a reducer need not fetch an empty one. */
+  /** The size of each partition, so that reducers can skip empty partitions. */
   readonly partitions: readonly Omit<Partition, 'data'>[]
 }
 
@@ -207,35 +211,35 @@ export interface ReduceReport {
   readonly inputRecords: number
   readonly outputRecords: number
   readonly shuffledBytes: number
-  /** Bytes of keys and values among them. */
+  /** The part of `shuffledBytes` that consists of keys and values. */
   readonly pairBytes: number
   /** The output lines whose value is a string that looks like a number, as comma-separated indexes. */
   readonly stringLines?: string
 }
 
-// ---- A worker: tasktracker and datanode on one node (slide of H4)
+// ---- A worker: a tasktracker and a datanode on one node (see the slide of H4)
 
 export interface WorkerState extends User, Appending {
   role: 'worker'
   readonly rack: string
-  /** How fast it computes: 1 is as `costs` says, 2 twice as fast. */
+  /** The relative speed: 1 matches the scenario's `costs`, and 2 is twice as fast. */
   readonly speed: number
-  /** By how much it is slowed down (action `slow`); 1 is not at all. Counts for work that begins from now on. */
+  /** The slowdown factor set by the `slow` action; 1 is normal speed. It affects only work that starts afterward. */
   slow: number
-  /** How often it has recovered from a crash. */
+  /** The number of times that the worker has recovered from a crash. */
   epoch: number
-  /** The datanode's disk, by block. It outlives a crash. */
+  /** The blocks on the datanode's disk, by block id. They survive a crash. */
   blocks: Record<string, StoredBlock>
-  /** Blocks that it forwarded along a pipeline, until the next datanode has them. */
+  /** The blocks forwarded down a write pipeline that the next datanode has not acknowledged yet. */
   relays: Record<string, Relay>
   /** Whether it has started to send block reports on demand, in a scenario with a job. */
   reportsBlocks?: true
   /** The tasktracker's map attempts, with their output on the local disk. A crash loses them. */
   maps: Record<AttemptId, MapAttempt>
   reduces: Record<AttemptId, ReduceAttempt>
-  /** Goes off when the master has been silent. */
+  /** Fires if the master has been silent for too long. */
   watchdog: TimerId | null
-  /** Registrations since the last ping. */
+  /** The number of registration attempts since the last ping. */
   registrations: number
 }
 
@@ -247,22 +251,22 @@ export interface MapAttempt {
   readonly split: Split
   /** `writing`: map has emitted its pairs, which are combined, partitioned and written next. */
   phase: 'reading' | 'mapping' | 'writing' | 'done' | 'failed' | 'killed'
-  /** Its reading of the split, with the bytes that it has. */
+  /** The read of the input split, including the bytes received so far. */
   read: FileRead
-  /** By partition, on the local disk; empty until it is done. */
+  /** The output partitions on the local disk. Empty until the attempt is done. */
   output: Partition[]
   report: MapReport | null
-  /** Of its two steps: map, and what follows it. */
+  /** The timers for the attempt's two steps: `mapped` and `worked`. */
   timers: TimerId[]
   why: FailureCode | null
 }
 
-/** Sorted pairs of one partition, one `key\tvalue\n` after the other: `pairsIn` of `pairs.ts` reads them. */
+/** The sorted pairs of one partition, as `key\tvalue\n` lines. `parsePairs` reads them. */
 export interface Partition {
   readonly records: number
-  /** Bytes of keys and values: sending and sorting take their time for these. */
+  /** The size of the keys and values, which determines transfer and sort times. */
   readonly bytes: number
-  /** Bytes of the file that Hadoop would write, as its counters have them. */
+  /** The size of the file that Hadoop would write, which is used for its counters. */
   readonly fileBytes: number
   readonly data: Bytes
 }
@@ -272,37 +276,40 @@ export interface ReduceAttempt {
   readonly task: number
   readonly attempt: number
   phase: 'copying' | 'sorting' | 'writing' | 'done' | 'failed' | 'killed'
-  /** Where each map's output is, by index of the map; null while that is not known. */
+  /** The location of each map output, indexed by map task. Null if not known yet. */
   sources: (Source | null)[]
-  /** The last announcement of outputs that came in order. */
+  /** The version of the last map output update that arrived in order. */
   version: number
-  /** Maps whose output can be fetched, in order. */
+  /** The map tasks whose output is ready to be fetched, in order. */
   queue: number[]
-  /** The fetch that is under way. */
+  /** The fetch in progress, or null. */
   fetching: { readonly map: number; readonly attempt: number; readonly worker: string } | null
-  /** Maps whose output did not come; the next ping tries them again. */
+  /** The map tasks whose fetch failed. They are retried at the next ping. */
   stalled: number[]
-  /** Maps whose output is here, in the order of arrival. */
+  /** The map tasks whose output has been fetched, in order of arrival. */
   copied: number[]
-  /** The pieces themselves, in the order of arrival; a partition that is empty leaves none. */
+  /** The fetched partitions in order of arrival. Empty partitions are not included. */
   pieces: Piece[]
-  /** After the sort: `key\tvalue value …\n` for each key; `groupsIn` of `pairs.ts` reads it. */
+  /** The sorted groups, as one `key\tvalue value …\n` line per key (see `parseKeyGroups`). Null before the sort. */
   grouped: Bytes | null
   /** The output pairs, `key\tvalue\n` each. They are written to HDFS without their string marks. */
   output: Bytes | null
-  /** Its writing of the output. */
+  /** The write of the output file to HDFS. */
   write: FileWrite | null
   report: ReduceReport | null
   timer: TimerId | null
   why: FailureCode | null
 }
 
-/** Where a map's output lies. A null worker: the output is lost, and another will be announced. */
+/**
+ * The location of a map task's output. A null `worker` means that the output is lost, and the master will send a new
+ * location.
+ */
 export interface Source {
   readonly map: number
   readonly attempt: number
   readonly worker: string | null
-  /** Bytes of the reducer's partition. */
+  /** The size of the reducer's partition. */
   readonly bytes: number
 }
 
@@ -310,24 +317,24 @@ export interface Source {
 export interface Piece extends Partition {
   readonly map: number
   readonly attempt: number
-  /** The worker that it came from. */
+  /** The worker that the partition was fetched from. */
   readonly worker: string
 }
 
 export type MapReduceState = ClientState | MasterState | NamenodeState | WorkerState
 
-/** The name of an attempt: `m2.1`. */
+/** Returns an attempt id such as `m2.1`. */
 export function attemptId(kind: TaskKind, task: number, attempt: number): AttemptId {
   return `${kind === 'map' ? 'm' : 'r'}${task}.${attempt}`
 }
 
-/** The task and the attempt that an attempt's name means. */
+/** Splits an attempt id into the task kind, the task index and the attempt number. */
 export function taskOf(id: AttemptId): { kind: TaskKind; task: number; attempt: number } {
   const [task, attempt] = id.slice(1).split('.').map(Number)
   return { kind: id.startsWith('m') ? 'map' : 'reduce', task: task ?? -1, attempt: attempt ?? -1 }
 }
 
-/** The file that a reduce writes: `part-r-00000`. */
+/** Returns the name of a reduce task's output file, such as `part-r-00000`. */
 export function partName(task: number): string {
   return `part-r-${String(task).padStart(5, '0')}`
 }

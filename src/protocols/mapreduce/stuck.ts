@@ -13,11 +13,11 @@ import { CLIENT, MASTER, type MapReduceState } from './state.ts'
 import { listed } from './words.ts'
 import { clusterOf, isRunning } from './world.ts'
 
-/** What is still undone when nothing goes on by itself. */
+/** Returns the work that is unfinished when the run can make no more progress, with possible remedies. */
 export function stuck(world: World<MapReduceState>, { actions, until_ms }: Scenario): Stuck[] {
   const cluster = clusterOf(world)
   const { client, master, namenode } = cluster
-  // Where HDFS runs alone there is no job to wait for.
+  // A scenario with only HDFS has no job to wait for.
   if (isMaintaining(namenode) && !namenode.isOnDemand) return lostBlocks(cluster)
   const isDown = (address: Address) => world.status(address) === 'crashed'
   const fault = ownFault(world)
@@ -25,7 +25,7 @@ export function stuck(world: World<MapReduceState>, { actions, until_ms }: Scena
   if (isRunning(cluster)) return isDown(MASTER) ? [waitsForMaster] : []
   const isReading = Object.values(client.reads).some(({ phase }) => phase === 'locate' || phase === 'fetch')
   if (client.phase === 'idle' && actions.some((action) => action.do === 'submit')) {
-    // A run that ends at a certain time may not have come to it.
+    // A run with a fixed end time may have ended before the submit action.
     if (until_ms === undefined || isDown(CLIENT)) return [unheard(isDown(CLIENT))]
   }
   const isOver = client.phase === 'idle' || client.phase === 'done'
@@ -45,7 +45,7 @@ export function stuck(world: World<MapReduceState>, { actions, until_ms }: Scena
   ]
 }
 
-/** A function of the user's own has failed, and would again. */
+/** Reports a job that failed in a user-defined function. Running the job again would not help. */
 export function ownFault(end: World<MapReduceState>): Stuck | undefined {
   const { job } = clusterOf(end).master
   if (job?.phase !== 'failed' || job.why === null) return undefined
@@ -54,7 +54,7 @@ export function ownFault(end: World<MapReduceState>): Stuck | undefined {
   return { says: say`The job has failed: ${formatFailureCode(job.why)}` }
 }
 
-/** The user asked for the job while its client was down. */
+/** Describes a job that was submitted while the client was down. */
 const unheard = (isDown: boolean): Stuck => ({
   says: isDown
     ? say`The job has not started, because the ${node(CLIENT)} is down`
@@ -70,7 +70,7 @@ const waitsForClient: Stuck = {
   remedy: { label: 'Recover the client', actions: [{ do: 'recover', node: CLIENT }] },
 }
 
-/** A master that comes back knows of the job only that it has failed (Dean and Ghemawat, OSDI 2004). */
+/** A recovered master aborts its job, so the job must be run again (Dean and Ghemawat, OSDI 2004). */
 const waitsForMaster: Stuck = {
   says: say`The job cannot finish, because the ${node(MASTER)} is down`,
   remedy: {
@@ -79,7 +79,7 @@ const waitsForMaster: Stuck = {
   },
 }
 
-/** A job that has failed is run again by its client, once everybody is there whom it may need. */
+/** Describes a failed job. The remedy heals the network, recovers all crashed nodes and resubmits the job. */
 function failed(why: string, world: World<MapReduceState>): Stuck {
   const down = world.addresses.filter((address) => world.status(address) === 'crashed').map(String)
   const heal = healing(world)
@@ -98,7 +98,7 @@ function failed(why: string, world: World<MapReduceState>): Stuck {
   }
 }
 
-/** Ends a cut, if it keeps anybody from the master. */
+/** Returns a heal action if a network partition separates any node from the master. */
 function healing(world: World<MapReduceState>): Action[] {
   const isCut = world.addresses.some((address) => separates(world.networkPartition, address, MASTER))
   return isCut ? [{ do: 'heal' }] : []

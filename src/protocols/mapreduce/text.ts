@@ -3,7 +3,7 @@ import type { Bytes, Value } from './state.ts'
 const encoder = new TextEncoder()
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
 
-/** `String.fromCharCode` takes so many arguments at once in every browser. */
+/** A number of arguments that `String.fromCharCode` accepts in every browser. */
 const CHUNK = 8192
 
 /** Whether every character is ASCII, so that text and its UTF-8 bytes are the same string. */
@@ -12,12 +12,12 @@ function isAscii(text: string): boolean {
   return true
 }
 
-/** A text as its UTF-8 bytes. A lone surrogate becomes U+FFFD, as everywhere in the browser. */
+/** Encodes text as a UTF-8 byte string. A lone surrogate becomes U+FFFD, as elsewhere in the browser. */
 export function toBytes(text: string): Bytes {
   return isAscii(text) ? text : bytesOf(encoder.encode(text))
 }
 
-/** Bytes of a buffer as a byte string. */
+/** Converts a buffer to a byte string. */
 function bytesOf(buffer: Uint8Array): Bytes {
   const parts: string[] = []
   for (let at = 0; at < buffer.length; at += CHUNK) {
@@ -26,14 +26,15 @@ function bytesOf(buffer: Uint8Array): Bytes {
   return parts.join('')
 }
 
-/** The text of UTF-8 bytes, to show it. Bytes that are no UTF-8 become U+FFFD. */
+/** Decodes a UTF-8 byte string. Invalid bytes become U+FFFD. */
 export function toText(bytes: Bytes): string {
   return isAscii(bytes) ? bytes : decoder.decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)))
 }
 
 /**
- * Pairs travel as lines of text, which have no types. This prefix tells the string "3" from the number 3, and the string
- * "[1]" from the list [1]. No value contains a tab otherwise. `CONVERSIONS` adds the mark and removes it again.
+ * Pairs are transferred as lines of text, which have no types. This prefix distinguishes the string "3" from the number
+ * 3, and the string "[1]" from the list [1]. Values contain no other tabs. `VALUE_CONVERSION_SOURCE` adds and removes
+ * the prefix.
  */
 export const STRING_MARK = '\t'
 
@@ -41,12 +42,12 @@ export function withoutStringMark(value: Bytes): Bytes {
   return value.startsWith(STRING_MARK) ? value.slice(STRING_MARK.length) : value
 }
 
-/** A value to show it: a number as it is, the text of bytes. */
+/** Decodes a string value and removes its `STRING_MARK`. Numbers are returned unchanged. */
 export function valueToText(value: Value): Value {
   return typeof value === 'number' ? value : toText(withoutStringMark(value))
 }
 
-/** A value as figures and sentences show it: a number with at most three decimals. */
+/** Returns a value for figures and narration. Numbers are rounded to three decimals. */
 export function shownValue(value: Value): Value {
   return typeof value === 'number' ? Math.round(value * 1000) / 1000 : valueToText(value)
 }

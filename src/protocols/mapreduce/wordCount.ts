@@ -17,13 +17,13 @@ import { plainWords } from './plainWords.ts'
 import type { Bytes, MapFunction, MapReport, OwnJob, Pair, Partition, ReduceReport, Value } from './state.ts'
 import { toBytes, toText } from './text.ts'
 
-/** How a job treats pairs on their way. */
+/** How a job maps, combines, partitions and reduces its pairs. */
 export interface JobShape {
   readonly map: MapFunction
-  /** The user's own functions in place of those of word count. */
+  /** User-defined functions that replace those of word count. */
   readonly own?: OwnJob
   readonly combiner: boolean
-  /** The combiner does not add up. */
+  /** Whether the combiner is mutated to average the values instead of adding them. */
   readonly averages?: boolean
   readonly partitioner: Partitioner
   readonly reducers: number
@@ -32,7 +32,9 @@ export interface JobShape {
 /** Words are runs of bytes that are not space, tab, line feed, carriage return or form feed. */
 const WORD = /[^ \t\n\r\f]+/g
 
-/** `map(k1, v1) → [<k2, v2>]`: a line's words, each with 1; or the pair that the line is. */
+/**
+ * `map(k1, v1) → [<k2, v2>]`: emits (word, 1) for each word of a line. In `pairs` mode, parses the line as one pair.
+ */
 export function map(record: Bytes, how: MapFunction): Pair[] {
   if (how === 'pairs') return [pairIn(record)]
   const words = record.match(WORD) ?? []
@@ -40,18 +42,18 @@ export function map(record: Bytes, how: MapFunction): Pair[] {
   return meant.map((word) => [word, 1])
 }
 
-/** `reduce(k2, [v2])`, and the combiner: adds up. */
+/** `reduce(k2, [v2])`: adds up the values. Also serves as the combiner. */
 export function reduce(values: readonly Value[]): number {
   return values.reduce<number>((sum, value) => sum + Number(value), 0)
 }
 
-/** What `combine` or `reduce` leaves of groups: one pair of each. */
+/** Applies `combine` or `reduce` to each group, which yields at most one pair per group. */
 function fold(name: 'combine' | 'reduce', groups: readonly Group[], own: OwnJob | undefined): Pair[] {
   if (own !== undefined) return foldOwn(own, name, groups)
   return groups.map(([key, values]) => [key, reduce(values)])
 }
 
-/** The pairs that map emits of each record. Throws a `FunctionError`. */
+/** Returns the pairs that map emits for each record. Throws a `UserFunctionError` if a user function fails. */
 export function emittedOf(
   records: readonly Bytes[],
   { own, map: how }: Pick<JobShape, 'own' | 'map'>,
@@ -61,8 +63,8 @@ export function emittedOf(
 }
 
 /**
- * What a map task does with its records: map, combine, partition, sort (OSDI 2004, sections 3.1, 4.1, 4.3). Functions of
- * the user's own hear which file these are of; where one fails, this throws a `FunctionError`.
+ * Computes the output of a map task: map, combine, partition and sort (OSDI 2004, sections 3.1, 4.1, 4.3). `file` is
+ * passed to a user-defined map function. Throws a `UserFunctionError` if a user function fails.
  */
 export function runMap(
   records: readonly Bytes[],
@@ -82,7 +84,7 @@ export function runMap(
     if (values === undefined) valuesOf.set(pair[0], [pair[1]])
     else values.push(pair[1])
   }
-  // A record at a time: of a large text there would be too many to keep.
+  // Process one record at a time, because a large text has too many pairs to keep in memory.
   if (own !== undefined) for (const emitted of mapOwn(own, file, records, shape.map)) emitted.forEach(emit)
   else for (const record of records) map(record, shape.map).forEach(emit)
   const pairs: Pair[][] = Array.from({ length: reducers }, () => [])
@@ -116,8 +118,8 @@ function partitionFrom(pairs: readonly Pair[]): Partition {
 }
 
 /**
- * Sorts what a reducer has fetched: keys by their bytes, and the values of a key ascending, so that the order
- * does not depend on which map was fetched first.
+ * Groups a reducer's input by key. Keys are sorted by their bytes, and values in ascending order, so that the result
+ * does not depend on the order of the fetches.
  */
 export function sortAndGroup(pieces: readonly Pick<Partition, 'data'>[]): Group[] {
   const valuesOf = new Map<Bytes, Value[]>()
@@ -133,8 +135,8 @@ export function sortAndGroup(pieces: readonly Pick<Partition, 'data'>[]): Group[
 }
 
 /**
- * What a reduce task does with its pieces: sort, then reduce each group (OSDI 2004, section 3.1). Of so many maps,
- * those that have nothing for it may be left out.
+ * Computes the output of a reduce task: sorts the partitions, then reduces each group (OSDI 2004, section 3.1). `maps`
+ * is the total number of map tasks, because empty partitions may be omitted from `pieces`.
  */
 export function runReduce(
   pieces: readonly Partition[],

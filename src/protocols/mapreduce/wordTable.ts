@@ -3,22 +3,22 @@ import { bytesInFile, bytesOfPair, EMPTY_FILE_BYTES, writtenBytes } from './pair
 import { plainWords } from './plainWords.ts'
 import type { Bytes, Pair } from './state.ts'
 
-/** A piece of a text. It begins and ends between words, not always between lines, and never inside a CRLF. */
+/** A chunk of a text. It begins and ends between words, possibly in the middle of a line, but never inside a CRLF. */
 export interface Piece {
   readonly bytes: Uint8Array<ArrayBuffer>
-  /** Where it begins in the text. */
+  /** The byte offset of the chunk in the text. */
   readonly offset: number
-  /** Where the line begins in which it begins. */
+  /** The byte offset of the line that contains the start of the chunk. */
   readonly line: number
 }
 
-/** How a text is split among maps. */
+/** The size and number of a text's input splits. */
 export interface Splits {
   readonly splitBytes: number
   readonly splits: number
 }
 
-/** What a thread hands to another one. */
+/** The contents of a `WordCountTable`, in a form that can be transferred between workers. */
 export interface TableData {
   readonly records: Int32Array<ArrayBuffer>
   readonly letters: Uint8Array<ArrayBuffer>
@@ -26,36 +26,41 @@ export interface TableData {
 }
 
 /**
- * A record of a word: eight numbers, half a line of the processor's cache. `LOW` and `HIGH` are its last eight bytes, so
- * that most words are known without a look at their letters; `FIRST` and `LAST` the first and the last split that have it.
+ * The fields of a word's record: eight numbers, which fill half a CPU cache line. `LOW` and `HIGH` hold the word's last
+ * eight bytes, so most words can be compared without reading their letters. `FIRST` and `LAST` are the first and last
+ * split that contain the word.
  */
 const [LENGTH, LOW, HIGH, COUNT, SPLITS, FIRST, LAST, START, FIELDS] = [0, 1, 2, 3, 4, 5, 6, 7, 8] as const
-/** Bytes in `LOW` and `HIGH`. */
+/** The number of bytes stored in `LOW` and `HIGH`. */
 const ENDING = 8
 const [TAB, FORM_FEED, SPACE] = [9, 12, 32] as const
 const UTF8_MARK = [0xef, 0xbb, 0xbf] as const
 
-/** Whether a byte stands between words, as in `map`. */
+/** Whether a byte separates words, by the same rule as `wordCountMap`. */
 export function isBetweenWords(byte: number | undefined): boolean {
   return byte === SPACE || byte === LINE_FEED || byte === CARRIAGE_RETURN || byte === TAB || byte === FORM_FEED
 }
 
-/** The split that reads the line that begins at `start`: one that begins at a border is read by the split before it. */
+/**
+ * Returns the split that reads the line beginning at `start`. A line that begins exactly at a boundary belongs to the
+ * preceding split.
+ */
 export function splitOfLine(start: number, { splitBytes, splits }: Splits): number {
   return Math.min(splits - 1, Math.max(0, Math.ceil(start / splitBytes) - 1))
 }
 
 /**
- * Counts words where they stand, without a string for each. Of each word it knows how many splits have it: so many
- * pairs leave the combiners. Tables of pieces are added up in the order of the text.
+ * A hash table that counts words directly in a byte buffer, without creating a string per word. It also counts the
+ * splits that contain each word, which equals the number of pairs that the combiners emit for it. The tables of chunks
+ * must be added in text order.
  */
 export class WordTable {
-  /** A word's record is at the place that its hash names, or the next free one; one without length is free. */
+  /** Open addressing with linear probing. A record with length 0 is free. */
   #records = new Int32Array(2 ** 14 * FIELDS)
   #letters = new Uint8Array(2 ** 16)
   #words = 0
   #lettersUsed = 0
-  /** Lines that have begun. */
+  /** The number of lines started so far. */
   #lines = 0
 
   count({ bytes, offset, line }: Piece, how: Splits): void {
@@ -95,7 +100,7 @@ export class WordTable {
     return at
   }
 
-  /** Adds the table of a piece that follows in the text. */
+  /** Merges the table of the next chunk of the text into this table. */
   add({ records, letters, lines }: TableData): void {
     const field = (at: number) => records[at] as number
     for (let at = 0; at < records.length; at += FIELDS) {
@@ -109,7 +114,7 @@ export class WordTable {
     this.#lines += lines
   }
 
-  /** Adds the table of a piece in which all lines are of one split: its words without case and punctuation. */
+  /** Merges a table whose lines all belong to one split, removing case and punctuation from its words. */
   addPlain({ records, letters, lines }: TableData): void {
     const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
     const encoder = new TextEncoder()
@@ -124,7 +129,7 @@ export class WordTable {
     this.#lines += lines
   }
 
-  /** Hands over what it has counted, and begins anew in the memory of a table that was added: new memory is dear. */
+  /** Returns the counts and resets the table. Reuses the buffers of `spent`, because allocation is slow. */
   take(spent?: TableData): TableData {
     const data = { records: this.#records, letters: this.#letters, lines: this.#lines }
     this.#records = spent?.records.fill(0) ?? new Int32Array(data.records.length)
@@ -133,7 +138,7 @@ export class WordTable {
     return data
   }
 
-  /** The most frequent words first, equally frequent ones by their bytes. */
+  /** Returns the most frequent words with their counts. Ties are sorted by the words' bytes. */
   top(most: number): [string, number][] {
     const places = [...this.#places()]
     const counts = Int32Array.from(places, (place) => this.#field(place, COUNT)).sort()
@@ -147,11 +152,11 @@ export class WordTable {
       .map(({ bytes, count }) => [decoder.decode(bytes), count])
   }
 
-  /** Hadoop's counters of the whole job. */
+  /** Returns Hadoop's counters for the whole job. */
   counters(splits: number, reducers: number) {
     let [words, written, pairs, inFiles, bytes] = [0, 0, 0, splits * reducers * EMPTY_FILE_BYTES, 0]
     for (const place of this.#places()) {
-      // Only the length of a key counts for its bytes.
+      // Only the key's length is needed to compute the size of a pair.
       const pair: Pair = [{ length: this.#field(place, LENGTH) } as Bytes, 1]
       const [count, ofSplits] = [this.#field(place, COUNT), this.#field(place, SPLITS)]
       words += count
@@ -198,7 +203,7 @@ export class WordTable {
     if (records[place + FIRST] === -1) records[place + FIRST] = first
   }
 
-  /** Where the record of a word begins, which is made where there is none. */
+  /** Returns the offset of a word's record, and creates the record if it does not exist. */
   #placeOf(bytes: Uint8Array, start: number, length: number, hash: number, low: number, high: number): number {
     const records = this.#records
     let place = placeFor(hash, records)
@@ -237,7 +242,7 @@ export class WordTable {
     return true
   }
 
-  /** Twice as many places. */
+  /** Doubles the capacity and rehashes all words. */
   #spread(): void {
     const records = new Int32Array(this.#records.length * 2)
     for (const old of this.#places()) {
@@ -250,7 +255,7 @@ export class WordTable {
   }
 }
 
-/** FNV-1a's. */
+/** The prime of the FNV-1a hash. */
 const PRIME = 0x01000193
 
 function hashOf(bytes: Uint8Array, start: number, length: number): number {
@@ -263,7 +268,7 @@ function placeFor(hash: number, records: Int32Array): number {
   return ((hash ^ (hash >>> 15)) * FIELDS) & (records.length - 1)
 }
 
-/** The same array, or a copy with at least twice the room. */
+/** Returns the same array if it holds `length` bytes, or else a copy that is at least twice as large. */
 function withRoom(array: Uint8Array<ArrayBuffer>, length: number): Uint8Array<ArrayBuffer> {
   if (length <= array.length) return array
   const larger = new Uint8Array(Math.max(length, array.length * 2))

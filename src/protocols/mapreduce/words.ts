@@ -3,7 +3,7 @@ import type { Pair, Partition } from './state.ts'
 import { taskNoun, taskNumber } from './taskNames.ts'
 import { shownValue, toText } from './text.ts'
 
-/** How many pairs a capsule or a sentence shows. */
+/** The maximum number of pairs in a message capsule or a sentence. */
 const SHOWN = 3
 
 /** A pair as the page writes it: `("rose", 1)`. */
@@ -26,7 +26,7 @@ export function emittedText(pairs: readonly Pair[]): string {
   return `${shown.join(', ')}${pairs.length > SHOWN ? ` and ${pairs.length - SHOWN} more` : ''}`
 }
 
-/** The pairs themselves where they are few, else how many: for a sentence that says more. */
+/** Lists the pairs if the text is short, and otherwise gives their number. Used inside longer sentences. */
 export function briefly(piece: Pick<Partition, 'data' | 'records'>): string {
   const text = pairsText(piece)
   return text.length > MAX_BRIEF_LENGTH ? counted(piece.records, 'pair') : text

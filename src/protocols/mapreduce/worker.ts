@@ -36,10 +36,10 @@ import type { MapReduceContext, Settings } from './settings.ts'
 import { type AttemptId, MASTER, type MapAttempt, NAMENODE, type ReduceAttempt, type WorkerState } from './state.ts'
 import { formatTask } from './taskNames.ts'
 
-/** So often a worker tries to make itself known to a master that does not answer. */
+/** A worker stops trying to register after this many unanswered attempts. */
 const MAX_REGISTRATIONS = 10
 
-/** A slave of the cluster (H4): a tasktracker that runs tasks, and a datanode, on one node. */
+/** A worker node (a "slave" on the slide of H4). It is both a tasktracker, which runs tasks, and a datanode. */
 export function worker(settings: Settings): Role<WorkerState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
   return {
     onMessage(w, message, from, ctx) {
@@ -165,7 +165,10 @@ export function worker(settings: Settings): Role<WorkerState, MapReduceMessage, 
   }
 }
 
-/** A new life begins without the outputs of maps. What reduces had finished is in HDFS, and noted here. */
+/**
+ * Discards all map outputs and unfinished reduce attempts. Finished reduce attempts are kept, because their output is
+ * in HDFS.
+ */
 function forgetTasks(w: WorkerState): void {
   w.maps = {}
   for (const id of Object.keys(w.reduces)) if (w.reduces[id]?.phase !== 'done') delete w.reduces[id]
@@ -179,7 +182,7 @@ function register(w: WorkerState, settings: Settings, ctx: MapReduceContext): vo
   ctx.explain?.({ line: 'ping.register', sends: say`registers with the ${node(MASTER)}` })
 }
 
-/** Waits for the master's next word. */
+/** Restarts the timer that waits for the master's next message. */
 function watch(w: WorkerState, settings: Settings, ctx: MapReduceContext): void {
   if (w.watchdog !== null) ctx.cancelTimer(w.watchdog)
   const silence_us = settings.wait(0) + 2 * settings.heartbeat_us
@@ -208,7 +211,7 @@ function registered(
   })
 }
 
-/** The heartbeat: tells the master how things stand, and the namenode that the datanode is alive. */
+/** Answers a ping: reports the status of the attempts to the master, and sends the namenode a heartbeat. */
 function answerPing(
   w: WorkerState,
   { attempts }: Extract<JobMessage, { kind: 'ping' }>,
@@ -260,7 +263,7 @@ function worked(w: WorkerState, id: AttemptId, settings: Settings, ctx: MapReduc
   })
 }
 
-/** Lets the reading of a map hear something, and the map go on from there. */
+/** Passes an event to the read of a map attempt, then continues the attempt. */
 function reading(
   w: WorkerState,
   reader: AttemptId,
@@ -274,7 +277,7 @@ function reading(
   mapGoesOn(w, a, settings, ctx)
 }
 
-/** Lets the writing of a reduce hear something, and the reduce go on from there. */
+/** Passes an event to the write of a reduce attempt, then continues the attempt. */
 function writing(w: WorkerState, writer: AttemptId, ctx: MapReduceContext, hear: (write: FileWrite) => void): void {
   reducing(w, writer, (a) => {
     if (a.write === null) return

@@ -13,7 +13,7 @@ import {
   type WorkerState,
 } from './state.ts'
 
-/** The states of a world by their roles. */
+/** The states of all nodes, grouped by role. */
 export interface Cluster {
   readonly client: ClientState
   readonly master: MasterState
@@ -37,12 +37,12 @@ export function clusterOf(world: World<MapReduceState>): Cluster {
   }
 }
 
-/** Whether the master has a job that is not over. */
+/** Whether the master has a job that has not ended. */
 export function isRunning({ master }: Pick<Cluster, 'master'>): boolean {
   return master.job?.phase === 'splitting' || master.job?.phase === 'running'
 }
 
-/** The bytes of a file, from whichever disks have its blocks; undefined when a block is on none. */
+/** Assembles a file from its blocks on the workers' disks. Returns undefined if a block has no replica. */
 export function contentOf(blocks: readonly BlockInfo[], workers: Cluster['workers']): Bytes | undefined {
   const parts = blocks.map(({ id, replicas }) => {
     const holder = workers.find(({ name, state }) => replicas.includes(name) && state.blocks[id] !== undefined)
@@ -51,7 +51,7 @@ export function contentOf(blocks: readonly BlockInfo[], workers: Cluster['worker
   return parts.includes(undefined) ? undefined : parts.join('')
 }
 
-/** The blocks of the output file of a reduce; undefined while it is not complete. */
+/** Returns the blocks of a reduce task's output file, or undefined until the file is complete. */
 export function outputBlocks({ files }: NamenodeState, reduce: number): readonly BlockInfo[] | undefined {
   const name = partName(reduce)
   return Object.hasOwn(files, name) ? files[name] : undefined

@@ -4,8 +4,9 @@ import { groupFaults } from '../groupFaults.ts'
 import { type Cast, type Fields, listAt, type Path, type Sound } from './cast.ts'
 
 /**
- * Follows who is in the cluster from action to action. Interventions (`at_step`) happen somewhere in between:
- * of them only the names are looked at, and what they add counts as there.
+ * Validates the actions in order and tracks which nodes are in the cluster after each one. Interventions (`at_step`)
+ * happen at an unknown point in that order, so only their names are checked, and the nodes that they add count as
+ * present.
  */
 export function actionFaults(document: Fields, cast: Cast, sound: Sound): Fault[] {
   if (!Array.isArray(document.actions)) return []
@@ -29,20 +30,20 @@ export function actionFaults(document: Fields, cast: Cast, sound: Sound): Fault[
   return faults
 }
 
-/** The faults of an action in its place; what it adds is there from then on. */
+/** Validates an action against the current cluster membership, then applies the action's changes to that membership. */
 function faultsOf(action: Fields, path: Path, cast: Cast, down: DownNodes): Fault[] {
   const there = (name: unknown) => (cast.isThere(name) ? cast.roleOf(name) : undefined)
   const faults = [...entranceOf(action, path, cast), ...namesIn(action, path, cast, there)]
   const { do: verb, node } = action
   if (verb === 'crash' || verb === 'fail') down.crash(node)
-  // Which of them leads by then, only the run says.
+  // Which master is the leader at that time is known only during the run.
   else if (verb === 'failMaster') down.crashSomeOf(cast.masters)
   else if (verb === 'recover' && faults.length === 0) faults.push(...down.recover(node, [...path, 'node']))
   else if (verb === 'removeAgent' || verb === 'removeFramework') cast.leave(action.agent ?? action.framework)
   return faults
 }
 
-/** What an action brings: a machine, a framework, tasks. */
+/** Records the agent, framework or tasks that an action adds. Returns errors for duplicate names. */
 function entranceOf(action: Fields, path: Path, cast: Cast): Fault[] {
   if (action.do === 'addAgent') {
     return cast.enter((action.agent as Fields).name, 'agent', [...path, 'agent', 'name'])
@@ -59,7 +60,7 @@ function entranceOf(action: Fields, path: Path, cast: Cast): Fault[] {
 
 type RoleOf = (name: unknown) => 'agent' | 'framework' | undefined
 
-/** Names that an action uses must be those of nodes of the right kind. */
+/** Checks that every name in an action refers to a node of the right kind. */
 function namesIn(action: Fields, path: Path, cast: Cast, roleOf: RoleOf): Fault[] {
   if (cast.incomplete) return []
   const wordsFor = (name: unknown, role: 'agent' | 'framework' | 'node'): string | undefined => {

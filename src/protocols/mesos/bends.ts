@@ -1,6 +1,6 @@
 import type { Bend, Code } from '../../engine/scenario/bends.ts'
 
-/** Lines of Mesos that can be left out or have another form. */
+/** The lines of the Mesos listing that a scenario can disable or replace. */
 export const bends: readonly Bend[] = [
   { line: 'register.agent', instead: { twice: 'master: count the resources twice' } },
   { line: 'accept.book', canGo: true },
@@ -11,7 +11,7 @@ export const bends: readonly Bend[] = [
   { line: 'rescind.back', canGo: true },
 ]
 
-/** What a scenario has left of them, as the roles ask. */
+/** The behavior that remains after a scenario's mutations, as flags that the roles read. */
 export interface Lines {
   readonly countsTwice: boolean
   readonly books: boolean

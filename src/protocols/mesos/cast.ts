@@ -4,22 +4,22 @@ import { masterNames } from './state.ts'
 
 export type Fields = Record<string, unknown>
 export type Path = readonly (string | number)[]
-/** Whether the schema accepted what stands at a path. */
+/** Returns whether the schema accepted the value at a path. */
 export type Sound = (path: Path) => boolean
 
-/** A list of objects that a document has under a name; empty when it is none. */
+/** Returns the list of objects in the field `name`, or an empty list if that field is not an array. */
 export function listAt(fields: Fields, name: string): Fields[] {
   const found = fields?.[name]
   return Array.isArray(found) ? found : []
 }
 
-/** Who takes part in a scenario, as far as one has read it: names, roles, and the tasks of each framework. */
+/** The participants found so far while a scenario is validated: node names, their roles, and each framework's tasks. */
 export class Cast {
-  /** Some names could not be read: one that is not known may be among them. */
+  /** Whether some names could not be parsed. If so, an unknown name is not necessarily an error. */
   incomplete = false
-  /** Number of tasks in all. */
+  /** Total number of tasks. */
   tasks = 0
-  /** The masters, by name. */
+  /** The names of the masters. */
   readonly masters: readonly string[]
   readonly #roles = new Map<unknown, 'agent' | 'framework'>()
   readonly #gone = new Set<unknown>()
@@ -29,7 +29,7 @@ export class Cast {
     this.masters = masterNames(masters)
   }
 
-  /** Somebody takes part from now on; a fault where the name is taken. */
+  /** Adds an agent or a framework. Returns a validation error if the name is already in use. */
   enter(name: unknown, role: 'agent' | 'framework', path: Path): Fault[] {
     if (this.#roles.has(name) || this.masters.includes(name as string)) {
       return [fault(pathText(path), 'a name that is not already in use', name)]
@@ -46,12 +46,14 @@ export class Cast {
     return this.#roles.get(name)
   }
 
-  /** Whether it has come and not been removed. */
+  /** Returns whether the node has been added and not removed. */
   isThere(name: unknown): boolean {
     return this.#roles.has(name) && !this.#gone.has(name)
   }
 
-  /** The names of all agents, all frameworks or all nodes. They are listed only when the result is iterated. */
+  /**
+   * Returns the names of all agents, all frameworks or all nodes. The list is built only when the result is iterated.
+   */
   namesOf(role: 'agent' | 'framework' | 'node'): Iterable<unknown> {
     const list = () =>
       role === 'node'
@@ -64,7 +66,7 @@ export class Cast {
     return [...this.#roles.values()].filter((one) => one === role).length
   }
 
-  /** Adds the tasks of a framework; faults where a name comes twice. */
+  /** Adds the tasks of a framework. Returns validation errors for duplicate task names. */
   enterTasks(framework: Fields, path: Path): Fault[] {
     return listAt(framework, 'tasks').flatMap((task, i) => this.enterTask(framework.name, task, [...path, 'tasks', i]))
   }
@@ -82,7 +84,7 @@ export class Cast {
       : [fault(pathText([...path, 'name']), 'a task name that is unique within the framework', twice)]
   }
 
-  /** Faults of a list of agents: each must be one that takes part at some time. */
+  /** Returns a validation error for each name that is not an agent at any time in the scenario. */
   unknownAgents(names: unknown, path: Path): Fault[] {
     if (this.incomplete || !Array.isArray(names)) return []
     return names.flatMap((name, i) =>

@@ -14,8 +14,9 @@ import {
 import type { FrameworkState, MasterState, MesosState } from './state.ts'
 
 /**
- * Who stands in the way of the properties of a run, kept up to date from step to step: a step costs what its node and
- * the agents that the master thinks of anew cost. States must not change in place: what is the same is not looked at.
+ * Tracks incrementally which nodes violate the invariants. After a step, it checks only the node that ran and the
+ * agents whose entries changed at the master. States must be immutable, because an object with the same identity is not
+ * checked again.
  */
 export class ClusterInMotion implements Standings {
   hasAgents: boolean
@@ -29,7 +30,7 @@ export class ClusterInMotion implements Standings {
   #steps: number
   #book: MasterState
   #offered: ReadonlyMap<string, Resources>
-  /** Of each framework the task that was found last to have never run. */
+  /** For each framework, the task that was most recently found to have never run. */
   readonly #unrun = new Map<string, string>()
 
   constructor(world: LiveWorld<MesosState>) {
@@ -47,11 +48,11 @@ export class ClusterInMotion implements Standings {
     this.waiting = new Set(waiting)
   }
 
-  /** Looks at what has changed since the last time. */
+  /** Checks the nodes that have changed since the last call. */
   keepUp(): void {
     const touched = this.#world.touchedSince(this.#steps)
     this.#steps = this.#world.steps
-    /** Agents that may stand otherwise in the master's book. */
+    /** Agents whose checks against the master's allocation state may have a different result now. */
     const agents = new Set<string>()
     for (const address of touched) {
       const name = String(address)
@@ -69,7 +70,7 @@ export class ClusterInMotion implements Standings {
     for (const name of agents) this.#judge(name)
   }
 
-  /** Adds the agents whose entries, or whose parts in open offers, are others than before. */
+  /** Adds to `agents` each agent whose entry at the master, or whose resources in open offers, may have changed. */
   #compareBook(agents: Set<string>): void {
     const before = this.#book
     const now = bookOf(this.#world)
@@ -78,7 +79,7 @@ export class ClusterInMotion implements Standings {
     if (now.agents !== before.agents) {
       this.hasAgents = hasAny(now.agents)
       for (const name of Object.keys(now.agents)) if (now.agents[name] !== before.agents[name]) agents.add(name)
-      // Another master may not know them yet.
+      // A new leader may not have entries for these agents yet.
       if (now.epoch !== before.epoch) for (const name in before.agents) agents.add(name)
     }
     if (now.offers !== before.offers) {
@@ -99,7 +100,10 @@ export class ClusterInMotion implements Standings {
     put(this.unlikeBook, name, standing?.isLikeBook === false)
   }
 
-  /** Whether a framework has a task that never ran. As long as the last one found has not, no other is looked for. */
+  /**
+   * Returns whether a framework has a task that has never run. Searches again only after the task found last time has
+   * run.
+   */
   #waits(framework: string, tasks: FrameworkState['tasks']): boolean {
     const known = this.#unrun.get(framework)
     if (known !== undefined && hasNotRun(tasks[known]?.state)) return true

@@ -2,25 +2,28 @@ import * as v from 'valibot'
 import { action, atLeast, commonActions, integer } from '../../engine/scenario/schema.ts'
 import { about, choice, fields, isObject } from '../../engine/scenario/shapes.ts'
 
-/** Greatest sizes of a scenario: what a page can still show and a run can still remember. */
+/** Size limits of a scenario, chosen so that the page can display the run and the recording fits in memory. */
 export const MESOS_LIMITS = {
   /**
-   * Each step that changes the master's book keeps a list of all agents: with 2,000 tasks a recording takes 0.4 GB for
-   * 1,000 agents, and 1.1 GB for 2,000.
+   * Every step that changes the master's allocation state stores a list of all agents. With 2,000 tasks, a recording
+   * takes 0.4 GB for 1,000 agents and 1.1 GB for 2,000 agents.
    */
   agents: 1000,
-  /** The stage has no room for the names of 50. */
+  /** The names of 50 frameworks would not fit on the stage. */
   frameworks: 20,
   tasks: 2000,
   prefers: 20,
-  /** Seconds that a task, a filter or a wait may take. */
+  /** Maximum duration of a task, a filter or a wait, in seconds. */
   seconds: 100_000,
 } as const
 
-/** Seconds between two reports of an agent, unless a scenario says another. */
+/** Default number of seconds between two reports of an agent. */
 export const REPORT_INTERVAL_s = 15
 
-/** A name stands in tables, tickets and messages. Names that every object has are not told apart from none. */
+/**
+ * Returns the schema of a name. Names are used as object keys, so properties of `Object.prototype` are rejected: they
+ * would look like existing entries.
+ */
 function name(what: string) {
   const words = `${what}: a letter, then up to 23 letters, digits, spaces, "_", "." or "-"`
   return v.pipe(
@@ -34,7 +37,10 @@ const nodeName = name('a name')
 const taskName = name('a task name')
 const isThousandths = (amount: number) => Math.abs(amount * 1000 - Math.round(amount * 1000)) < 1e-6
 
-/** An amount of a resource: positive, in thousandths. Its meaning stands before the rounding, of which the JSON Schema knows nothing. */
+/**
+ * Returns the schema of a positive resource amount with at most 3 decimal places. The description precedes the rounding
+ * step, which JSON Schema cannot represent.
+ */
 const amount = (meaning: string, max: number) => quantity(meaning, 0.001, max)
 
 function quantity(meaning: string, min: number, max: number) {
@@ -51,7 +57,7 @@ function quantity(meaning: string, min: number, max: number) {
 
 const cpus = amount('Number of CPUs. Fractions are allowed.', 10_000)
 const mem_gb = amount('Memory in GB.', 1_000_000)
-/** Kinds that most clusters do without. */
+/** Resource kinds that most scenarios omit. */
 const rare = {
   gpus: v.optional(quantity('Number of GPUs.', 0, 10_000)),
   net_mbps: v.optional(quantity('Network bandwidth in Mb/s.', 0, 10_000_000)),
@@ -145,7 +151,7 @@ const refuse_s = about(
   seconds(0),
 )
 
-/** A framework's own say more than those of the cluster. */
+/** A framework's own decision times override those of the cluster. */
 const thinking = {
   decision_s: v.optional(about('Seconds that the scheduler needs per job to decide where the tasks run.', seconds(0))),
   per_task_s: v.optional(about('Additional decision time in seconds for each task of the job.', seconds(0))),

@@ -7,7 +7,7 @@ import { SESSION_us } from './master/leadership.ts'
 import type { MesosState } from './state.ts'
 import { theMaster } from './subjects.ts'
 
-/** That a node crashes, who will notice, and when. */
+/** Returns a sentence that says which node crashes, which node will detect the crash, and when. */
 export function crashWords(name: string, world: World<MesosState>): Sentence {
   const crashes = say`${node(name)} crashes`
   const leader = leaderOf(world)

@@ -41,7 +41,7 @@ export function exploring(
   }
 }
 
-/** When somebody hears that all is as expected makes no difference. */
+/** Returns whether a message only confirms an expected result, so its delivery time does not matter. */
 function confirms(message: MesosMessage): boolean {
   switch (message.kind) {
     case 'agentRegistered':
@@ -67,11 +67,11 @@ function essence(state: MesosState, isReliable: boolean): MesosState {
   }
 }
 
-/** What the master remembers to explain itself, and to end a run. */
+/** Clears the fields that the master keeps only for narration and for deciding when a run ends. */
 function ofMaster(m: MasterState, isReliable: boolean): MasterState {
   const agents = Object.entries(m.agents).map(([name, entry], place): [string, AgentEntry] => [
     name,
-    // The order in which agents have registered makes a difference, and stands nowhere else.
+    // The order of agent registration affects behavior, and no other field records it.
     {
       ...entry,
       operation: place,
@@ -80,7 +80,8 @@ function ofMaster(m: MasterState, isReliable: boolean): MasterState {
     },
   ])
   const entries = Object.values(m.frameworks)
-  // Of equals the one with fewer allocations is next: within one role only their difference counts.
+  // Ties go to the framework with fewer allocations. Within a single role, only the differences between the counts
+  // matter.
   const isOneRole = new Set(entries.map(({ group }) => group)).size === 1
   const least = isOneRole ? Math.min(...entries.map(({ allocations }) => allocations)) : 0
   const frameworks = Object.entries(m.frameworks).map(([name, entry]) => [
@@ -101,12 +102,12 @@ function ofMaster(m: MasterState, isReliable: boolean): MasterState {
   }
 }
 
-/** How often it has said what is not acknowledged. */
+/** Resets the counters of how often unacknowledged messages were sent. */
 function ofAgent(a: AgentState): AgentState {
   return { ...a, tries: 0, updates: a.updates.map((update) => ({ ...update, sent: 1 })) }
 }
 
-/** Offers that it has dealt with: it looks for them again only where messages may be lost. */
+/** Clears the record of answered offers, which a framework needs only if messages can be lost or duplicated. */
 function ofFramework(f: FrameworkState, isReliable: boolean): FrameworkState {
   const tasks = Object.entries(f.tasks).map(([name, task]): [string, Task] => [
     name,

@@ -8,7 +8,7 @@ import { MESOS_LIMITS, mesosActionSchema, mesosConfigSchema } from './config.ts'
 import { reportFaults } from './load.ts'
 import { mesosProperties } from './properties.ts'
 
-/** How a scenario of Mesos is read: its schema, and what must fit between fields. */
+/** The format of Mesos scenarios: the schema and the checks that involve several fields. */
 export const mesosFormat: ScenarioFormat = {
   schema: scenarioSchema('mesos', mesosConfigSchema, mesosActionSchema),
   properties: mesosProperties.properties.map((property) => property.name),
@@ -57,7 +57,7 @@ function frameworkFaults(config: Fields, cast: Cast, sound: Sound): Fault[] {
   })
 }
 
-/** A role has one quota at the start, and is promised no more than it may hold. */
+/** Checks that each role has at most one initial quota, and that no guarantee exceeds its limit. */
 function quotaFaults(document: Fields, sound: Sound): Fault[] {
   const soundOf = (quotas: Fields[], path: Path) =>
     quotas.map((quota, i) => ({ quota, path: [...path, i] })).filter((one) => sound(one.path))
@@ -81,7 +81,7 @@ function beyondLimit(quota: Fields, path: Path): Fault[] {
   )
 }
 
-/** What tasks prefer must be agents that are there, at the start or later. */
+/** Checks that every preferred agent of a task exists at the start or is added later. */
 function preferenceFaults(config: Fields, cast: Cast, sound: Sound): Fault[] {
   return listAt(config, 'frameworks').flatMap((framework, f) =>
     listAt(framework, 'tasks').flatMap((task, t) => {

@@ -1,7 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { MASTER, MAX_LEADERS, type MasterState, type MesosState } from './state.ts'
 
-/** The master that leads, or led last when none does: the latest of the leaders. */
+/** Returns the name of the most recent leader: the leading master with the highest epoch, even if it has crashed. */
 export function leaderOf(world: World<MesosState>): string {
   const { masters } = world.state(MASTER) as MasterState
   const epochOf = (name: string) => {
@@ -11,12 +11,12 @@ export function leaderOf(world: World<MesosState>): string {
   return masters.reduce((latest, name) => (epochOf(name) > epochOf(latest) ? name : latest), MASTER)
 }
 
-/** The book of the master that leads. */
+/** Returns the state of the leading master, which holds the allocation state of the cluster. */
 export function bookOf(world: World<MesosState>): MasterState {
   return world.state(leaderOf(world)) as MasterState
 }
 
-/** Whether a master stands by that will lead when the leader is gone. */
+/** Returns whether a live standby master can take over when the leader fails. */
 export function hasSuccessor(world: World<MesosState>): boolean {
   const { masters } = world.state(MASTER) as MasterState
   return masters.some((name) => {

@@ -2,9 +2,7 @@ import type { Procedure } from '../../engine/run/protocol.ts'
 import type { MesosConfig } from './config.ts'
 import { schedulingListing } from './schedulers/listing.ts'
 
-/**
- * The pseudo-code of the lecture's figures (CS162 slides 57 to 61), in the words of the Mesos paper.
- */
+/** Returns the pseudocode for the lecture's figures (CS162 slides 57 to 61), using the terms of the Mesos paper. */
 export function mesosListing(config: MesosConfig): readonly Procedure[] {
   return [
     ...schedulingListing(config),

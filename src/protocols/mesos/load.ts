@@ -6,13 +6,16 @@ import { agentSpecs } from './specs.ts'
 
 type TaskInFile = Partial<Pick<TaskConfig, 'count' | 'duration_s'>> & Resources
 
-/** Reports that a run may consist of: they are most of the steps of a long run, and a page remembers each. */
+/**
+ * Maximum number of agent reports in a run. Reports are most of the steps of a long run, and the page records every
+ * step.
+ */
 const MAX_REPORTS = 500_000
 
 /**
- * Agents report as long as a run lasts. A scenario that lasts long, with many agents and short intervals,
- * would drown everything else; the fault names the shortest interval that is possible. Looks at a scenario
- * only when its schema has accepted all of it.
+ * Rejects a scenario that would produce too many agent reports. Agents report throughout a run, so a long run with many
+ * agents and a short interval would consist almost entirely of reports. The error names the shortest allowed interval.
+ * The check is skipped unless the schema has accepted the config, the actions and `until_ms`.
  */
 export function reportFaults(document: Fields, sound: Sound): Fault[] {
   if (!sound(['config']) || !sound(['actions']) || !sound(['until_ms'])) return []
@@ -28,7 +31,7 @@ export function reportFaults(document: Fields, sound: Sound): Fault[] {
   ]
 }
 
-/** How long the script itself waits. */
+/** Returns how many seconds the scenario's actions and `until_ms` make the run wait. */
 function scriptedSeconds(document: Fields): number {
   const ends_ms = [document, ...listAt(document, 'actions')].map(({ until_ms, at_ms }) =>
     Number(until_ms ?? at_ms ?? 0),
@@ -37,7 +40,7 @@ function scriptedSeconds(document: Fields): number {
   return Math.max(...ends_ms) / 1000 + waits_s.reduce((all, one) => all + one, 0)
 }
 
-/** The tasks of a framework, as they stand in the document: defaults may be missing. */
+/** Returns a framework's tasks as written in the file, before defaults are applied. */
 function tasksOf(framework: Fields): TaskInFile[] {
   return listAt(framework, 'tasks') as unknown as TaskInFile[]
 }
@@ -49,7 +52,10 @@ function tasksOfScript(document: Fields): TaskInFile[] {
   })
 }
 
-/** An estimate of how long the tasks take: the longest, and all of them packed into the cluster. */
+/**
+ * Estimates how long the tasks take: the duration of the longest task, plus the time for all tasks if they are packed
+ * perfectly into the cluster.
+ */
 function workSeconds(tasks: readonly TaskInFile[], total: Resources): number {
   const packed = tasks.map((task) => {
     const shares = KINDS.map((kind) => {

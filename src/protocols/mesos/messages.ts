@@ -6,50 +6,50 @@ import type { SchedulerState } from './schedulers/state.ts'
 import type { AgentSpec, FrameworkSpec, TaskSpec } from './specs.ts'
 import type { Answer, Attempt, Ending, FrameworkInfo, Launch, Placement, Registry } from './state.ts'
 
-/** A task to be launched, as a user says it by hand. Amounts may be left out for a task that waits. */
+/** A task launch that the user requests. The resource amounts are optional if the task is already queued. */
 export interface ManualLaunch extends Partial<Resources> {
   readonly task: string
   readonly agent: string
   readonly duration_us: Microseconds | null
 }
 
-/** How a task stands, as an agent or the master says it. */
+/** The status of a task attempt, as reported by an agent or the master. */
 export interface Update extends Attempt {
   readonly state: 'running' | Ending
 }
 
-/** A task that a framework takes to be running, with the offer that it was launched on. */
+/** A task that its framework considers staging or running, with the offer that was used to launch it. */
 export interface Believed extends Attempt {
   readonly agent: string
   readonly offer: number
-  /** Whether it has heard that the task runs. */
+  /** Whether the framework has received the status update "running". */
   readonly runs: boolean
 }
 
-/** An offer, as it is sent and as it is asked for again. */
+/** The contents of an offer, as sent in an `offer` message and repeated in heartbeats. */
 export interface Offered {
   readonly offer: number
   readonly parts: readonly Part[]
-  /** What is to run there, where a global scheduler has decided it. */
+  /** The tasks to launch on these resources. Set only by a global scheduler. */
   readonly tasks?: readonly Placement[] | undefined
-  /** Such offers have come back unused so often that nobody waits for what becomes of this one. */
+  /** Whether earlier offers went unused so often that the run does not wait for the answer to this offer. */
   readonly again: boolean
 }
 
 export type MesosMessage =
-  // Agents and the master
+  // Messages between agents and the master
   | {
       readonly kind: 'registerAgent'
       readonly session: number
       readonly total: Resources
       readonly rack: string | null
-      /** What it runs: a master that is new to it has no other source. */
+      /** The tasks running on the agent. A new master has no other source for this information. */
       readonly tasks: readonly Launch[]
-      /** Whose executors it has, for the same reason. */
+      /** The frameworks that have an executor on the agent. A new master needs these too. */
       readonly executors: Readonly<Record<string, FrameworkInfo>>
     }
   | { readonly kind: 'agentRegistered'; readonly session: number }
-  /** What an agent sends regularly: what it runs, and the updates that were not acknowledged. */
+  /** An agent's periodic report: its running tasks and its unacknowledged status updates. */
   | {
       readonly kind: 'report'
       readonly session: number
@@ -62,14 +62,17 @@ export type MesosMessage =
       readonly launch: Launch
       readonly info: FrameworkInfo
     }
-  /** From the agent to the master, and on to the framework. No session: the master says it by itself. */
+  /**
+   * Sent by an agent to the master, which forwards it to the framework. `session` is null if the master created the
+   * update.
+   */
   | {
       readonly kind: 'statusUpdate'
       readonly session: number | null
       readonly agent: string
       readonly update: Update
     }
-  /** Back from the framework to the master, and on to the agent. */
+  /** Sent by a framework to the master, which forwards it to the agent. */
   | {
       readonly kind: 'acknowledge'
       readonly session: number
@@ -77,24 +80,26 @@ export type MesosMessage =
       readonly update: Update
     }
   | { readonly kind: 'shutdownFramework'; readonly framework: string }
-  /** The master does not count the agent any more: it kills its tasks, and joins again unless it is to stop. */
+  /** The master has dropped the agent. The agent kills its tasks and registers again, unless `stop` is set. */
   | { readonly kind: 'shutdownAgent'; readonly session: number; readonly stop: boolean }
-  // Frameworks and the master
+  // Messages between frameworks and the master
   | {
       readonly kind: 'registerFramework'
       readonly info: FrameworkInfo
       readonly suppressed: boolean
       readonly wishes: number
-      /** The scheduler is back after a crash; what it was offered before is void. */
+      /** Whether the scheduler has restarted after a crash, which invalidates its earlier offers. */
       readonly failover: boolean
     }
-  /** With the architecture, where it is not that of Mesos. */
+  /** `scheduler` is set only if the scheduler architecture is not Mesos. */
   | { readonly kind: 'frameworkRegistered'; readonly scheduler?: SchedulerState['kind'] | undefined }
-  /** All tasks that wait, for a global scheduler. */
+  /** Sends all of a framework's waiting tasks to the global scheduler. */
   | { readonly kind: 'handOver'; readonly tasks: readonly TaskSpec[] }
-  /** Are you there? With the offers, up to the latest one, that the master has no answer to. */
+  /**
+   * The master's liveness check. It lists the framework's unanswered offers; `latest` is the highest offer ID so far.
+   */
   | { readonly kind: 'heartbeat'; readonly offers: readonly Offered[]; readonly latest: number }
-  /** I am, and this is what I want and what I believe to run. */
+  /** The reply to a heartbeat. It says whether the framework wants offers and which tasks it expects to be running. */
   | {
       readonly kind: 'alive'
       readonly suppressed: boolean
@@ -105,25 +110,25 @@ export type MesosMessage =
   | ({ readonly kind: 'offer' } & Offered)
   | Answer
   | { readonly kind: 'rescind'; readonly offer: number; readonly again: boolean }
-  /** Shared state: what these tasks were to run on is taken by now. */
+  /** Shared state only: the resources chosen for these tasks are no longer free. */
   | { readonly kind: 'conflict'; readonly offer: number; readonly tasks: readonly string[] }
   | { readonly kind: 'suppress'; readonly wishes: number }
   | { readonly kind: 'revive'; readonly wishes: number }
-  /** The framework is removed: its scheduler stops. Said again until it answers. */
+  /** Tells the scheduler of a removed framework to stop. The master repeats it until the framework answers. */
   | { readonly kind: 'teardown'; readonly epoch: number; readonly again: boolean }
   | { readonly kind: 'stopped' }
-  // Masters
-  /** A master leads from now on, and knows nobody: register. ZooKeeper tells everybody. */
+  // Messages about leadership
+  /** Announces a new leader, with which all nodes must register. It models the notification from ZooKeeper. */
   | { readonly kind: 'newMaster'; readonly epoch: number; readonly again: boolean }
-  /** The leader lives; what all masters must know, in a log that each of them keeps. */
+  /** The leader's heartbeat to the standby masters. It carries the registry, which every master stores. */
   | { readonly kind: 'registry'; readonly epoch: number; readonly registry: Registry }
 
 export type MesosTimer =
-  /** Of the leader with this number: it may have led before, and have such timers left. */
+  /** `epoch` lets a master ignore timers left over from an earlier period as the leader. */
   | { readonly kind: 'allocate' | 'watch'; readonly epoch: number }
-  /** Something has come free, and this architecture has no regular allocations to wait for. */
+  /** Resources or demand have changed, and this architecture does not wait for the next periodic allocation round. */
   | { readonly kind: 'allocateNow' }
-  /** A global scheduler has thought about a job. */
+  /** The global scheduler has finished planning a job. */
   | { readonly kind: 'decided'; readonly tasks: readonly string[] }
   | { readonly kind: 'session' }
   | { readonly kind: 'failoverEnds'; readonly framework: string }
@@ -133,26 +138,26 @@ export type MesosTimer =
   | ({ readonly kind: 'taskEnds' } & Attempt)
   | { readonly kind: 'register' }
   | { readonly kind: 'patience'; readonly job: string }
-  /** A framework has thought about an offer. */
+  /** A framework's decision time for an offer has elapsed. */
   | { readonly kind: 'thought'; readonly offer: number }
 
 export type MesosContext = Context<MesosMessage, MesosTimer>
 
 export type MesosCommand =
-  /** The node begins its work; with a description, it is new or begins anew. */
+  /** Starts the node. If `agent` or `framework` is given, the node is created from that description. */
   | {
       readonly do: 'start'
       readonly agent?: AgentSpec
       readonly framework?: FrameworkSpec
       readonly report_us?: Microseconds
     }
-  // To the master
+  // Commands for the master
   | { readonly do: 'allocate' }
   | { readonly do: 'setWeight'; readonly role: string; readonly weight: number }
   | { readonly do: 'setQuota'; readonly role: string; readonly quota: Quota }
   | { readonly do: 'removeAgent'; readonly agent: string }
   | { readonly do: 'removeFramework'; readonly framework: string }
-  // To a framework
+  // Commands for a framework
   | { readonly do: 'submit'; readonly tasks: readonly TaskSpec[] }
   | {
       readonly do: 'accept'
@@ -171,10 +176,10 @@ export type MesosCommand =
       readonly refuse_us: Microseconds | null
       readonly suppresses: boolean | null
     }
-  // To an agent
+  // Commands for an agent
   | { readonly do: 'finish'; readonly framework: string; readonly task: string }
 
-/** A message in the words of its capsule. */
+/** Returns the text shown on a message capsule. */
 export function label(message: MesosMessage): string {
   switch (message.kind) {
     case 'registerAgent':
@@ -221,30 +226,33 @@ export function label(message: MesosMessage): string {
   }
 }
 
-/** What is launched, as it fits beside a line of the listing: "task 1 on S1, task 2 on S2", or "7 tasks". */
+/** Formats launches briefly enough to fit beside a line of the listing: "task 1 on S1, task 2 on S2", or "7 tasks". */
 export function besideLine(launches: readonly { readonly task: string; readonly agent: string }[]): string {
   return launches.length > 2
     ? `${launches.length} tasks`
     : launches.map(({ task, agent }) => `${task} on ${agent}`).join(', ')
 }
 
-/** A task with the job that it belongs to: "task 3 (job 1)". */
+/** Formats a task with its job: "task 3 (job 1)". */
 export function taskWords({ task, job }: { readonly task: string; readonly job: string | null }): string {
   return job === null ? task : `${task} (${job})`
 }
 
-/** A task in a sentence, with a noun or an article if its name needs one: "task 1", "the large task", "task m0". */
+/**
+ * Formats a task name for use in a sentence, adding a noun or an article if needed: "task 1", "the large task", "task
+ * m0".
+ */
 export function formatTask(name: string): string {
   if (/^task\b|^\p{L}+ \d/iu.test(name)) return name
   return /\btask\b/i.test(name) ? `the ${name}` : `task ${name}`
 }
 
-/** "S1, S2, S3", cut after the third. */
+/** Lists the agents of an offer, up to three: "S1, S2, S3 and 2 more". */
 export function agentList(parts: readonly Part[]): string {
   return shortList(parts.map(({ agent }) => agent))
 }
 
-/** A list of names, cut after the third. */
+/** Lists up to three names and counts the rest: "A, B, C and 2 more". */
 export function shortList(names: readonly string[]): string {
   const more = names.length - 3
   return more > 0 ? `${names.slice(0, 3).join(', ')} and ${more} more` : names.join(', ')

@@ -6,8 +6,9 @@ import { isOverloaded, offeredOf, standingOf } from './standings.ts'
 import type { AgentEntry, MasterState, MesosState } from './state.ts'
 
 /**
- * `ClusterInMotion` needs immutable states, and copying the master's state in every step is several times slower than
- * the run. These monitors keep shallow copies instead: a master replaces amounts and never changes them in place.
+ * Creates invariant monitors that work on mutable states. `MesosViolationTracker` needs immutable states, and copying
+ * the master's state at every step takes several times as long as the run itself. These monitors keep shallow copies
+ * instead, which is safe because the master replaces resource amounts and never changes them in place.
  */
 export function monitors(world: LiveWorld<MesosState>): InvariantMonitors {
   const lastEntries = new Map<string, AgentEntry & { readonly taskCount: number }>()
@@ -53,7 +54,7 @@ export function monitors(world: LiveWorld<MesosState>): InvariantMonitors {
     }
   }
 
-  /** Both monitors share one check of each step. */
+  /** Checks the allocation state at most once per step, for both monitors. */
   function update(state: MesosState | undefined): void {
     if (state?.role !== 'master' || checkedStep === world.steps) return
     checkedStep = world.steps

@@ -10,7 +10,7 @@ import type { FrameworkState, MesosState } from './state.ts'
 
 const because = (text: string): Fault[] => [{ path: '', text }]
 
-/** Why an action that a user asks for by hand cannot be done in the cluster as it is. */
+/** Returns the reasons why a user action cannot be performed in the current state of the cluster. */
 export function objections(action: Action, world: World<MesosState>): Fault[] {
   if (action.do === 'recover') {
     return world.status(String(action.node)) === 'crashed'
@@ -94,7 +94,10 @@ function frameworkObjections(action: OfFramework, world: World<MesosState>): Fau
   return strange === undefined ? [] : because(`Agent ${strange} is not included in any open offer.`)
 }
 
-/** The tasks must wait or be described, and what they take together must be in the offers. */
+/**
+ * Checks that each task is waiting or is a new task with resource amounts, and that the tasks together fit the open
+ * offers.
+ */
 function launchObjections(
   { framework, launches }: Extract<MesosAction, { do: 'accept' }>,
   state: FrameworkState,

@@ -12,7 +12,7 @@ const POLICIES = {
 
 const counted = (count: number, thing: string) => `${count} ${thing}${count === 1 ? '' : 's'}`
 
-/** What a user can set of a cluster, in words. */
+/** Returns a short description of each cluster setting that the user can change. */
 export function parameters({ config }: Scenario): Record<string, string> {
   const { agents, frameworks, allocator, allocation_interval_s, quota = [] } = config as MesosConfig
   return {

@@ -6,7 +6,7 @@ import { schedulerOf } from './schedulers/start.ts'
 import { agentSpecs, frameworkSpec, newAgent, newFramework, quotaSpec } from './specs.ts'
 import { MASTER, type MasterState, type MesosState, masterNames } from './state.ts'
 
-/** The master, the agents and the frameworks of a scenario, before anybody has registered. */
+/** Returns the initial states of a scenario's masters, agents and frameworks, before any node has registered. */
 export function population(scenario: Scenario): [Address, MesosState][] {
   const config = scenario.config as MesosConfig
   const report_us = fromSeconds(config.report_interval_s)

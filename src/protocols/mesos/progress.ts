@@ -18,13 +18,13 @@ import {
   type Task,
 } from './state.ts'
 
-/** Rounds of heartbeats or reports without an answer after which a run does not wait for one any longer. */
+/** Number of unanswered heartbeats or missed reports after which the run stops waiting for a node. */
 const PATIENCE = 2 * MAX_TRIES
 
 /**
- * Whether something is still going to happen that only background timers move: a task ends, a task finds a
- * place, a failure is noticed, a lost message is repeated. Every reason has an end: repetitions are counted,
- * and offers that came back often enough are not waited for, though the master goes on making them.
+ * Returns whether the run must continue for an event that only background timers trigger: a task ending, a task being
+ * placed, a failure being detected, or a lost message being resent. Every such condition is bounded: retries are
+ * counted, and the run stops waiting for offers that repeatedly go unused, although the master keeps making them.
  */
 export function unfinished(world: World<MesosState>): boolean {
   const master = bookOf(world)
@@ -33,7 +33,7 @@ export function unfinished(world: World<MesosState>): boolean {
   for (const address of world.addresses) {
     const state = world.state(address) as MesosState
     const isUp = world.status(address) === 'up'
-    // Who follows an earlier leader will hear of this one.
+    // A node that still follows an earlier leader will learn about the current leader.
     if (isLed && isUp && state.role !== 'master' && willFollow(state, String(address), world)) return true
     if (state.role === 'agent') {
       if (isUp && state.tasks.some(({ timer }) => timer !== null)) return true
@@ -42,19 +42,19 @@ export function unfinished(world: World<MesosState>): boolean {
       if (frameworkIsUnsettled(String(address), state, isUp, isWaiting, world, master)) return true
     }
   }
-  // Somebody who stands by is going to lead, and frameworks hear from it what became of their tasks.
+  // A standby master will take over, and frameworks will then learn the status of their tasks.
   if (!isLed) return hasSuccessor(world) && hasUndoneTasks(world)
   return isWaiting && offersMayHelp(world, master) && mayOfferAgain(master)
 }
 
-/** Whether a node that takes an earlier master for the leader will hear of the one that leads. */
+/** Returns whether a node still follows an earlier leader and will be notified of the current one. */
 function willFollow({ epoch }: AgentState | FrameworkState, name: string, world: World<MesosState>): boolean {
   const master = bookOf(world)
   const isCut = separates(world.networkPartition, name, leaderOf(world))
   return epoch < master.epoch && master.calls < PATIENCE && !isCut
 }
 
-/** Whether the master and this agent still have to agree about something. */
+/** Returns whether the master and this agent still have state to reconcile. */
 function agentIsUnsettled(
   name: string,
   state: AgentState,
@@ -64,7 +64,8 @@ function agentIsUnsettled(
   master: MasterState,
 ): boolean {
   const entry = master.agents[name]
-  // A new master gives up who does not come back; only then its tasks are lost, and run elsewhere.
+  // A new master eventually marks dead an agent that does not re-register. Only then are the agent's tasks lost and run
+  // elsewhere.
   if (entry?.state === 'recovering' && hasUndoneTasks(world, name)) return true
   if (!isUp) return entry?.state === 'active'
   if (!state.registered) return state.tries < MAX_TRIES
@@ -75,7 +76,10 @@ function agentIsUnsettled(
   return entry.tasks.some((task) => task.state === 'staging' && task.missing < MAX_TRIES)
 }
 
-/** Whether the master and this framework still have to agree: about offers, wishes, tasks, or that it is gone. */
+/**
+ * Returns whether the master and this framework still have state to reconcile: offers, suppress and revive requests,
+ * tasks, or the framework's removal.
+ */
 function frameworkIsUnsettled(
   name: string,
   state: FrameworkState,
@@ -109,7 +113,7 @@ function frameworkIsUnsettled(
   )
 }
 
-/** Whether a framework that is up has tasks that wait for a place. */
+/** Returns whether a live framework has tasks that are waiting for resources. */
 function hasWaitingTasks(world: World<MesosState>): boolean {
   return world.addresses.some((address) => {
     const state = world.state(address)
@@ -117,7 +121,9 @@ function hasWaitingTasks(world: World<MesosState>): boolean {
   })
 }
 
-/** Tasks that are to come to an end and have not, as far as their framework knows. */
+/**
+ * Returns the tasks that the framework still expects to start or to end. Running tasks without a duration are excluded.
+ */
 export function undone({ tasks }: FrameworkState): [string, Task][] {
   return Object.entries(tasks).filter(
     ([, { state, duration_us }]) =>
@@ -125,7 +131,7 @@ export function undone({ tasks }: FrameworkState): [string, Task][] {
   )
 }
 
-/** Whether a framework that is up has tasks that are to come to an end, on this agent if one is given. */
+/** Returns whether a live framework has unfinished tasks. If `agent` is given, only tasks on that agent count. */
 function hasUndoneTasks(world: World<MesosState>, agent?: string): boolean {
   return world.addresses.some((address) => {
     const state = world.state(address)
@@ -134,13 +140,19 @@ function hasUndoneTasks(world: World<MesosState>, agent?: string): boolean {
   })
 }
 
-/** Whether offers are not in vain, or may not be any longer: a user has told a framework something. */
+/**
+ * Returns whether more offers could lead to a launch: offers have not gone unused too often, or the user has just sent
+ * a command to a framework.
+ */
 function offersMayHelp(world: World<MesosState>, master: MasterState): boolean {
   const isInstructed = (name: string) => (world.state(name) as FrameworkState).instructed
   return !isInVain(master) || candidates(master).some(isInstructed)
 }
 
-/** Whether time alone brings another offer: an offer times out, or there is something to give and somebody to take it. */
+/**
+ * Returns whether another offer will be made without further input: an open offer will time out, or a framework can
+ * receive free resources.
+ */
 function mayOfferAgain(master: MasterState): boolean {
   const takers = candidates(master)
   if (master.offers.some(({ timer }) => timer !== null)) return true

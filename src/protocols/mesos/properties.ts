@@ -6,7 +6,7 @@ import type { MesosState } from './state.ts'
 const ofAgents = ({ hasAgents }: Standings, ...inTheWay: ReadonlySet<string>[]): Verdict =>
   hasAgents ? holdsUnless(inTheWay.flatMap((names) => [...names])) : vacuous('no agents yet')
 
-/** What must be true of a cluster that Mesos shares out. */
+/** The invariants of a Mesos cluster. */
 const properties: readonly (Property & { readonly check: (found: Standings) => Verdict })[] = [
   {
     name: 'NoAgentOverCapacity',
@@ -41,7 +41,7 @@ const properties: readonly (Property & { readonly check: (found: Standings) => V
   },
 ]
 
-/** Who stands in the way is asked when somebody looks. */
+/** Drops the list of violating nodes from a verdict. That list is computed again when it is displayed. */
 function inShort(verdict: Verdict): Verdict {
   return verdict.where === undefined ? verdict : NOT_SO
 }

@@ -32,14 +32,16 @@ import { stuck } from './stuck.ts'
 
 export type MesosProtocol = LabProtocol<MesosState, MesosMessage, MesosTimer, MesosCommand>
 type MesosRole = Role<MesosState, MesosMessage, MesosTimer, MesosCommand>
-/** Messages that nobody waits for: there is always one on its way. */
+/** Periodic messages. The run does not wait for them, because they never stop. */
 const MAINTENANCE: ReadonlySet<MesosMessage['kind']> = new Set(['report', 'heartbeat', 'alive', 'registry'])
-/** No message takes longer than a minute. */
 const LONGEST_DELAY_us = fromSeconds(60)
 
 type Do = Instruction<MesosCommand>
 
-/** What a node does is said by its state: agents and frameworks may join under any name. */
+/**
+ * Returns a role that dispatches on `state.role`. The address cannot determine the role, because agents and frameworks
+ * may join under any name.
+ */
 function nodeOf(scenario: Scenario): MesosRole {
   const lines = linesOf(codeOf(scenario))
   const roles = {
@@ -55,7 +57,7 @@ function nodeOf(scenario: Scenario): MesosRole {
   }
 }
 
-/** Mesos as the engine runs it. */
+/** The Mesos protocol definition that the engine runs. */
 export const mesos: MesosProtocol = {
   lab: 'mesos',
   lessonStartsAt: 'offer',
@@ -72,7 +74,7 @@ export const mesos: MesosProtocol = {
     return {
       role: () => node,
       spawn,
-      // Mesos talks over connections that somebody gives up; a delay without end would be a run without end.
+      // Real Mesos connections time out, so delays are capped. An unbounded delay would make the run endless.
       transit: (_, network) => Math.min(network.delay(), LONGEST_DELAY_us),
       isBackground: isMaintenance,
     }
@@ -88,7 +90,7 @@ export const mesos: MesosProtocol = {
   stuck,
   label,
   crashMeans: (node, world) => crashWords(String(node), world),
-  // Whom a new master does not reach it calls again.
+  // A new master repeats its announcement to the nodes that have not registered.
   isLossRoutine: (message) => message.kind === 'newMaster' || isMaintenance(message),
   result,
 }
@@ -137,12 +139,15 @@ function instructions(action: MesosAction, world: World<MesosState>, config: Mes
   }
 }
 
-/** Starts a node that is new. A name that is taken stays with its node. */
+/** Starts a new node. Does nothing if a node with that name already exists. */
 function added(name: string, start: MesosCommand, world: World<MesosState>): Do[] {
   return world.status(name) === undefined ? [command(name, start)] : []
 }
 
-/** The agent that runs the task is told that it is done: of several, the one with the last attempt. */
+/**
+ * Tells the agent that runs the task to finish it. If several agents run the task, picks the agent with the latest
+ * attempt.
+ */
 function finish(framework: string, task: string, world: World<MesosState>): Do[] {
   const runs = world.addresses.flatMap((address) => {
     const state = world.state(address)

@@ -1,6 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 
-/** The milestone labels of release c050a76. Stored key steps contain them, so they never change. */
+/** The milestone labels of release c050a76. Stored key steps contain them, so they must never change. */
 export const RELEASED_LABELS = {
   offer: (framework: Address) => `offer to ${framework}`,
   rescindOffer: (framework: Address) => `offer to ${framework} rescinded`,

@@ -1,23 +1,23 @@
 /**
- * What an agent has and a task takes. Amounts are multiples of 1/1000; every sum is rounded to that, so equal
- * amounts are equal numbers and nothing drifts (0.1 + 0.2 is 0.3 here).
+ * The resources that an agent has or a task needs. Amounts are multiples of 1/1000, and every sum is rounded to that
+ * precision, so amounts can be compared exactly and rounding errors do not accumulate (0.1 + 0.2 is 0.3 here).
  */
 export interface Resources {
   readonly cpus: number
-  /** Gigabytes. */
+  /** Memory in GB. */
   readonly mem_gb: number
-  /** Not every cluster has these. Where they are left out there are none, and nobody speaks of them. */
+  /** Optional, like `net_mbps`. An omitted kind counts as 0 and is not displayed. */
   readonly gpus?: number
-  /** Megabits a second of the network. */
+  /** Network bandwidth in Mb/s. */
   readonly net_mbps?: number
 }
 
-/** What an offer holds of one agent. */
+/** The resources of one agent within an offer. */
 export interface Part extends Resources {
   readonly agent: string
 }
 
-/** The kinds of resources, in the order in which they are written: <CPU, memory>, then those that are rare. */
+/** The resource kinds in display order: CPU and memory first, then the optional kinds. */
 export const KINDS = ['cpus', 'mem_gb', 'gpus', 'net_mbps'] as const
 export type Kind = (typeof KINDS)[number]
 const RARE = ['gpus', 'net_mbps'] as const
@@ -34,24 +34,27 @@ const exact = (amount: number) => Math.round(amount * 1000) / 1000
 
 export const amountOf = (resources: Partial<Resources>, kind: Kind): number => resources[kind] ?? 0
 
-/** The kinds that are spoken of: CPU and memory always. */
+/** Returns the kinds that are present. CPU and memory always are. */
 export const kindsOf = (resources: Resources): Kind[] => KINDS.filter((kind) => resources[kind] !== undefined)
 
 const hasRare = ({ gpus, net_mbps }: Resources) => gpus !== undefined || net_mbps !== undefined
 
-/** The rare kinds that one of two has, put together. */
+/** Combines the amounts of each optional kind that `a` or `b` has. */
 function rare(a: Resources, b: Resources, together: (x: number, y: number) => number): Partial<Resources> {
   const kinds = RARE.filter((kind) => a[kind] !== undefined || b[kind] !== undefined)
   return Object.fromEntries(kinds.map((kind) => [kind, exact(together(amountOf(a, kind), amountOf(b, kind)))]))
 }
 
-/** Just the amounts of something that has them, as a value of its own. */
+/** Returns a new object with only the resource amounts of the argument. */
 export function amounts(of: Resources): Resources {
   const { cpus, mem_gb } = of
   return hasRare(of) ? { cpus, mem_gb, ...rare(of, NOTHING, (x) => x) } : { cpus, mem_gb }
 }
 
-/** What a launch takes: the amounts that it says itself, else those of its task. Undefined: some are missing. */
+/**
+ * Returns the resources that a launch needs: the amounts it specifies, with the task's amounts as defaults. Returns
+ * undefined if CPU or memory is missing.
+ */
 export function demandOf(given: Partial<Resources>, task: Resources | undefined): Resources | undefined {
   const said = KINDS.filter((kind) => given[kind] !== undefined).map((kind) => [kind, given[kind]])
   const demand: Partial<Resources> = { ...(task && amounts(task)), ...Object.fromEntries(said) }
@@ -72,7 +75,7 @@ export function sum(all: readonly Resources[]): Resources {
   return all.reduce(plus, NOTHING)
 }
 
-/** Whether `demand` is no more than `supply`, in each kind. */
+/** Returns whether `demand` is at most `supply` for every resource kind. */
 export function fits(demand: Resources, supply: Resources): boolean {
   return (
     demand.cpus <= supply.cpus &&
@@ -87,21 +90,21 @@ export function same(a: Resources, b: Resources): boolean {
 }
 
 /**
- * Whether it is offered at all: a hundredth of a CPU and 32 MB at least. Mesos asks for one of them by now; its first
- * allocator asked for both, and row M8 of the lecture depends on it.
+ * Returns whether the resources are large enough to be offered: at least 0.01 CPU and 32 MB. Current Mesos requires
+ * only one of the two. Its first allocator required both, and row M8 of the lecture depends on that.
  */
 export function usable({ cpus, mem_gb }: Resources): boolean {
   return cpus >= 0.01 && mem_gb >= 0.032
 }
 
-/** "6 CPU, 4 GB", for labels that have no space for the brackets. */
+/** Formats resources as "6 CPU, 4 GB", for labels that have no space for the brackets. */
 export function formatAmounts(resources: Resources): string {
   return kindsOf(resources)
     .map((kind) => kindWords(kind, amountOf(resources, kind)))
     .join(', ')
 }
 
-/** "<6 CPU, 4 GB>", the notation of the slides. */
+/** Formats resources as "<6 CPU, 4 GB>", the notation of the slides. */
 export const words = (resources: Resources): string => `<${formatAmounts(resources)}>`
 
 export const UNITS: Readonly<Record<Kind, string>> = {
@@ -111,10 +114,10 @@ export const UNITS: Readonly<Record<Kind, string>> = {
   net_mbps: 'Mb/s',
 }
 
-/** One kind of it: "6 CPU". */
+/** Formats the amount of one resource kind: "6 CPU". */
 export const kindWords = (kind: Kind, amount: number): string => `${amount} ${UNITS[kind]}`
 
-/** A share of the whole as a percentage: "20%". */
+/** Formats a share between 0 and 1 as a percentage: "20%". */
 export function percent(share: number): string {
   return `${Math.round(share * 100)}%`
 }

@@ -6,10 +6,10 @@ import { clusterTotal } from './master/book.ts'
 import { amountOf, amounts, KINDS, type Kind, kindsOf, NOTHING, type Resources, sum } from './resources.ts'
 import type { Attempt, MasterState, MesosState } from './state.ts'
 
-// Roles have no clock. What the result says about time stands in operations: an offer from its making to its
-// end, a task from its start to its end, an agent from its registration to its loss.
+// Roles cannot read the clock, so all times in the result come from operations. An operation spans an offer from
+// creation to outcome, a task from start to end, or an agent from registration to loss.
 
-/** What an operation of this lab is about. */
+/** The subject of an operation: an offer, a task attempt or an agent's membership. */
 export type Description =
   | {
       readonly of: 'offer'
@@ -29,10 +29,10 @@ function operationsOf<K extends Description['of']>(
   return all.filter((operation) => operation.description.of === of) as Described<Extract<Description, { of: K }>>[]
 }
 
-/** What the command line prints of the lab, with the field names in docs/mesos.md. */
+/** Returns the result that the command line prints. The fields are documented in docs/mesos.md. */
 export function result(world: World<MesosState>): Record<string, unknown> {
   const master = bookOf(world)
-  // What another master had offered is void.
+  // Only the current leader's offers are open. Unanswered offers of earlier leaders count as rescinded.
   const open = new Set(master.offers.map(({ operation }) => operation))
   return {
     offers: operationsOf(world, 'offer').map(({ id, description, invoked_us, result: answer }) => ({
@@ -67,7 +67,7 @@ function taskRows(world: World<MesosState>) {
         state: one.state,
         started_us: run?.invoked_us ?? null,
         ended_us: run?.returned_us ?? null,
-        // Nothing to be near to: neither local nor remote.
+        // Null if the task prefers no agent or has not been placed, because it is then neither local nor remote.
         local: prefers.length === 0 || agent === null ? null : prefers.includes(agent),
       }
     })
@@ -96,7 +96,10 @@ function agentRows(world: World<MesosState>, master: MasterState) {
   })
 }
 
-/** The dominant share of each framework: what its tasks hold in the master's book (NSDI 2011, DRF, section 4.1). */
+/**
+ * Returns each framework's dominant share, computed from the resources allocated to its tasks (NSDI 2011, DRF, section
+ * 4.1).
+ */
 export function sharesOf(master: MasterState): Record<string, { dominant: number; resource: Kind }> {
   const total = clusterTotal(master)
   return Object.fromEntries(
@@ -105,8 +108,8 @@ export function sharesOf(master: MasterState): Record<string, { dominant: number
 }
 
 /**
- * How much of the cluster the tasks held, averaged over the whole run: the integral of what ran over the
- * integral of what the registered agents had. 0 where there was nothing to use.
+ * Returns the fraction of each resource that tasks used, averaged over the run: the time integral of the resources in
+ * use, divided by the time integral of the registered agents' capacity. The fraction is 0 if there was no capacity.
  */
 function utilization(world: World<MesosState>): Partial<Record<Kind, number>> {
   const memberships = operationsOf(world, 'agent')

@@ -5,7 +5,10 @@ import { bookOf } from './leader.ts'
 import { spellOut } from './spellOut.ts'
 import type { MesosState } from './state.ts'
 
-/** An answer needs an open offer, and a removal needs a registered node. See `Protocol.skipsAction`. */
+/**
+ * Skips an accept or decline without an open offer, and the removal of a node that is not registered. See
+ * `Protocol.skipsAction`.
+ */
 export function skipsAction(action: Action, world: World<MesosState>): true | undefined {
   const own = spellOut(action)
   return own === undefined || hasTarget(own, world) ? undefined : true

@@ -5,15 +5,15 @@ import { amounts, KINDS, type Resources } from './resources.ts'
 import type { Thinking } from './schedulers/state.ts'
 import { type AgentState, type FrameworkState, MASTER, type Policy, type Task } from './state.ts'
 
-// What a scenario says of the nodes, spelled out: numbered names, times in microseconds.
+// Converts a scenario's config into full node descriptions, with numbered names and times in microseconds.
 
-/** A machine as it joins the cluster. */
+/** The description of a machine that joins the cluster. */
 export interface AgentSpec extends Resources {
   readonly name: string
   readonly rack: string | null
 }
 
-/** One task of a framework. */
+/** The description of one task of a framework. */
 export interface TaskSpec extends Resources {
   readonly name: string
   readonly job: string | null
@@ -21,7 +21,7 @@ export interface TaskSpec extends Resources {
   readonly prefers: readonly string[]
 }
 
-/** A framework as it starts. */
+/** The settings and initial tasks of a framework. */
 export interface FrameworkSpec {
   readonly name: string
   readonly group: string
@@ -36,7 +36,7 @@ export interface FrameworkSpec {
   readonly thinking: Thinking | undefined
 }
 
-/** The agents that a scenario starts with. */
+/** Returns the agents that a scenario starts with. */
 export function agentSpecs(agents: MesosConfig['agents']): AgentSpec[] {
   if (Array.isArray(agents)) return (agents as readonly AgentConfig[]).map(agentSpec)
   const { count, ...each } = agents as { count: number } & Resources
@@ -47,7 +47,7 @@ export function agentSpec({ name, rack, ...total }: AgentConfig): AgentSpec {
   return { name, ...amounts(total), rack: rack ?? null }
 }
 
-/** Kinds that a quota does not name are neither kept nor limited. */
+/** Converts a quota from the config. Resource kinds that it omits are neither guaranteed nor limited. */
 export function quotaSpec({ limit = {}, ...guarantee }: QuotaConfig): Quota {
   return { guarantee: named(guarantee), limit: named(limit) }
 }
@@ -56,7 +56,7 @@ function named(some: Partial<Resources>): Partial<Resources> {
   return Object.fromEntries(KINDS.flatMap((kind) => (some[kind] === undefined ? [] : [[kind, some[kind]]])))
 }
 
-/** @param cluster says how long those think that do not say it themselves. */
+/** @param cluster Provides the default decision times for a framework that sets none. */
 export function frameworkSpec(config: FrameworkConfig, cluster: MesosConfig): FrameworkSpec {
   return {
     name: config.name,
@@ -77,7 +77,10 @@ export function frameworkSpec(config: FrameworkConfig, cluster: MesosConfig): Fr
   }
 }
 
-/** Undefined where no time is taken. A job that a framework has planned on agents of its own stays planned. */
+/**
+ * Returns the scheduler's decision times, or undefined if decisions are instant. With static partitioning, each job is
+ * planned only once.
+ */
 export function thinkingOf({
   decision_s = 0,
   per_task_s = 0,
@@ -88,7 +91,7 @@ export function thinkingOf({
   return { ...times, planned: scheduler === 'static' ? [] : undefined }
 }
 
-/** The tasks of a list, after `before` earlier ones of the same framework. */
+/** Expands a task list into single tasks. `before` is the number of tasks that the framework already has. */
 export function taskSpecs(tasks: readonly TaskConfig[], before = 0): TaskSpec[] {
   const specs: TaskSpec[] = []
   for (const { name, job, duration_s, prefers, count, ...needs } of tasks) {
@@ -100,7 +103,10 @@ export function taskSpecs(tasks: readonly TaskConfig[], before = 0): TaskSpec[] 
   return specs
 }
 
-/** `count` names: "task 4" goes on with "task 5"; a name without number gets one; no name is "task", after `before`. */
+/**
+ * Returns `count` consecutive names. "task 4" continues with "task 5", and a repeated name without a number is numbered
+ * from 1. Without a name, the names start at "task N", where N is `before` + 1.
+ */
 export function taskNames(name: string | undefined, count: number, before: number): string[] {
   if (name !== undefined && count === 1) return [name]
   const [, stem, first] = /^(.*?)(\d{1,6})?$/.exec(name ?? `task ${before + 1}`) as RegExpExecArray
@@ -108,7 +114,7 @@ export function taskNames(name: string | undefined, count: number, before: numbe
   return Array.from({ length: count }, (_, i) => `${spaced}${Number(first ?? 1) + i}`)
 }
 
-/** An agent that has not registered. */
+/** Returns the state of an agent that has not registered yet. */
 export function newAgent({ rack, ...total }: AgentSpec, report_us: Microseconds): AgentState {
   return {
     role: 'agent',
@@ -128,7 +134,7 @@ export function newAgent({ rack, ...total }: AgentSpec, report_us: Microseconds)
   }
 }
 
-/** A framework that has not registered. */
+/** Returns the state of a framework that has not registered yet. */
 export function newFramework(spec: FrameworkSpec): FrameworkState {
   return {
     role: 'framework',

@@ -3,8 +3,8 @@ import type { Action } from '../../engine/scenario/scenario.ts'
 import { type MesosAction, mesosActionSchema } from './config.ts'
 
 /**
- * An action with every field that it may leave out. One from a file has been through this already and stays
- * the same; one from the page comes as the user gave it. Undefined: it is none, which the format says better.
+ * Parses an action and fills in its defaults. Actions from a file already have their defaults; actions from the page do
+ * not. Returns undefined for an invalid action, which scenario validation reports in detail.
  */
 export function spellOut(action: Action): MesosAction | undefined {
   const read = v.safeParse(mesosActionSchema, action)

@@ -4,24 +4,30 @@ import { isLocking } from './master/book.ts'
 import { fits, NOTHING, plus, type Resources, same, sum } from './resources.ts'
 import type { AgentEntry, AgentState, Attempt, FrameworkState, MasterState, MesosState } from './state.ts'
 
-/** Who stands in the way of the properties, by name. */
+/** The names of the nodes that violate each invariant. */
 export interface Standings {
-  /** Whether the master knows any agent, and any framework a task: of nothing there is no verdict. */
+  /**
+   * Whether the master has any agent; `hasTasks` says whether any framework has a task. Without them, the invariants
+   * are vacuous.
+   */
   readonly hasAgents: boolean
   readonly hasTasks: boolean
-  /** Live agents that run more than they have. */
+  /** Live agents whose tasks use more than the agent's capacity. */
   readonly overloaded: ReadonlySet<string>
-  /** Agents whose entries in the master's book do not add up. */
+  /** Agents whose allocated, offered and free resources at the master do not add up. */
   readonly unbalanced: ReadonlySet<string>
-  /** Agents of which more is taken and on offer than there is. */
+  /** Agents whose allocated and offered resources together exceed their capacity. */
   readonly offeredTwice: ReadonlySet<string>
-  /** Agents that run other tasks than the master's book has. */
+  /** Agents whose running tasks differ from the tasks that the master has recorded. */
   readonly unlikeBook: ReadonlySet<string>
-  /** Live frameworks with tasks that never ran. */
+  /** Live frameworks that have tasks that have never run. */
   readonly waiting: ReadonlySet<string>
 }
 
-/** What all open offers together hold of each agent: nothing where frameworks are only shown what is free. */
+/**
+ * Returns the total resources in open offers, by agent. The map is empty with shared state, where offers do not lock
+ * resources.
+ */
 export function offeredOf(master: MasterState): Map<string, Resources> {
   const offered = new Map<string, Resources>()
   if (!isLocking(master)) return offered
@@ -31,7 +37,6 @@ export function offeredOf(master: MasterState): Map<string, Resources> {
   return offered
 }
 
-/** Whether a record has an entry. */
 export function hasAny(record: Readonly<Record<string, unknown>>): boolean {
   for (const _ in record) return true
   return false
@@ -39,11 +44,11 @@ export function hasAny(record: Readonly<Record<string, unknown>>): boolean {
 
 export const isOverloaded = ({ tasks, total }: AgentState): boolean => !fits(sum(tasks), total)
 
-/** Whether a task waits for resources, is on its way for the first time, or has failed. */
+/** Returns whether a task is waiting for resources, is still being launched, or has failed. */
 export const hasNotRun = (state: FrameworkState['tasks'][string]['state'] | undefined): boolean =>
   state === 'waiting' || state === 'staging' || state === 'failed'
 
-/** How an agent stands in the master's book. Only those that the master counts are judged. */
+/** Checks an agent's entry in the master's allocation state. Callers pass only active agents. */
 export function standingOf(
   entry: AgentEntry,
   offered: Resources,
@@ -68,14 +73,14 @@ const names = (tasks: readonly Attempt[]) =>
     .sort()
     .join()
 
-/** The agent itself, while it is up and in the session that the master knows. */
+/** Returns the agent's own state, or undefined if the agent is down or its session differs from the master's entry. */
 export function itselfOf(world: World<MesosState>, name: string, { session }: AgentEntry) {
   const state = world.state(name)
   const isItself = world.status(name) === 'up' && state?.role === 'agent' && state.session === session
   return isItself ? state : undefined
 }
 
-/** Looks at everything once, in time proportional to the number of agents, tasks and parts of offers. */
+/** Checks the whole cluster, in time proportional to the number of agents, tasks and offer parts. */
 export function survey(world: World<MesosState>): Standings {
   const book = bookOf(world)
   const found = {

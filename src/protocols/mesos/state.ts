@@ -7,24 +7,24 @@ import type { AllocatorName } from './config.ts'
 import type { Part, Resources } from './resources.ts'
 import type { SchedulerState, Thinking } from './schedulers/state.ts'
 
-/** The master that leads first, and the only one unless a scenario has more. */
+/** The name of the initial leader. It is the only master unless the scenario configures more. */
 export const MASTER = 'master'
-/** master, master 2, master 3 … */
+/** Returns "master", "master 2", "master 3" and so on. */
 export const masterNames = (count: number): string[] =>
   Array.from({ length: count }, (_, i) => (i === 0 ? MASTER : `${MASTER} ${i + 1}`))
 
-/** One try of a framework to run a task. A task that was lost is tried again, under the next number. */
+/** One attempt of a framework to run a task. A lost task is retried with the next attempt number. */
 export interface Attempt {
   readonly framework: string
   readonly task: string
-  /** From 1. */
+  /** Starts at 1. */
   readonly attempt: number
 }
 
 export const sameAttempt = (a: Attempt, b: Attempt): boolean =>
   a.framework === b.framework && a.task === b.task && a.attempt === b.attempt
 
-/** How an attempt ends, as Mesos calls it: TASK_FINISHED, TASK_KILLED, TASK_LOST. */
+/** The final state of an attempt. Mesos calls these TASK_FINISHED, TASK_KILLED and TASK_LOST. */
 export type Ending = 'finished' | 'killed' | 'lost'
 
 // ---- Agents
@@ -33,16 +33,16 @@ export type Ending = 'finished' | 'killed' | 'lost'
 export interface RunningTask extends Attempt, Resources {
   readonly job: string | null
   readonly duration_us: Microseconds | null
-  /** The run of this attempt as the result lists it. */
+  /** The operation that records this attempt's start and end for the result. */
   readonly operation: OperationId
-  /** Goes off when the task has done its work; null: it runs until somebody finishes it. */
+  /** Fires when the task finishes. Null if the task runs until a finish action ends it. */
   readonly timer: TimerId | null
 }
 
-/** A status update that nobody has acknowledged yet. Reports repeat it. */
+/** A status update that has not been acknowledged yet. The agent repeats it in every report. */
 export interface OpenUpdate extends Attempt {
   readonly state: Ending
-  /** How often it was sent. */
+  /** Number of times the update has been sent. */
   sent: number
 }
 
@@ -52,65 +52,65 @@ export interface AgentState {
   rack: string | null
   /** Time between two reports to the master. */
   report_us: Microseconds
-  /** The master that it takes for the leader, and its number in the row of leaders. */
+  /** The master that this agent considers the leader. `epoch` is that leader's election number. */
   master: string
   epoch: number
-  /** Counts the registrations of this agent, so that messages to an earlier life are told apart. From 1. */
+  /** Incremented each time the agent restarts, so that messages from an earlier session can be ignored. Starts at 1. */
   session: number
   registered: boolean
-  /** Registrations that were sent in this session. */
+  /** Number of registration attempts in this session. */
   tries: number
-  /** Whether the timer of the next report, or of the next try to register, is set. */
+  /** Whether the timer for the next report or registration attempt is set. */
   reporting: boolean
-  /** Frameworks that have an executor here, with what a new master must know of them. */
+  /** The frameworks that have an executor on this agent, with the information that a new master needs about them. */
   executors: Record<string, FrameworkInfo>
   tasks: RunningTask[]
   updates: OpenUpdate[]
-  /** The last attempt of each task that was started here, by framework and task: none is started twice. */
+  /** The latest attempt number started on this agent, by framework and task. Prevents starting an attempt twice. */
   started: Record<string, Record<string, number>>
 }
 
 // ---- Frameworks
 
-/** What the cluster knows of a framework, whether its scheduler is there or not. */
+/** The information that the master and agents keep about a framework, even while its scheduler is disconnected. */
 export interface FrameworkInfo {
-  /** Its role in the organisation, to which a weight can be given; `*` unless it says another. */
+  /** The framework's Mesos role, which can be given a weight. The default is `*`. */
   readonly group: string
   readonly weight: number
-  /** How long its tasks go on when it is gone; null: for ever. */
+  /** How long the framework's tasks keep running after its scheduler disconnects. Null means no limit. */
   readonly failover_us: Microseconds | null
 }
 
 export type Policy = 'greedy' | 'delay' | 'manual'
 
-/** A task as a framework's scheduler knows it. */
+/** A task as recorded by its framework's scheduler. */
 export interface Task extends Resources {
   readonly job: string | null
-  /** Null: it runs until somebody finishes it. */
+  /** Null if the task runs until a finish action ends it. */
   readonly duration_us: Microseconds | null
-  /** Agents that hold its input. Empty: any agent is as good. */
+  /** The agents that store the task's input. Empty if the task has no preference. */
   readonly prefers: readonly string[]
   state: 'waiting' | 'staging' | 'running' | 'finished' | 'killed' | 'failed'
-  /** Where its last attempt runs or ran. */
+  /** The agent of the latest attempt. */
   agent: string | null
-  /** Number of its last attempt; 0 before the first. */
+  /** Number of the latest attempt; 0 before the first launch. */
   attempt: number
-  /** The offer that its last attempt was launched on. */
+  /** The offer that was used to launch the latest attempt. */
   offer: number | null
 }
 
-/** Just that, as a value of its own. */
+/** Returns a new object with only the `FrameworkInfo` fields. */
 export const infoOf = ({ group, weight, failover_us }: FrameworkInfo): FrameworkInfo => ({
   group,
   weight,
   failover_us,
 })
 
-/** An offer as the framework knows it. */
+/** An offer that a framework has received and not answered yet. */
 export interface ReceivedOffer {
   readonly id: number
   readonly parts: readonly Part[]
-  /** Goes off when it has thought long enough about it. */
+  /** Fires when the framework's decision time for this offer has elapsed. */
   thought?: TimerId
 }
 
@@ -119,123 +119,143 @@ export interface FrameworkState extends FrameworkInfo {
   policy: Policy
   wait_us: Microseconds
   refuse_us: Microseconds
-  /** Whether it asks for no offers while no task waits. */
+  /** Whether the framework suppresses offers while it has no waiting tasks. */
   suppresses: boolean
-  /** At most so many launches for an offer; null: as many as fit. */
+  /** Maximum number of launches per offer. Null means as many as fit. */
   tasksPerOffer: number | null
-  /** The master that it takes for the leader, and its number in the row of leaders. */
+  /** The master that this framework considers the leader. `epoch` is that leader's election number. */
   master: string
   epoch: number
   registered: boolean
-  /** Registrations that were sent since the scheduler started. */
+  /** Number of registration attempts since the scheduler started or the leader changed. */
   tries: number
-  /** Goes off when it is time to register again. */
+  /** Fires when the registration must be retried. */
   retry: TimerId | null
-  /** What it told the master: that it wants no offers for now. */
+  /** Whether the framework has asked the master to stop sending offers. */
   suppressed: boolean
-  /** Whether a user has told it something since its last sign of life: offers that were in vain may not be so now. */
+  /**
+   * Whether the user has sent a command since the last heartbeat reply. If so, the framework may now accept offers that
+   * it declined before.
+   */
   instructed: boolean
-  /** How often it told the master whether it wants offers: the last time counts, and none may be lost. */
+  /**
+   * Sequence number of the framework's suppress and revive requests. It lets the master apply the latest request
+   * despite reordering or loss.
+   */
   wishes: number
-  /** By name, in the order of submission. */
+  /** All tasks by name, in the order of submission. */
   tasks: Record<string, Task>
-  /** Names of the tasks that wait for resources, first come first. */
+  /** Names of the tasks that are waiting for resources, in FIFO order. */
   queue: string[]
-  /** Delay scheduling: jobs that were skipped. The timer ends their wait; null: it is over, and they run anywhere. */
+  /**
+   * The jobs that delay scheduling has skipped. The timer ends a job's wait. A null timer means that the wait is over
+   * and the job may run on any agent.
+   */
   waits: Record<string, { readonly timer: TimerId | null }>
-  /** Offers that wait for an answer. */
+  /** Offers that the framework has not answered yet. */
   offers: ReceivedOffer[]
-  /** The last offers that came in, so that a second copy is not answered. */
+  /** IDs of the most recently received offers, used to ignore duplicates. */
   seen: number[]
-  /** Answers that the master may not have: it says in its heartbeats which offers are open. */
+  /**
+   * Replies that the master may not have received. They are kept until a heartbeat shows that their offers are closed.
+   */
   answers: Answer[]
-  /** How long it thinks; undefined where it answers at once. */
+  /** The scheduler's decision times. Undefined if it answers immediately. */
   thinking: Thinking | undefined
-  /** Who decides where its tasks run, as the master says; undefined: Mesos, by offers. */
+  /** The scheduler architecture, as announced by the master. Undefined means Mesos resource offers. */
   scheduler: SchedulerState['kind'] | undefined
 }
 
-/** A task as it is launched: where, and what it takes. */
+/** A request to run a task attempt on an agent, with the resources that it needs. */
 export interface Launch extends Attempt, Resources {
   readonly agent: string
-  /** The job that it belongs to. */
+  /** The job that the task belongs to. */
   readonly job: string | null
   readonly duration_us: Microseconds | null
 }
 
-/** What a framework answers to some offers. */
+/** A framework's reply to one or more offers. */
 export type Answer =
   | {
       readonly kind: 'accept'
       readonly offers: readonly number[]
       readonly launches: readonly Launch[]
-      /** How long what is left is not to be offered again. */
+      /** How long the master must not offer the unused resources to this framework again. */
       readonly refuse_us: Microseconds
     }
   | {
       readonly kind: 'decline'
       readonly offers: readonly number[]
-      /** The agents whose parts are refused; null: all. */
+      /** The agents whose resources are declined. Null means all agents in the offers. */
       readonly agents: readonly string[] | null
-      /** As its offer says. */
+      /** Copied from the `again` flag of the offer. */
       readonly again: boolean
       readonly refuse_us: Microseconds
     }
 
 // ---- The master
 
-/** A task in the master's book: its resources are taken until the terminal status update is here. */
+/** A task in the master's allocation state. Its resources stay allocated until its terminal status update arrives. */
 export interface BookedTask extends Attempt, Resources {
   readonly job: string | null
   readonly duration_us: Microseconds | null
   state: 'staging' | 'running'
-  /** Reports of the agent that did not know it; after the second one it is sent again. */
+  /** Number of agent reports that did not list this task. After the second one, the master resends the launch. */
   missing: number
 }
 
-/** An agent in the master's book. total = allocated + offered + free, always. */
+/** An agent in the master's allocation state. Invariant: total = allocated + offered + free. */
 export interface AgentEntry {
   total: Resources
   rack: string | null
   session: number
   /**
-   * `recovering`: a new master knows from the registry that it is there, and waits for it. `lost`: it stopped reporting.
-   * `removed`: the operator took it out.
+   * `recovering`: a new master found the agent in the registry and waits for it to re-register. `lost`: the agent
+   * stopped reporting. `removed`: the operator removed it.
    */
   state: 'active' | 'recovering' | 'lost' | 'removed'
   allocated: Resources
   offered: Resources
   free: Resources
   tasks: BookedTask[]
-  /** Rounds of the watch without a report. */
+  /** Number of failure detection rounds since the agent's last report. */
   silent: number
-  /** Frameworks that were given an executor there. */
+  /** The frameworks that have an executor on this agent. */
   executors: string[]
-  /** Its membership as an operation, for the utilization over time. */
+  /** The operation that spans the agent's membership. Used to compute utilization over time. */
   operation: OperationId
 }
 
 export interface FrameworkEntry extends FrameworkInfo {
-  /** `recovering`: a new master knows from agents that it has tasks there, and waits for it. */
+  /**
+   * `recovering`: agents have told a new master about the framework's executors, and the master waits for the framework
+   * to re-register.
+   */
   state: 'active' | 'recovering' | 'removed'
   suppressed: boolean
-  /** Its wishes that the master has heard. */
+  /** Sequence number of the latest suppress or revive request that the master has received. */
   wishes: number
-  /** Whether its scheduler answers; while it does not, it gets no offers. */
+  /** Whether the scheduler answers heartbeats. A disconnected framework gets no offers. */
   connected: boolean
-  /** Heartbeats in a row without an answer. */
+  /** Number of consecutive unanswered heartbeats. */
   silent: number
-  /** Goes off when it was away for as long as its tasks go on without it; null: it is there, or they go on for ever. */
+  /** Fires when the failover timeout expires. Null if the framework is connected or has no failover timeout. */
   failover: TimerId | null
-  /** Tasks that it believes to run and nobody knows, as of its last answer. */
+  /** Tasks that the framework listed in its last heartbeat reply but that the master has no record of. */
   doubts: readonly string[]
-  /** What its tasks hold, on all agents. */
+  /** Total resources of the framework's tasks on all agents. */
   allocated: Resources
-  /** What its open offers hold. */
+  /** Total resources in the framework's open offers. */
   offered: Resources
-  /** How many agents' resources it was offered so far: of equal shares, the smaller number is next. */
+  /**
+   * Number of allocations so far, counting one per agent per offer. If shares are equal, the framework with fewer
+   * allocations goes first.
+   */
   allocations: number
-  /** By agent: what it declined there for a while (NSDI 2011, section 3.2.3), each refusal for itself. */
+  /**
+   * The resources that the framework has temporarily declined, by agent (NSDI 2011, section 3.2.3). Each decline has
+   * its own filter.
+   */
   filters: Record<string, Filter[]>
 }
 
@@ -246,59 +266,62 @@ export interface OpenOffer {
   readonly operation: OperationId
   parts: Part[]
   timer: TimerId | null
-  /** What a global scheduler wants to run on them. */
+  /** The tasks that a global scheduler has assigned to these resources. */
   readonly tasks: readonly Placement[] | undefined
-  /** Whether those before it came back unused so often that a run does not wait for it. */
+  /** Whether earlier offers went unused so often that the run does not wait for the answer to this offer. */
   readonly again: boolean
 }
 
-/** A task and where it is to run. */
+/** The assignment of a task to an agent. */
 export interface Placement {
   readonly task: string
   readonly agent: string
 }
 
-/** So much of an agent, or less, is not offered again until the filter ends. */
+/** Until the filter expires, the master does not offer the framework this amount, or less, of an agent's resources. */
 export interface Filter extends Resources {
   readonly id: number
 }
 
-/** One decision of the allocation module: who stood how, and who is offered what. */
+/** One decision of the allocation module: the shares of all frameworks and the resulting offer. */
 export interface Decision {
   readonly offer: number
   readonly picked: string
   readonly parts: readonly Part[]
-  /** All frameworks, the first in turn first. */
+  /** The shares of all frameworks, in allocation order. */
   readonly standings: readonly Standing[]
-  /** Who came before it in turn and got nothing. */
+  /** The frameworks that ranked higher but received no offer. */
   readonly passed: readonly PassedOver[]
-  /** Why it came before the next one in turn; null when there was none. */
+  /** Why the picked framework ranked above the next one. Null if there was no next framework. */
   readonly reason: Reason | null
 }
 
-/** Two frameworks, or the roles in which they differ, and what decided between them. */
+/** The criterion that ordered two frameworks, or their roles if they belong to different roles. */
 export interface Reason {
   readonly by: 'figure' | 'allocations' | 'name'
   readonly first: Candidate
   readonly second: Candidate
 }
 
-/** What must survive a master: the leader writes it to a log of which every master has a copy. */
+/** The state that must survive a master failure. The leader replicates it to all standby masters. */
 export interface Registry {
   agents: Record<string, RegisteredAgent>
-  /** Who watches in ZooKeeper which master leads; who of them was removed; and who of those has stopped, as it was told. */
+  /**
+   * The frameworks that have registered. `removed`: the framework was told to stop. `stopped`: it has confirmed that it
+   * stopped.
+   */
   frameworks: Record<string, 'active' | 'removed' | 'stopped'>
-  /** Weights that the operator gave to roles. */
+  /** The weights that the operator has set, by role. */
   weights: Record<string, number>
-  /** By role, one at the top. */
+  /** The quotas, by top-level role. */
   quotas: Record<string, Quota>
 }
 
 export interface RegisteredAgent {
   readonly session: number
-  /** `lost`: it was given up, and no new master waits for it. */
+  /** `lost`: the agent was marked dead, so a new master does not wait for it. */
   readonly state: 'admitted' | 'lost' | 'removed'
-  /** Its membership as an operation, for the utilization over time. */
+  /** The operation that spans the agent's membership. Used to compute utilization over time. */
   readonly operation: OperationId
 }
 
@@ -306,55 +329,63 @@ export interface MasterState {
   role: 'master'
   /** All masters, in the order in which they take over. */
   masters: readonly string[]
-  /** Whether it leads. Others stand by. */
+  /** Whether this master is the leader. Otherwise it is a standby. */
   leading: boolean
-  /** Counts the leaders that there have been, this one included, from 1. */
+  /** The election number. It starts at 1 and increases with every new leader. */
   epoch: number
-  /** Of one that leads: how often it has called those who follow another one still. */
+  /** Leader only: how many times it has announced itself to the nodes that have not re-registered. */
   calls: number
-  /** Of one that stands by: signs of the leader that are missing. */
+  /** Standby only: number of consecutive missed heartbeats from the leader. */
   missed: number
   registry: Registry
-  /** Who has asked ZooKeeper to be told which master leads: all that the scenario begins with. */
+  /** The nodes that watch ZooKeeper for leader changes: all agents and frameworks that the scenario starts with. */
   watchers: readonly string[]
   allocator: AllocatorName
   interval_us: Microseconds
   offerTimeout_us: Microseconds | null
   report_us: Microseconds
-  /** Frameworks that the scenario lists, in its order; the allocator `priority` goes by it. */
+  /** The frameworks in the order of the scenario's list. The `priority` allocator uses this order. */
   order: string[]
   agents: Record<string, AgentEntry>
   /** In the order of registration. */
   frameworks: Record<string, FrameworkEntry>
   offers: OpenOffer[]
-  /** Number of the next offer or filter. */
+  /** The ID of the next offer or filter. */
   nextId: number
-  /** The last offers that were accepted, so that a second copy of the answer changes nothing. */
+  /** IDs of the most recently accepted offers, used to ignore duplicate replies. */
   accepted: number[]
-  /** Rounds and offers in a row that came to nothing while nothing changed. The master does not mind: a run ends by it. */
+  /**
+   * Number of consecutive allocation rounds and offers that launched no task while nothing changed. It does not affect
+   * allocation; it only determines when the run ends.
+   */
   fruitless: number
-  /** The last decisions, newest last. */
+  /** The most recent allocation decisions, newest last. */
   ledger: Decision[]
-  /** Another architecture than that of Mesos; undefined: offers, to one framework at a time. */
+  /**
+   * The state of an alternative scheduler architecture. Undefined means Mesos, which offers each resource to one
+   * framework at a time.
+   */
   scheduler: SchedulerState | undefined
 }
 
 export type MesosState = MasterState | AgentState | FrameworkState
 
-/** How many decisions the ledger keeps. */
+/** Maximum number of allocation decisions that the master keeps in `ledger`. */
 export const LEDGER_LENGTH = 12
-/** How many answered offers are remembered. */
+/** Maximum number of offer IDs that a node remembers in order to detect duplicates. */
 export const MEMORY = 50
-/** How often a framework tries a task (Hadoop gives a map task up after four failures). */
+/** Maximum number of attempts per task. (Hadoop abandons a map task after four failures.) */
 export const MAX_ATTEMPTS = 8
-/** How often a node repeats what is not answered before a run does not wait for it any longer. */
+/** Number of times a node sends an unanswered message before the run stops waiting for the answer. */
 export const MAX_TRIES = 10
-/** How many leaders there may be: in a network that loses their signs for ever, nobody would lead for long. */
+/**
+ * Limits the number of leader changes. A network that keeps losing heartbeats would otherwise cause elections forever.
+ */
 export const MAX_LEADERS = 20
-/** How often an agent joins the cluster; one that the master gives up again and again stays away. */
+/** Maximum number of times an agent joins the cluster. An agent that is marked dead this often shuts down. */
 export const MAX_SESSIONS = 10
 
-/** Adds to a list that keeps its last `length` items. */
+/** Appends an item, then trims the list to its last `length` items. */
 export function remember<T>(list: T[], item: T, length: number): void {
   list.push(item)
   if (list.length > length) list.splice(0, list.length - length)

@@ -15,7 +15,7 @@ import { type Attempt, type FrameworkState, MASTER, type MesosState, sameAttempt
 
 type Cluster = World<MesosState>
 
-/** The statement about tasks that a diagnosis makes, in a form that can be checked against the run. */
+/** The statement that a diagnosis makes about tasks, in a form that can be checked against the run. */
 export type TaskClaim =
   | { readonly kind: 'tasksWait'; readonly framework: string }
   | { readonly kind: 'taskWaits' | 'finishedUnnoticed'; readonly framework: string; readonly task: string }
@@ -24,7 +24,10 @@ export interface Diagnosis extends Stuck {
   readonly claim?: TaskClaim | undefined
 }
 
-/** The tasks that wait when nothing goes on by itself, each with what keeps it and what would help. */
+/**
+ * When the run can make no more progress, returns why each framework's tasks are still waiting and which actions would
+ * help.
+ */
 export function stuck(world: Cluster): Diagnosis[] {
   if (unfinished(world)) return []
   const waiting = world.addresses.map(String).filter((name) => {
@@ -41,13 +44,16 @@ export function stuck(world: Cluster): Diagnosis[] {
   return [{ ...recover(leader, say`${what}, because the leading master is down`), claim }]
 }
 
-/** A task that has finished without its framework's knowing; undefined where others are still to run. */
+/**
+ * Returns a task that has finished although its framework has not been notified. Returns undefined if the framework has
+ * other tasks left to run.
+ */
 function unheardEnd(framework: string, world: Cluster): string | undefined {
   const finished = world.operations
     .filter(({ result }) => (result as { state?: string } | undefined)?.state === 'finished')
     .map(({ description }) => description as Attempt)
   const tasks = undone(world.state(framework) as FrameworkState)
-  // One that was given up as lost waits for another attempt, whatever became of the first.
+  // A task that was declared lost waits for another attempt, even if the earlier attempt finished.
   const hasFinished = ([task, { state, attempt }]: [string, Task]) =>
     state !== 'waiting' && finished.some((one) => sameAttempt(one, { framework, task, attempt }))
   return tasks.every(hasFinished) ? tasks[0]?.[0] : undefined
@@ -64,7 +70,10 @@ function formatClaim(claim: TaskClaim): Sentence {
     : say`${node(claim.framework)}’s tasks are waiting`
 }
 
-/** What parts a node from the master, said of "it", and the action that ends it. */
+/**
+ * Returns why a node is out of contact with the master ("is down"), and the action that fixes it. Returns undefined if
+ * it is in contact.
+ */
 function parted(name: string, world: Cluster): { why: string; label: string; action: Action } | undefined {
   if (world.status(name) === 'crashed')
     return { why: 'is down', label: `Recover ${name}`, action: { do: 'recover', node: name } }
@@ -95,7 +104,7 @@ function whyWaits(name: string, world: Cluster): Diagnosis {
     const says = say`${node(name)} has received no status update for ${task} on agent ${node(agent ?? '')}`
     const host = parted(agent ?? '', world)
     if (host !== undefined) return help(say`${says}, which ${host.why}`, host.label, host.action)
-    // Reports go on, and after some that are missing the agent is given up; then the master knows how it stands.
+    // Wait long enough for the agent to report or to be marked dead. Either outcome tells the master the task's status.
     const seconds = ((MISSING_REPORTS + 2) * master.report_us) / 1e6
     return help(says, 'Wait, then request offers', { do: 'advance', seconds }, { do: 'revive', framework: name })
   }
@@ -114,7 +123,9 @@ function whyWaits(name: string, world: Cluster): Diagnosis {
   return { ...blocked, claim }
 }
 
-/** A task has room on an agent, but its role may hold no more, or the room is promised to other roles. */
+/**
+ * Diagnoses a task that fits on an agent but is blocked by its role's quota limit or by the guarantees of other roles.
+ */
 function keptByQuota(name: string, task: string, world: Cluster): Stuck | undefined {
   const master = bookOf(world)
   const { group, tasks } = world.state(name) as FrameworkState
@@ -147,7 +158,7 @@ function keptByQuota(name: string, task: string, world: Cluster): Stuck | undefi
   )
 }
 
-/** An open offer keeps its resources from everybody. */
+/** Diagnoses an unanswered offer, whose resources no other framework can use. */
 function unanswered(framework: string, id: number, world: Cluster): Stuck {
   const away = parted(framework, world)
   if (away !== undefined)
@@ -183,7 +194,7 @@ function tooLarge(name: string, task: string, world: Cluster): Stuck {
   const why = parted(away, world)
   if (world.status(away) === 'crashed' && why !== undefined)
     return help(say`${waits} ${why.why}`, why.label, why.action)
-  // An agent that had no answer for long does not go on asking.
+  // An agent stops trying to register after too many unanswered attempts, so it must be restarted.
   const restart = [
     { do: 'crash', node: away },
     { do: 'recover', node: away },
@@ -193,7 +204,10 @@ function tooLarge(name: string, task: string, world: Cluster): Stuck {
     : help(say`${waits} ${why.why}`, `${why.label} and restart ${away}`, why.action, ...restart)
 }
 
-/** Others come first in turn and decline each time: they are to wait. */
+/**
+ * Diagnoses a framework that starves because higher-ranked frameworks keep declining the offers. The remedy suppresses
+ * their offers.
+ */
 function passedOver(name: string, world: Cluster): Stuck {
   const { frameworks } = bookOf(world)
   const others = Object.keys(frameworks).filter(

@@ -1,6 +1,6 @@
 import { type Address, node, type Sentence, say } from '../../engine/kernel/role.ts'
 
-/** A master as the subject of a sentence: "The master", or "Master 2" for the node `master 2`. */
+/** Returns a master's name as the subject of a sentence: "The master", or "Master 2" for the node `master 2`. */
 export function theMaster(address: Address): Sentence {
   const number = / (\d+)$/.exec(String(address))?.[1]
   return number === undefined ? say`The ${node(address)}` : say`Master ${number}`

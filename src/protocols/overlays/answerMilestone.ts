@@ -3,7 +3,7 @@ import { type Answer, hopsTo } from '../dht/answers.ts'
 import { milestones } from './milestones.ts'
 import type { Errand } from './peer.ts'
 
-/** The milestone of the step at which a user receives the answer to a request. */
+/** Returns the milestone for the step at which a user receives the answer to a request. */
 export function answerMilestone({ do: verb, key }: Errand, answer: Answer): Milestone {
   const { owner, value } = answer
   if (owner === null) return milestones.lookupFailed(key)

@@ -6,5 +6,5 @@ import { pastry } from './pastry/pastry.ts'
 import type { Peer } from './peer.ts'
 import { tapestry } from './tapestry/tapestry.ts'
 
-/** The protocols by the word that a scenario has for them. */
+/** The four DHT protocols, keyed by the value of `config.overlay`. */
 export const OVERLAYS: Readonly<Record<OverlayName, Overlay<Peer>>> = { can, pastry, tapestry, kademlia }

@@ -10,20 +10,20 @@ export type NodeProperty = TableProperty | 'NoDeadEntries'
 interface Stored {
   /** Whether any member stores a key. */
   readonly hasKeys: boolean
-  /** The members with a key of which its owner knows nothing, or only an earlier value. */
+  /** The members that store a key whose owner has no pointer to it and has either no value or an older value. */
   readonly strays: readonly Id[]
   /** The members that should hold a replica of a key, but lack its latest value. */
   readonly missingReplicas: readonly Id[]
-  /** The nodes that are gone with a key of which no member has a copy. */
+  /** The crashed or non-member nodes that hold a key that no live member has. */
   readonly missed: readonly Id[]
 }
 
-/** An onlooker's knowledge of all live members. It follows a run at the cost of what changes. */
+/** A global view of all live members, for checking invariants. It updates incrementally as a run proceeds. */
 export class Census {
   readonly overlay: Overlay<Peer>
   readonly world: World<Peer>
   readonly #rules: Rules
-  /** Copies: a simulation changes states in place. */
+  /** Shallow copies of the node states, because the simulation mutates states in place. */
   readonly #members = new Map<Id, Peer>()
   #truth: Truth<Peer> | undefined
   readonly #faulty = new Map<NodeProperty, Set<Id>>()
@@ -31,7 +31,7 @@ export class Census {
   #stored: Stored | undefined
   #steps: number
 
-  /** @param steps how many steps of the world have passed, where it will be followed. */
+  /** @param steps The number of steps that the world has already run. Only needed if `catchUp` will be called. */
   constructor(world: World<Peer>, steps = 0) {
     this.world = world
     this.#steps = steps
@@ -40,7 +40,7 @@ export class Census {
     for (const id of world.addresses) this.#look(id as Id)
   }
 
-  /** Looks again at the nodes that have done something since. */
+  /** Refreshes the nodes that have acted since the last update. */
   catchUp(world: LiveWorld<Peer>): this {
     for (const id of world.touchedSince(this.#steps)) this.#look(id as Id)
     this.#steps = world.steps
@@ -73,7 +73,7 @@ export class Census {
     return this.#truth
   }
 
-  /** The members that stand in the way of a property. */
+  /** Returns the members that violate a property. */
   faulty(property: NodeProperty): ReadonlySet<Id> {
     if (this.#unjudged === 'all') this.#faulty.clear()
     for (const id of this.#unjudged === 'all' ? this.#members.keys() : this.#unjudged) {
@@ -129,7 +129,7 @@ export class Census {
 
 const followed = new WeakMap<LiveWorld<Peer>, Census>()
 
-/** The census of a world that is running, as it is now. */
+/** Returns the up-to-date global view of a running world. The view is cached per world. */
 export function censusOf(world: LiveWorld<Peer>): Census {
   const census = followed.get(world)?.catchUp(world) ?? new Census(world, world.steps)
   followed.set(world, census)

@@ -20,7 +20,9 @@ import {
 export const OVERLAY_NAMES = ['can', 'pastry', 'tapestry', 'kademlia'] as const
 export type OverlayName = (typeof OVERLAY_NAMES)[number]
 
-/** So many nodes join one by one before a run begins; more would keep a page waiting. */
+/**
+ * The maximum number of initial nodes whose joins are simulated before a run. More would block the page for too long.
+ */
 export const MOST_JOINED = 64
 
 export const overlayConfigSchema = fields({

@@ -13,10 +13,16 @@ export const RECEIVE: Procedure = procedure('receive', 'n.receive(msg)', {
   duplicate: 'discard msg if it is a duplicate',
 })
 
-/** Other runs need no sequence numbers: a message that a user duplicates is copied once, not again at every hop. */
+/**
+ * Only runs with random duplication need sequence numbers. A message that the user duplicates is copied once, not again
+ * at every hop.
+ */
 export const duplicatesMessages = ({ network }: Scenario): boolean => network.duplication > 0
 
-/** Numbers every kind of message, because updates, announcements and multicasts cause further messages, as queries do. */
+/**
+ * Adds sequence numbers to every kind of message, because updates, announcements and multicasts trigger further
+ * messages, just as queries do.
+ */
 export function suppressingDuplicates(behaviour: OverlayBehaviour): OverlayBehaviour {
   return {
     ...behaviour,

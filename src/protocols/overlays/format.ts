@@ -12,10 +12,10 @@ import { overlayProperties } from './properties.ts'
 import { OPTIONAL_LINES } from './rules.ts'
 
 export const MOST_NODES = 4096
-/** In Tapestry each is published by messages before the run begins. */
+/** Limited because Tapestry publishes each initial key with simulated messages before the run starts. */
 const MOST_KEYS = 1000
 
-/** How a scenario of an overlay is read: its schema, and what must fit between fields. */
+/** The scenario format of the overlays lab: the schema and the checks that involve several fields. */
 export const overlayFormat: ScenarioFormat = {
   schema: scenarioSchema('overlays', overlayConfigSchema, overlayActionSchema),
   resolve: resolveIdentifiers,

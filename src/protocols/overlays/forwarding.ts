@@ -12,18 +12,27 @@ import { type Errand, expect, NONE, type Peer, type Query, release, store, store
 import { runs } from './rules.ts'
 import { inSilence, keysInWords, me, tellLate } from './words.ts'
 
-/** What differs between overlays whose queries go from node to node. */
+/** The protocol-specific part of recursive routing, in which nodes forward a query hop by hop. */
 export interface Forwarder<S> {
-  /** Where the query goes from here, explained; `owner`: it has arrived. */
+  /**
+   * Chooses and narrates the next hop. The hop has `owner` set if the query has arrived. Returns null if there is no
+   * route.
+   */
   decide(n: S, query: Query, ctx: PeerContext): Hop | null
-  /** The query has arrived. */
+  /** Handles a query that has reached its destination. */
   deliver(n: S, query: Query, ctx: PeerContext): void
 }
 
-/** How many timeouts an origin waits for its answer: the longest way, around a CAN of one dimension, takes fewer. */
+/**
+ * The origin waits this many hop timeouts for the answer. Even the longest route, around a one-dimensional CAN, takes
+ * less time.
+ */
 const PATIENCE = 2000
 
-/** The end of `route`, and what the last node does: the same in CAN, Pastry and Tapestry. */
+/**
+ * The last pseudocode lines of `route`. These lines and the two procedures below are the same in CAN, Pastry and
+ * Tapestry.
+ */
 export const FORWARD_LINES = { forward: 'next.route(key, msg)', retry: 'if next times out: try another node' }
 export const DELIVER: Procedure = procedure('deliver', 'n.deliver(key, msg)', {
   serve: 'store or read the key',
@@ -35,12 +44,15 @@ export const ANSWERED: Procedure = procedure('answered', 'on reply (key, owner, 
   drop: 'delete a key that was handed over',
 })
 
-/** An errand begins at this node. */
+/** Starts routing a request from this node. */
 export function setOut<S extends Peer>(by: Forwarder<S>, n: S, errand: Errand, ctx: PeerContext): void {
   route(by, n, queryOf(n, errand, NONE, ctx), ctx)
 }
 
-/** A newcomer has a member route to its own identifier. Tables that remember it from an earlier life must not lead to it. */
+/**
+ * A joining node asks a member to route a query to the joining node's own ID. The query lists that ID as dead, because
+ * routing tables may still contain it from an earlier membership.
+ */
 export function askToJoin(n: Peer, via: Id, ctx: PeerContext): void {
   const query = queryOf(n, { do: 'join', key: idOf(ctx) }, [idOf(ctx)], ctx)
   ctx.send(via, { kind: 'route', query, request: expect(n, via, { for: 'hop', query }, ctx) })
@@ -77,7 +89,7 @@ function route<S extends Peer>(by: Forwarder<S>, n: S, query: Query, ctx: PeerCo
   })
 }
 
-/** The last node stores what the query brings, or reads what it asks for. */
+/** Stores or reads the key at the query's destination, and replies to the origin. */
 export function serve(n: Peer, query: Query, ctx: PeerContext): void {
   const { errand } = query
   if (errand.item !== undefined && store(n, errand.key, errand.item)) {
@@ -144,7 +156,7 @@ function learned({ do: verb, item }: Errand, { value }: Answer): string {
   return item === undefined ? 'is the root of' : 'stores'
 }
 
-/** Sends keys to their owners. The node keeps each until it hears that it has arrived. */
+/** Sends keys to their owners. The node keeps each key until the owner confirms that it has arrived. */
 export function moveKeys<S extends Peer>(
   by: Forwarder<S>,
   n: S,
@@ -157,7 +169,7 @@ export function moveKeys<S extends Peer>(
   if (foreign.length > 0) ctx.explain?.({ sends: say`hands over ${keysInWords(foreign)}` })
 }
 
-/** The messages of queries; others are left alone. */
+/** Handles `route`, `ack` and `answer` messages, and ignores all others. */
 export function forward<S extends Peer>(
   by: Forwarder<S>,
   n: S,
@@ -181,7 +193,7 @@ export function forward<S extends Peer>(
   }
 }
 
-/** The timeouts of queries. They leave tables as they are: only repair changes them. */
+/** Handles the timeout of a hop or of a whole query. Timeouts do not change routing tables; only repair does. */
 export function queryTimedOut<S extends Peer>(by: Forwarder<S>, n: S, waiting: Waiting, ctx: PeerContext): void {
   if (waiting.for === 'answer') {
     ctx.explain?.({ says: say`No reply arrives before the timeout` })

@@ -6,7 +6,9 @@ import { censusOf } from './census.ts'
 import type { Peer } from './peer.ts'
 
 export interface OverlayJudgement extends Judgement {
-  /** Who is responsible by a direct computation over all live members; null: nobody. */
+  /**
+   * The node that is really responsible for the key, computed from all live members. Null if no node is responsible.
+   */
   readonly responsible: Id | null
 }
 
@@ -20,7 +22,7 @@ export function judge({ description, result }: Operation, world: LiveWorld<Peer>
   }
 }
 
-/** Whether an answer names a node, and a wrong one. To give up is not wrong. */
+/** Whether an answer names the wrong node. A failed lookup names no node, so it does not count as wrong. */
 export const isWrong = ({ result, judgement }: Operation): boolean =>
   (judgement as Judgement | undefined)?.ok === false && (result as Answer).owner !== null
 

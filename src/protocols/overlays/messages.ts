@@ -9,7 +9,7 @@ import type { Errand, Item, Query } from './peer.ts'
 
 export type OverlayMessage = MessageBody & Sequenced
 
-/** `request`: the sender waits, and the reply carries the same number. */
+/** A `request` number means that the sender waits for a reply, which carries the same number. */
 type MessageBody =
   // CAN, Pastry and Tapestry
   | { readonly kind: 'route'; readonly query: Query; readonly request: number }
@@ -22,7 +22,10 @@ type MessageBody =
       readonly neighbours: readonly Neighbour[]
       readonly request: number
     }
-  /** `dead`: whose zones the sender has taken. `corrects`: the receiver had it wrong. */
+  /**
+   * `dead` lists the nodes whose zones the sender has taken over. `corrects` means that the receiver had outdated
+   * information about the sender.
+   */
   | { readonly kind: 'update'; readonly view: View; readonly dead?: readonly Id[]; readonly corrects?: true }
   | { readonly kind: 'survey'; readonly view: View; readonly request: number }
   | { readonly kind: 'view'; readonly view: View; readonly isRepairing: boolean; readonly request: number }
@@ -33,7 +36,7 @@ type MessageBody =
   | { readonly kind: 'arrived' }
   | { readonly kind: 'probe'; readonly request: number }
   | { readonly kind: 'alive'; readonly nodes: readonly Id[]; readonly request: number }
-  // Tapestry. `level`: it is for all that share so many digits with the receiver.
+  // Tapestry. The multicast is for all nodes that share `level` leading digits with the receiver.
   | { readonly kind: 'multicast'; readonly newcomer: Id; readonly level: number; readonly request: number }
   | { readonly kind: 'reached'; readonly nodes: readonly Id[]; readonly request: number }
   | { readonly kind: 'pointers'; readonly pointers: Readonly<Record<Id, readonly Id[]>> }
@@ -56,7 +59,7 @@ export type OverlayCommand =
   | { readonly do: 'join'; readonly via: Id }
   | { readonly do: 'repair'; readonly via?: Id }
   | { readonly do: 'lookup' | 'get'; readonly key: Id }
-  /** `version`: of what is there before the run begins. */
+  /** `version` is set only for the keys that are stored before the run starts. */
   | { readonly do: 'put'; readonly key: Id; readonly value: string; readonly version?: number }
 
 export type PeerContext = Context<OverlayMessage, Timeout>
@@ -66,7 +69,7 @@ export const errandLabel = (errand: Errand): string => `${errand.do}(${errand.ke
 /** A label counts the nodes of a longer list instead of naming them. */
 const MAX_LISTED_NODES = 3
 
-/** A message in the words of its capsule. */
+/** Returns the label of a message's capsule. */
 export function label(message: OverlayMessage): string {
   switch (message.kind) {
     case 'route':

@@ -16,46 +16,49 @@ export type TableProperty =
   | 'BucketsCover'
   | 'NearestSubtreeKnown'
 
-/** What an onlooker computes directly from all live members, without their routing tables. */
+/** The correct answers, computed directly from the set of live members instead of from their routing tables. */
 export interface Truth<S> {
-  /** Undefined where nobody is responsible. */
+  /** Returns the node that is responsible for a key, or undefined if there is none. */
   ownerOf(key: Id): Id | undefined
-  /** Where more nodes than its owner store a key: all of them. */
+  /** Returns all nodes that should store a key. Only for overlays that replicate keys. */
   holdersOf?(key: Id): readonly Id[]
-  /** The properties that a node stands in the way of. */
+  /** Returns the properties that a node violates. `false` entries are ignored. */
   faultsAt(n: S, self: Id): readonly (TableProperty | false)[]
 }
 
-/** One of the four protocols; `S` is the state of a node. */
+/** The interface that CAN, Pastry, Tapestry and Kademlia implement. `S` is the state of a node. */
 export interface Overlay<S extends Peer> {
   readonly title: string
   readonly listing: readonly Procedure[]
   readonly properties: readonly TableProperty[]
   readonly router: Router<S>
-  /** What a user can set, in words. */
+  /** Returns the display text of each parameter that the user can set. */
   parameters(rules: Rules): Record<string, string>
 
-  /** A node that knows nobody. */
+  /** Returns the state of a node that has no contacts yet. */
   empty(rules: Rules): S
-  /** Members with right tables, without a message sent. `ids` in the order of their joining. */
+  /** Computes members with correct routing tables, without simulating any messages. `ids` is in join order. */
   computed(ids: readonly Id[], rules: Rules, random: RandomStream): Iterable<readonly [Id, S]>
 
   ask(n: S, errand: Errand, ctx: PeerContext): void
   join(n: S, via: Id, ctx: PeerContext): void
-  /** `besides`: nodes to ask that it may not know. */
+  /** Starts a repair. `extraContacts` are additional nodes to contact, which this node may not know yet. */
   repair(n: S, besides: readonly Id[], ctx: PeerContext): void
   receive(n: S, message: OverlayMessage, from: Id, ctx: PeerContext): void
   timedOut(n: S, waiting: Waiting, ctx: PeerContext): void
 
-  /** The nodes in its tables, each once. */
+  /** Returns the distinct nodes in a node's routing tables. */
   contacts(n: S): readonly Id[]
-  /** Its tables, as results have them. */
+  /** Returns a node's routing tables in the format of the run's result. */
   tables(n: S): Record<string, unknown>
   truth(members: ReadonlyMap<Id, S>, rules: Rules): Truth<S>
-  /** The part of a state that `truth` depends on, besides who is a member. */
+  /** Returns the part of a node's state that `groundTruth` depends on, apart from membership. */
   basis?(n: S): unknown
-  /** Where a key stays with who put it: those nodes by key, as far as this one knows. */
+  /**
+   * For overlays in which a key stays on the node that put it: maps each key to the nodes that store it, as known by
+   * this node.
+   */
   pointers?(n: S): Readonly<Record<Id, readonly Id[]>>
-  /** Whether a get may end at any copy of the key. */
+  /** Whether a get may be answered by any replica of the key, not only by its owner. */
   readonly readsCopies: boolean
 }

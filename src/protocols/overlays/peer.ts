@@ -5,57 +5,60 @@ import type { Id } from '../dht/identifiers.ts'
 import { beginWait, type Requester, type Timeout, type Wait } from '../dht/requests.ts'
 import type { Rules } from './rules.ts'
 
-/** A stored value. The number of its put stands for the time of it: of two values the later one stays. */
+/** A stored value. `version` is the number of its put operation and serves as a timestamp: the higher version wins. */
 export interface Item {
   readonly value: string
   readonly version: number
 }
 
-/** What is sought. `join`, `move` (a key goes to its owner), `republish` and `refresh` are the overlay's own. */
+/**
+ * An operation on a key. Users start `lookup`, `get` and `put`. The overlay itself starts `join`, `move` (transfer a
+ * key to its owner), `republish` and `refresh`.
+ */
 export interface Errand {
   readonly do: Question['do'] | 'join' | 'move' | 'republish' | 'refresh'
   readonly key: Id
   readonly item?: Item
-  /** Where a user waits for it. */
+  /** Set if a user is waiting for the result. */
   readonly operation?: OperationId
 }
 
-/** An errand on its way from node to node. */
+/** A task that is being forwarded from node to node. */
 export interface Query {
   readonly errand: Errand
   readonly origin: Id
-  /** The request by which the origin waits for the answer. */
+  /** The request number under which the origin waits for the answer. */
   readonly request: number
-  /** The nodes that have passed it on. A node that joins is none of them. */
+  /** The nodes that have forwarded the query. A joining node is not included. */
   readonly path: readonly Id[]
-  /** The nodes to pass over: they did not take it. */
+  /** The nodes to skip, because they did not acknowledge the query. */
   readonly dead: readonly Id[]
 }
 
-/** What a request is made for. */
+/** The reason why a node is waiting for a reply or a timeout. */
 export type Purpose =
   | { readonly for: 'answer'; readonly errand: Errand }
-  /** `query`: as it came here, so that it can go another way. */
+  /** `query` is the query as this node received it, so that the node can retry with another next hop. */
   | { readonly for: 'hop'; readonly query: Query }
   | { readonly for: 'probe' | 'takeover' | 'turn' }
   | { readonly for: 'multicast'; readonly newcomer: Id }
-  /** `read`: the value that another node has answered with meanwhile. */
+  /** `read` is set if another node has already returned the value. */
   | { readonly for: 'find' | 'store'; readonly search: number; readonly read?: string }
 
 export type Waiting = Wait & Purpose
 
 /**
- * What a node of any overlay keeps. Every list and record of a state is frozen and replaced as a whole: messages may hold
- * it, and what has changed is told by its reference.
+ * The state that nodes of all overlays have. Every array and record in a state is frozen and replaced as a whole, so
+ * messages can share it and changes can be detected by reference.
  */
 export interface Peer extends Requester<Waiting>, SequenceState {
   readonly rules: Rules
   /** False until its join is answered. */
   isMember: boolean
   keys: Readonly<Record<Id, Item>>
-  /** What it remembers while it joins or repairs; a crash ends that. */
+  /** The progress of a join or a repair. Lost in a crash. */
   upkeep?: unknown
-  /** Work of its own that waits for several answers; a crash ends that, too. */
+  /** The node's own operations that are waiting for several replies. Lost in a crash. */
   underWay?: readonly unknown[]
 }
 
@@ -67,7 +70,7 @@ export const newPeer = (rules: Rules): Pick<Peer, 'rules' | 'isMember' | 'keys'>
   keys: Object.freeze({}),
 })
 
-/** Starts to wait for `to`, as long as so many `timeouts`; returns the number of the request. */
+/** Starts waiting for a reply from `to`, for `timeouts` times the normal timeout. Returns the request number. */
 export function expect(n: Peer, to: Id, purpose: Purpose, ctx: Context<never, Timeout>, timeouts = 1): number {
   return beginWait(n, to, purpose, timeouts * n.rules.timeout_us, 'foreground', ctx)
 }
@@ -75,7 +78,7 @@ export function expect(n: Peer, to: Id, purpose: Purpose, ctx: Context<never, Ti
 export const waitsFor = (n: Peer, purpose: Purpose['for']): boolean =>
   n.waiting?.some((one) => one.for === purpose) === true
 
-/** A node that has lost its timers waits for nothing. */
+/** Clears all pending requests and operations, for a node that has lost its timers. */
 export function forgetWork(n: Peer): void {
   delete n.waiting
   delete n.upkeep
@@ -84,14 +87,17 @@ export function forgetWork(n: Peer): void {
 
 export const storedKeys = (n: Peer): Id[] => Object.keys(n.keys).map(Number)
 
-/** Returns whether that was news. */
+/** Stores a value unless the node has the same or a newer version. Returns whether the value was stored. */
 export function store(n: Peer, key: Id, item: Item): boolean {
   if ((n.keys[key]?.version ?? -1) >= item.version) return false
   n.keys = Object.freeze({ ...n.keys, [key]: item })
   return true
 }
 
-/** Drops a key that others have now, unless a later value has come since. Returns whether it did. */
+/**
+ * Deletes a key after other nodes have stored it, unless a newer value has arrived since. Returns whether the key was
+ * deleted.
+ */
 export function release(n: Peer, { key, item }: Errand): boolean {
   const { [key]: held, ...others } = n.keys
   if (held?.version !== item?.version) return false

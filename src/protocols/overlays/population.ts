@@ -18,7 +18,7 @@ import { rulesOf } from './rules.ts'
 
 type OverlayKernel = Kernel<Peer, OverlayMessage, Timeout, OverlayCommand>
 
-/** The nodes at the start, in the order of their joining. */
+/** Returns the initial nodes in join order. */
 export function joinOrder(
   { nodes, bits }: Pick<OverlayConfig, 'nodes' | 'bits'>,
   workload: RandomStream,
@@ -27,13 +27,13 @@ export function joinOrder(
   const { count, placement } = nodes
   if (placement === 'hash') return Array.from(hashedIdentifiers(count, 1, bits), ([, id]) => id)
   if (placement !== 'even') return [...distinct(count, 2 ** bits, workload)]
-  // 0, 1/2, 1/4, 3/4, …: each halves a largest gap, so that a CAN of 2^i nodes has equal zones.
+  // IDs at 0, 1/2, 1/4, 3/4, … of the ID space. Each ID halves a largest gap, so a CAN of 2^i nodes has equal zones.
   return Array.from({ length: count }, (_, i) =>
     Number.parseInt(i.toString(2).padStart(bits, '0').split('').reverse().join(''), 2),
   )
 }
 
-/** Nodes with computed tables in a kernel, on a network that loses nothing. Answers are not judged. */
+/** Creates a kernel whose nodes have computed routing tables, on a network without loss. Answers are not checked. */
 function kernelOf(config: OverlayConfig, ids: readonly Id[], seed: number): OverlayKernel {
   const rules = rulesOf({ config, network: DEFAULT_NETWORK })
   const kernel: OverlayKernel = new Kernel(behaviourOf(rules), DEFAULT_NETWORK, seed)
@@ -42,16 +42,19 @@ function kernelOf(config: OverlayConfig, ids: readonly Id[], seed: number): Over
   return kernel
 }
 
-/** Gives a command and runs until all that it has set going is done. */
+/** Executes a command and runs the kernel until no events remain. */
 function settle(kernel: OverlayKernel, node: Id, command: OverlayCommand): void {
   kernel.execute({ do: 'command', node, command })
   while (kernel.step());
 }
 
-/** The overlay that was built last. Every branch of a run begins with the same one. */
+/** The most recently built overlay. It is cached because every branch of a run starts from the same overlay. */
 let last: { readonly name: string; readonly kernel: OverlayKernel } | undefined
 
-/** The nodes at the start, with their keys. Joins before the run go by the whole listing. */
+/**
+ * Yields the initial nodes with their keys. Joins before the run use the full algorithm, even if the scenario disables
+ * lines.
+ */
 export function* population(scenario: Scenario, workload: RandomStream): Generator<readonly [Id, Peer]> {
   const name = JSON.stringify([scenario.config, scenario.seed])
   if (last?.name !== name) last = { name, kernel: built(scenario.config as OverlayConfig, scenario.seed, workload) }
@@ -71,7 +74,7 @@ function built(config: OverlayConfig, seed: number, workload: RandomStream): Ove
     settle(kernel, ids[i] as Id, { do: 'join', via: ids[workload.below(i)] as Id })
   const { truth, overlay } = new Census(kernel)
   for (const [key, value] of atOnce(firstKeys(config, workload))) {
-    // Only where a put leaves pointers on its way must it go that way.
+    // Simulate the put only if it leaves pointers along its route (Tapestry). Otherwise store the key directly.
     if (overlay.pointers !== undefined)
       settle(kernel, ids[workload.below(ids.length)] as Id, { do: 'put', key, value, version: 0 })
     else

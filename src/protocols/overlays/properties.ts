@@ -78,7 +78,10 @@ const OF_TABLES: readonly (Property & { readonly name: TableProperty })[] = [
   },
 ]
 
-/** A property by the nodes that stand in its way, or by why there is no verdict. */
+/**
+ * A property with a check, `against`, that returns the violating nodes or a verdict that says why the property does not
+ * apply.
+ */
 type Judged = Property & { readonly against: (census: Census) => ReadonlySet<Id> | Verdict }
 
 const NOBODY = vacuous('no live nodes')
@@ -165,7 +168,7 @@ export const overlayProperties: PropertySuite<Peer> = propertySuite(
   }),
 )
 
-/** The properties that belong to the other overlays. */
+/** Returns the names of the properties that apply only to other overlays. */
 export const foreignProperties = (overlay: OverlayName): string[] => [
   ...OF_TABLES.map(({ name }) => name).filter((name) => !OVERLAYS[overlay].properties.includes(name)),
   ...(overlay === 'kademlia' ? [] : ['KeysReplicated']),

@@ -27,7 +27,7 @@ import { stuck } from './stuck.ts'
 
 export type OverlayProtocol = LabProtocol<Peer, OverlayMessage, Timeout, OverlayCommand>
 
-/** CAN, Pastry, Tapestry and Kademlia as the engine runs them; `config.overlay` says which. */
+/** The protocol definition for CAN, Pastry, Tapestry and Kademlia. `config.overlay` selects which one runs. */
 export const overlays: OverlayProtocol = {
   lab: 'overlays',
   format: overlayFormat,
@@ -62,7 +62,7 @@ export const overlays: OverlayProtocol = {
   judge,
   remark,
   label,
-  // The timeout that follows tells of it.
+  // The loss of a maintenance message is routine, because the timeout that follows is narrated.
   isLossRoutine: (message) =>
     message.kind === 'find_node' ? message.isUpkeep : ['probe', 'survey', 'ping'].includes(message.kind),
   exploring: () => ({ confirms: ({ kind }) => kind === 'ack' }),
@@ -80,7 +80,7 @@ function* instructions(action: OverlayAction, world: World<Peer>): Generator<Ins
   switch (action.do) {
     case 'join':
       if (world.status(action.node) === 'crashed') yield { do: 'recover', node: action.node }
-      // A script may try a join again that has not been lost after all.
+      // A script may retry a join that turns out to have succeeded.
       else if (world.state(action.node)?.isMember) return
       return yield to(action.node, { do: 'join', via: action.via })
     case 'repair':

@@ -2,7 +2,7 @@ import type { RandomStream } from '../../engine/kernel/random.ts'
 import { distinct } from '../dht/distinct.ts'
 import { type Id, ownerIndex } from '../dht/identifiers.ts'
 
-/** The identifiers from `low` on, `size` of them. */
+/** A range of `size` consecutive IDs that starts at `low`. */
 export interface IdRange {
   readonly low: Id
   readonly size: number
@@ -19,7 +19,7 @@ export const countIn = (sorted: readonly Id[], { low, size }: IdRange): number =
 export const nodesIn = (sorted: readonly Id[], { low, size }: IdRange): Id[] =>
   sorted.slice(countBelow(sorted, low), countBelow(sorted, low + size))
 
-/** At most `most` of the nodes in a range, by chance. */
+/** Returns a random sample of at most `maxCount` of the nodes in a range. */
 export function drawnFrom(sorted: readonly Id[], range: IdRange, most: number, random: RandomStream): Id[] {
   const first = countBelow(sorted, range.low)
   const count = countIn(sorted, range)

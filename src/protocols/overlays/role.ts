@@ -9,7 +9,7 @@ import { type Errand, forgetWork, NONE, type Peer } from './peer.ts'
 import type { Rules } from './rules.ts'
 import { me } from './words.ts'
 
-/** A node that has not joined has nothing to say to these: who sent them takes it for silent. */
+/** A node that has not joined ignores these messages, so their sender times out. */
 const FOR_MEMBERS: ReadonlySet<OverlayMessage['kind']> = new Set([
   'route',
   'update',
@@ -19,7 +19,7 @@ const FOR_MEMBERS: ReadonlySet<OverlayMessage['kind']> = new Set([
   'multicast',
 ])
 
-/** The nodes of an overlay, as the kernel runs them. */
+/** Returns the event handlers that the kernel runs for the nodes of an overlay. */
 export function behaviourOf(rules: Rules): Behaviour<Peer, OverlayMessage, Timeout, OverlayCommand> {
   const overlay = OVERLAYS[rules.overlay]
   const role: Role<Peer, OverlayMessage, Timeout, OverlayCommand> = {
@@ -44,7 +44,7 @@ export function behaviourOf(rules: Rules): Behaviour<Peer, OverlayMessage, Timeo
   }
 }
 
-/** A node that joins again forgets its tables, but not its keys. */
+/** A node that rejoins discards its routing tables but keeps its keys. */
 function join(overlay: Overlay<Peer>, n: Peer, via: Id, ctx: PeerContext): void {
   for (const { timer } of n.waiting ?? NONE) ctx.cancelTimer(timer)
   forgetWork(n)

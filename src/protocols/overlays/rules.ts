@@ -3,11 +3,11 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { timeoutOf } from '../dht/requests.ts'
 import type { OverlayConfig } from './config.ts'
 
-/** What all nodes of an overlay agree on. */
+/** The settings that all nodes of an overlay share. */
 export interface Rules
   extends Pick<OverlayConfig, 'overlay' | 'bits' | 'dimensions' | 'digitBits' | 'leaves' | 'backups' | 'k' | 'alpha'> {
   readonly timeout_us: Microseconds
-  /** Lines of the listing that a user has crossed out. */
+  /** The lines of the listing that the user has disabled. */
   readonly without: readonly string[]
 }
 
@@ -28,7 +28,7 @@ export function rulesOf({ config, network, without = [] }: Pick<Scenario, 'confi
   })
 }
 
-/** Lines that can be crossed out. */
+/** The lines of the listing that the user can disable. */
 export const OPTIONAL_LINES = [
   'route.retry',
   'repair.forget',

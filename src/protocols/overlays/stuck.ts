@@ -11,11 +11,13 @@ import { nodesInWords } from './words.ts'
 
 type Trial = (actions: readonly Action[]) => World<Peer> | undefined
 
-/** A repair of more nodes is offered untried: to try it would keep a page waiting. */
+/**
+ * In a larger overlay, repair is suggested without simulating it first, because that would block the page for too long.
+ */
 const MOST_TRIED = 32
 const MOST_ROUNDS = 4
 
-/** What a run leaves undone. */
+/** Returns the work that is unfinished at the end of a run, with suggested remedies. */
 export function stuck(world: World<Peer>, trial: Trial): Stuck[] {
   const census = new Census(world)
   const [member] = ascending(census.members.keys())
@@ -72,13 +74,13 @@ function unrepaired(census: Census, behind: readonly Id[], via: Id, trial: Trial
   return { says }
 }
 
-/** Questions without an answer, unless the same was asked again later. */
+/** Returns the requests that got no answer, except those that were repeated later. */
 function unanswered({ world, members }: Census, member: Id): Stuck[] {
   const latest = new Map(world.operations.map(judgedLookup).map((one) => [`${one.do}(${one.key})`, one]))
   return [...latest].flatMap(([words, { do: verb, key: asked, from, owner }]) => {
     if (owner !== null) return []
     const says = say`${call(words)} from node ${node(from)} got no reply`
-    // The value of a put is its user's to give again.
+    // Offer no retry for a put, because the user must enter the value again.
     return verb === 'put'
       ? { says }
       : {

@@ -3,10 +3,10 @@ import type { Id } from '../dht/identifiers.ts'
 import type { PeerContext } from './messages.ts'
 import type { Errand } from './peer.ts'
 
-/** The node that a handler runs on, as the subject of a sentence. */
+/** Returns "Node 4" for the node that runs the handler, as the subject of a sentence. */
 export const me = (ctx: PeerContext): Sentence => say`Node ${node(ctx.self)}`
 
-/** "node 4", "nodes 4 and 8", "nodes 4, 8 and 12"; of more, how many they are. */
+/** Returns "node 4", "nodes 4 and 8" or "nodes 4, 8 and 12". For more than three nodes, returns only their count. */
 export function nodesInWords(ids: readonly Id[]): Sentence {
   if (ids.length === 0) return ['no nodes']
   if (ids.length > 3) return [`${ids.length} nodes`]
@@ -14,11 +14,11 @@ export function nodesInWords(ids: readonly Id[]): Sentence {
   return [ids.length === 1 ? 'node ' : 'nodes ', ...list]
 }
 
-/** The same beside a line of the listing. */
+/** Formats a list of nodes as plain text, for the value next to a line of the listing. */
 export const nodesInShort = (ids: readonly Id[]): string =>
   ids.length > 3 ? `${ids.length} nodes` : ids.join(', ') || 'none'
 
-/** What an errand is after: a key, or the place of a node that joins. */
+/** Returns the target of a task for a sentence: a key, or an ID for a join or a refresh. */
 export const sought = (errand: Errand): Segment =>
   errand.do === 'join' || errand.do === 'refresh' ? `ID ${errand.key}` : key(errand.key)
 
@@ -35,7 +35,7 @@ export function tellLate(from: Id, line: string, ctx: PeerContext): void {
 export const keysInWords = (ids: readonly Id[]): Segment =>
   ids.length === 1 ? key(ids[0] as Id) : `${ids.length} keys`
 
-/** The context for a part of a step that its caller sums up: what it would say itself is left out. */
+/** Returns a context without `explain` and `announce`, for a part of a step that the caller summarizes itself. */
 export function inSilence(ctx: PeerContext): PeerContext {
   return {
     self: ctx.self,

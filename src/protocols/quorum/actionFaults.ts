@@ -9,7 +9,7 @@ import { clientOfAction } from './population.ts'
 
 type Sound = (path: readonly (string | number)[]) => boolean
 
-/** What the actions name that is not there, or is down by then. */
+/** Returns an error for each action that names an unknown node or a node that is down at that point. */
 export function actionFaults(
   actions: readonly Action[],
   config: QuorumConfig,
@@ -18,7 +18,7 @@ export function actionFaults(
 ): Fault[] {
   const read = actions.map((action, i) => (sound(['actions', i]) ? action : undefined))
   const whole = read.filter((action) => action !== undefined)
-  // Those that come by hand, too: a cut that is made later names them.
+  // Include the clients of manual actions, because a later partition may name them.
   const clients = new Set(whole.flatMap(clientOfAction))
   const replicas = new Set<unknown>(config.nodes)
   const replicasOf = isConfigRight ? placementOf(config) : undefined
@@ -78,7 +78,7 @@ function nameFaults(
       [...replicas, ...clients],
     )
   }
-  // A client that is named by hand may come and crash between the planned actions.
+  // A manual action may create a client and crash it between the planned actions.
   if (action.node === undefined || isKnown(action.node) || action.at_step !== undefined) return []
   return [
     fault(at('node'), 'the name of a replica, or of a client that appears in another action', action.node, [
@@ -102,7 +102,7 @@ function fromFaults(action: Action, index: number, replicasOf: (key: string) => 
   })
 }
 
-/** What only quorums know. */
+/** Rejects actions that the configured scheme does not support. */
 function schemeFaults(action: Action, index: number, { scheme }: QuorumConfig): Fault[] {
   const words = `only with the scheme "quorum", not with "${scheme}"`
   if (scheme !== 'quorum' && action.do === 'antiEntropy')
@@ -117,7 +117,7 @@ function schemeFaults(action: Action, index: number, { scheme }: QuorumConfig): 
   return []
 }
 
-/** Follows who is up from action to action. */
+/** Tracks which nodes are down from action to action, and rejects an action on a crashed node. */
 function powerFaults(action: Action, index: number, down: DownNodes): Fault[] {
   const field = action.do === 'put' || action.do === 'get' ? 'client' : 'node'
   const name = action[field]

@@ -5,7 +5,7 @@ import { type QuorumConfig, quorumActionSchema } from './config.ts'
 import type { Name } from './messages.ts'
 import { placementOf } from './placement.ts'
 
-/** What is wrong with a put or a get that a user asks for: paths are fields of the form, not of a scenario. */
+/** Validates a put or a get that the user entered. Error paths refer to fields of the form, not of a scenario. */
 export function askingFaults(action: Action, config: QuorumConfig): Fault[] {
   const parsed = safeParse(quorumActionSchema, action)
   if (!parsed.success) return faultsOf(parsed.issues)

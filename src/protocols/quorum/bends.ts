@@ -1,6 +1,9 @@
 import type { Bend } from '../../engine/scenario/bends.ts'
 
-/** Lines of quorum consensus that can be left out or have another form. What then breaks is for the explorer to find. */
+/**
+ * The lines of quorum consensus that the user can disable or replace. The model checker can then find the resulting
+ * violations.
+ */
 export const bends: readonly Bend[] = [
   { line: 'put.wait', instead: { oneLess: 'wait for W − 1 acks' } },
   { line: 'get.wait', instead: { oneLess: 'wait for R − 1 responses' } },

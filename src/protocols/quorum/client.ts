@@ -19,8 +19,8 @@ import { clientName, counted, theClient } from './words.ts'
 type ClientContext = Context<QuorumMessage, QuorumTimer>
 
 /**
- * A client whose library coordinates its own operations (Dynamo 2007, section 6.4), as CS162 slides 4 and 5
- * draw it: whoever calls put or get talks to the replicas itself.
+ * Returns the client role. The client library coordinates its own operations (Dynamo 2007, section 6.4), so it talks to
+ * the replicas directly, as in CS162 slides 4 and 5.
  */
 export function clientOf(quorum: Quorum): Role<ClientState, QuorumMessage, QuorumTimer, QuorumCommand> {
   const withLeader = quorum.scheme === 'leader' ? leaderClientOf(quorum) : undefined

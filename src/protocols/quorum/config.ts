@@ -3,11 +3,15 @@ import { action, atLeast, commonActions, integer, latencySchema } from '../../en
 import { about, fields } from '../../engine/scenario/shapes.ts'
 
 /**
- * Greatest sizes. `work` bounds the product of operations and N, because each operation sends to N replicas;
- * `copies` that of keys and N, because the properties look at every copy after every step; `compared` that of
- * comparisons by hand and what is hashed for one: the leaves of a tree, and the keys. `rounds`: how many comparisons all
- * replicas begin by themselves; `hashed`: what may be hashed for one of those. `concurrent` bounds the product of N and
- * the puts of one key with vector clocks, because each of them may stay beside all others, on each replica.
+ * Upper limits on the size of a scenario.
+ *
+ * - `work`: operations × N, because each operation sends to N replicas.
+ * - `copies`: keys × N, because the invariants read every replica of every key after each step.
+ * - `compared`: `antiEntropy` actions × the items hashed per comparison (Merkle tree leaves + keys).
+ * - `rounds`: periodic anti-entropy rounds, summed over all replicas.
+ * - `hashed`: the items hashed per periodic round.
+ * - `concurrent`: N × the puts of one key with vector clocks, because every put may remain as a sibling on every
+ * replica.
  */
 export const QUORUM_LIMITS = {
   replicas: 50,
@@ -22,7 +26,7 @@ export const QUORUM_LIMITS = {
   concurrent: 1000,
 } as const
 
-/** Names stand in results as fields, so a name that objects have of their own cannot be one. */
+/** Names are used as object keys in results, so the names of built-in object properties are not allowed. */
 const name = (what: string) =>
   v.pipe(
     v.string(what),

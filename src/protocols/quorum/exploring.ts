@@ -16,16 +16,20 @@ import { includes } from './versions.ts'
 
 type QuorumExploring = Exploring<QuorumState, QuorumMessage, QuorumTimer>
 
-/** What makes no difference to anybody: operations that have returned, what is on its way to them, and who is who. */
+/**
+ * Defines what the model checker may ignore: finished operations, messages to finished operations, and the identity of
+ * interchangeable replicas.
+ */
 export function exploring({ config, actions, instead }: Scenario, property: string | undefined): QuorumExploring {
   const { nodes, n, read, scheme, placement } = config as QuorumConfig
-  // A late answer may have to be repaired, a leader has its order, and who returns the first answer must know which it was.
+  // Apply no reduction when arrival order matters: a late response may trigger a repair, a leader orders the writes, or
+  // the get returns the first response.
   const ordersCount = read === 'asyncRepair' || scheme !== 'quorum' || instead?.['get.return'] !== undefined
   if (ordersCount) return {}
   const named = JSON.stringify([actions, placement])
   const isNamed = nodes.some((name) => named.includes(JSON.stringify(name)))
   return {
-    // Each stores every key, and nobody asks for one of them.
+    // Replicas are interchangeable if each stores every key and no action or placement names one.
     alike: nodes.length === n && !isNamed ? nodes : [],
     recalls: ({ description, result, judgement }) => {
       const { status } = result as PutResult | GetResult
@@ -42,13 +46,16 @@ function withoutReturned(client: ClientState): ClientState {
   return { ...client, operations: pending.map((op) => (op.do === 'put' ? op : sorted(op))), returned: [] }
 }
 
-/** The newest answer is the same in any order, and a get that repairs has all that it needs. */
+/**
+ * The newest response does not depend on arrival order. A get that is already repairing needs only its first R
+ * responses.
+ */
 function sorted(op: GetState): GetState {
   const answers = op.repair === null ? op.answers : op.answers.slice(0, op.need)
   return { ...op, answers: answers.toSorted((a, b) => (a.from < b.from ? -1 : 1)) }
 }
 
-/** Somebody waits for the message, or it brings a replica something new. */
+/** Whether an operation is waiting for the message, or the message can change a replica's state. */
 function matters(
   message: QuorumMessage,
   sender: QuorumState,
@@ -74,7 +81,7 @@ function matters(
   }
 }
 
-/** Whether a client has too few answers to a get still. */
+/** Whether a client is still waiting for responses to a get. */
 function isAsking(client: QuorumState, operation: OperationId): boolean {
   const op = client.role === 'client' ? client.operations.find(({ id }) => id === operation) : undefined
   return op?.do === 'get' && op.status === 'pending' && op.repair === null

@@ -10,7 +10,7 @@ import { quorumProperties } from './properties.ts'
 type Path = readonly (string | number)[]
 type Sound = (path: Path) => boolean
 
-/** Defaults that the checks depend on. */
+/** The defaults that the validation below depends on. */
 const DEFAULTS = {
   placement: {},
   scheme: 'quorum',
@@ -19,7 +19,7 @@ const DEFAULTS = {
   versions: 'timestamp',
 } as const
 
-/** How a scenario of the quorum lab is read: its schema, and what must fit between fields. */
+/** The scenario format of the quorum lab: the schema and the checks that involve several fields. */
 export const quorumFormat: ScenarioFormat = {
   schema: scenarioSchema('quorum', quorumConfigSchema, quorumActionSchema),
   properties: quorumProperties.properties.map((property) => property.name),
@@ -27,12 +27,12 @@ export const quorumFormat: ScenarioFormat = {
   check(document, sound) {
     const given = document.config as Partial<QuorumConfig> | undefined
     if (!sound(['config', 'nodes']) || !Array.isArray(given?.nodes)) return []
-    // Where something is wrong elsewhere, what has a default may be absent.
+    // If the document has a schema error elsewhere, the defaults may not have been applied.
     const config = { ...DEFAULTS, ...given } as QuorumConfig
     const faults = configFaults(config, sound)
     if (!Array.isArray(document.actions)) return faults
     const actions = document.actions as readonly Action[]
-    // Where keys are is known only when the whole configuration is right.
+    // The placement of keys can be computed only if the whole configuration is valid.
     const isConfigRight = faults.length === 0 && sound(['config'])
     return [...faults, ...tooMuchWork(actions, config, sound), ...actionFaults(actions, config, isConfigRight, sound)]
   },
@@ -51,7 +51,7 @@ function configFaults(config: QuorumConfig, sound: Sound): Fault[] {
   return [...faults, ...placementFaults(config, sound), ...policyFaults(config, sound)]
 }
 
-/** Policies that make sense only beside others. */
+/** Rejects options that the chosen scheme does not support. */
 function policyFaults(config: QuorumConfig, sound: Sound): Fault[] {
   const { scheme, ackAfter } = config
   const faults: Fault[] = []
@@ -67,7 +67,7 @@ function policyFaults(config: QuorumConfig, sound: Sound): Fault[] {
   return faults
 }
 
-/** What the schemes without quorums have only this of. */
+/** The only allowed value of each option in the schemes that do not use quorums. */
 const ONLY_IN_QUORUMS = {
   read: 'none',
   sloppy: false,
@@ -101,7 +101,10 @@ function repeated(names: readonly string[], path: Path, expected: string): Fault
   return names.flatMap((name, i) => (names.indexOf(name) < i ? [fault(pathText([...path, i]), expected, name)] : []))
 }
 
-/** Each operation sends to N replicas, or to all nodes, so the number of steps grows with both. */
+/**
+ * Checks the limits on a run's size. Each operation sends to N replicas, or to all nodes, so the number of steps grows
+ * with both factors.
+ */
 function tooMuchWork(actions: readonly Action[], config: QuorumConfig, sound: Sound): Fault[] {
   const { n, nodes, sloppy } = config
   const whole = actions.filter((_, i) => sound(['actions', i]))
@@ -134,14 +137,14 @@ function tooMuchWork(actions: readonly Action[], config: QuorumConfig, sound: So
   return [...tooConcurrent, ...tooMany(copies, 'for the product: number of keys × n', keys * n)]
 }
 
-/** How many puts the key has that has most of them. */
+/** Returns the largest number of puts to a single key. */
 function mostPuts(actions: readonly Action[]): number {
   const counts = new Map<unknown, number>()
   for (const action of actions) if (action.do === 'put') counts.set(action.key, (counts.get(action.key) ?? 0) + 1)
   return Math.max(0, ...counts.values())
 }
 
-/** "N1, N2, N3", cut where there are many. */
+/** Formats names as "N1, N2, N3", and abbreviates a long list. */
 function listed(names: readonly string[]): string {
   return names.length <= 8 ? names.join(', ') : `${names.slice(0, 7).join(', ')} … ${names.at(-1)}`
 }

@@ -23,7 +23,10 @@ type ClientContext = Context<QuorumMessage, QuorumTimer>
 
 const words = ({ key }: Pick<GetState, 'key'>) => call(`get(${key})`)
 
-/** `client.get(k)`, CS162 slides 3 and 5: asks the replicas of the key, or some of them first. */
+/**
+ * `client.get(k)` (CS162 slides 3 and 5): sends a read request to all replicas of the key, or at first only to those in
+ * `from`.
+ */
 export function get(
   client: ClientState,
   { key, from }: Extract<QuorumCommand, { do: 'get' }>,
@@ -66,14 +69,17 @@ export function get(
   })
 }
 
-/** All replicas; or those that the user names, made up to R in the order of placement. */
+/**
+ * Returns all replicas, or the replicas that the user named. If the user named fewer than R, adds others in placement
+ * order.
+ */
 function askedFirst(replicas: readonly Name[], from: readonly Name[], need: number): Name[] {
   if (from.length === 0) return [...replicas]
   const others = replicas.filter((name) => !from.includes(name))
   return [...from, ...others.slice(0, Math.max(0, need - from.length))]
 }
 
-/** A replica answers. With the R-th answer the newest version that they hold is found. */
+/** Handles a replica's response. At the R-th response, the get picks the newest version among the responses. */
 export function answered(
   client: ClientState,
   op: GetState,
@@ -105,7 +111,10 @@ export function answered(
   returns(client, op, best, quorum, ctx)
 }
 
-/** What is newest among the answers; without versions nobody can say, and the first one has to do. */
+/**
+ * Returns the newest value among the responses. Returns the first response instead if writes are unordered or the user
+ * changed that line.
+ */
 function found({ answers }: Pick<GetState, 'answers'>, { scheme, code }: Quorum): Copy | null {
   const copies = answers.map((reply) => reply.copy)
   const takesFirst = scheme === 'everyone' || code.formOf('get.return') === 'first'
@@ -133,7 +142,10 @@ function lateResponseText(op: GetState, from: Name, copy: Copy | null, quorum: Q
     : say`has already returned the value ${valueText(result)} for ${words(op)}, so the late response from replica ${node(from)} does not change the result`
 }
 
-/** Whether the get has to write before it returns, and wait; then it has begun to. */
+/**
+ * Starts a blocking read repair or a write-back if the read mode requires one. Returns whether the get must wait for
+ * acks before it returns.
+ */
 function repairsFirst(op: GetState, best: Copy | null, quorum: Quorum, ctx: ClientContext): boolean {
   const { read, w, timeout_us, code } = quorum
   if (best === null || !code.has('get.repair') || (read !== 'blockingRepair' && read !== 'writeBack')) return false
@@ -150,11 +162,11 @@ function repairsFirst(op: GetState, best: Copy | null, quorum: Quorum, ctx: Clie
   endStandIns(op, ctx)
   op.timer = ctx.setTimer({ operation: op.id }, timeout_us, 'foreground')
   const { acks, need } = repairFirst(op, best, w, read === 'writeBack', ctx)
-  // Where W is small, those that answered the newest version are enough.
+  // If W is small, the replicas that responded with the newest version may already form a write quorum.
   return acks.length < need && code.has('get.acks')
 }
 
-/** The get returns the newest version, or with vector clocks all that are newest. */
+/** Completes the get with the newest version, or with all concurrent versions when vector clocks are used. */
 function returns(
   client: ClientState,
   op: GetState,
@@ -181,12 +193,14 @@ function returns(
   if (read === 'asyncRepair' && code.has('get.repair')) repairStale(op, ctx)
 }
 
-/** A replica has stored what the get found, or has a newer version. With W of them the get returns. */
+/**
+ * Handles an ack for a get's repair: the replica has stored the value or has a newer one. The get returns after W acks.
+ */
 export function getAcked(client: ClientState, op: GetState, from: Name, hasNewer: boolean, ctx: ClientContext): void {
   afterRepair(client, op, repairAcked(op, from, hasNewer, ctx), ctx)
 }
 
-/** A replica could not store what the get found. */
+/** Handles a replica's refusal to store a get's repair. */
 export function getRefused(client: ClientState, op: GetState, from: Name, ctx: ClientContext): void {
   afterRepair(client, op, repairRefused(op, from, ctx), ctx)
 }
@@ -215,7 +229,10 @@ function afterRepair(client: ClientState, op: GetState, outcome: RepairOutcome, 
 const different = (answers: readonly Reply[]) => [...new Set(answers.map(({ copy }) => valueText(copy)))]
 const differ = (answers: readonly Reply[]) => different(answers).length > 1
 
-/** " (V14 and NIL)": what the answers hold, where that is short. */
+/**
+ * Formats the values in the responses as " (V14 and NIL)". Returns an empty string unless there are two or three
+ * distinct values.
+ */
 function heard(answers: readonly Reply[]): string {
   const values = different(answers)
   const last = values.at(-1)
@@ -223,7 +240,10 @@ function heard(answers: readonly Reply[]): string {
   return values.length === 1 ? '' : ` (${values.slice(0, -1).join(', ')} and ${last})`
 }
 
-/** Silent homes: the next nodes are asked in their place (sloppy quorum, Dynamo 2007, section 4.6). */
+/**
+ * Sends the read request to fallback nodes in place of the replicas that have not responded (sloppy quorum, Dynamo
+ * 2007, section 4.6).
+ */
 export function getNeedsStandIns(op: GetState, quorum: Quorum, ctx: ClientContext): void {
   const heard = op.answers.map(({ from }) => from)
   const found = standInsFor(op, silentHomes(op, heard), quorum)
@@ -245,7 +265,10 @@ export function getNeedsStandIns(op: GetState, quorum: Quorum, ctx: ClientContex
   })
 }
 
-/** Too few answers in time: the replicas that were not asked yet are asked, once; then the client gives up. */
+/**
+ * Handles a get that has too few responses at its timeout. The client retries once with the replicas that it has not
+ * asked yet, and then stops waiting.
+ */
 export function getTimedOut(client: ClientState, op: GetState, quorum: Quorum, ctx: ClientContext): void {
   if (op.repair !== null) return repairTimedOut(client, op, ctx)
   const { timeout_us, unreachable } = quorum
@@ -284,7 +307,10 @@ export function getTimedOut(client: ClientState, op: GetState, quorum: Quorum, c
   })
 }
 
-/** The get has its answers, but cannot make sure that the next get sees as much. */
+/**
+ * The get has R responses but could not write the value back to W replicas, so it cannot guarantee that a later get
+ * sees that value.
+ */
 function repairTimedOut(client: ClientState, op: GetState, ctx: ClientContext): void {
   const { copy, acks, need } = op.repair as NonNullable<GetState['repair']>
   finish(client, op, 'unavailable', null, ctx)
@@ -315,7 +341,7 @@ function finish(
   const clocks = versionsIn(copy).map(({ version }) => version.clock)
   if (clocks.some((clock) => clock !== undefined))
     client.contexts[op.key] = joined([client.contexts[op.key], ...clocks])
-  // Answers that came while the get was repairing have no part in what it returns.
+  // Responses that arrived during the repair do not contribute to the result.
   const answers = op.answers
     .slice(0, op.need)
     .map((reply) => ({ from: reply.from, copy: reply.copy && duplicate(reply.copy) }))

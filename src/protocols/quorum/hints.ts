@@ -17,12 +17,18 @@ import { counted, replicaNames } from './words.ts'
 
 type ReplicaContext = Context<QuorumMessage, QuorumTimer>
 
-/** A home that is away for longer than so many offers, each after twice the time, gets its copies otherwise. */
+/**
+ * The maximum number of handoff attempts. The delay doubles after each attempt. A replica that is unreachable for
+ * longer needs read repair or anti-entropy.
+ */
 const MAX_TRIES = 12
 
 const isOpen = ({ tries }: Hint) => tries < MAX_TRIES
 
-/** A stand-in keeps a write for a home, apart from its own copies (Dynamo 2007, section 4.6). */
+/**
+ * Stores a write for the unreachable replica `home` as a hint, separately from this node's own data (Dynamo 2007,
+ * section 4.6).
+ */
 export function keepHint(
   n: ReplicaState,
   home: Name,
@@ -54,13 +60,13 @@ export function keepHint(
   offerLater(n, quorum, ctx)
 }
 
-/** A stand-in that was down begins anew, with what it had given up, too. */
+/** Restarts the handoff after this node recovers, including for hints that had used all their attempts. */
 export function offerAgain(n: ReplicaState, quorum: Quorum, ctx: ReplicaContext): void {
   for (const hint of n.hints) hint.tries = 0
   offerLater(n, quorum, ctx)
 }
 
-/** Sets the time of the next offer. */
+/** Sets the timer for the next handoff attempt. */
 function offerLater(n: ReplicaState, { handoff_us }: Quorum, ctx: ReplicaContext): void {
   const open = n.hints.filter(isOpen)
   n.handoffTimer = null
@@ -69,7 +75,7 @@ function offerLater(n: ReplicaState, { handoff_us }: Quorum, ctx: ReplicaContext
   n.handoffTimer = ctx.setTimer({ do: 'handoff' }, handoff_us * 2 ** tries, 'background')
 }
 
-/** Hinted handoff: whatever is held for others is offered to them. Who is still away does not hear it. */
+/** Sends each hint to its intended replica. A replica that is still unreachable does not receive it. */
 export function offerHints(n: ReplicaState, quorum: Quorum, ctx: ReplicaContext): void {
   const open = n.hints.filter(isOpen)
   for (const hint of open) {
@@ -97,13 +103,13 @@ export function offerHints(n: ReplicaState, quorum: Quorum, ctx: ReplicaContext)
   })
 }
 
-/** The first offer is news, and the last one of a hint; the others say the same again. */
+/** The first and the last attempt for a hint are milestones. The attempts in between are routine. */
 function newsOf(self: Name, first: Hint, ending: number) {
   if (ending > 0) return { milestone: milestones.abandonHints(self, ending) }
   return first.tries > 1 ? { routine: true as const } : { milestone: milestones.startHandoff(self) }
 }
 
-/** A home has stored what was held for it: the hint has done its work. */
+/** Deletes a hint after the intended replica has acknowledged it. */
 export function dropHint(n: ReplicaState, home: Name, k: string, copy: Copy, ctx: ReplicaContext): void {
   const place = n.hints.findIndex((hint) => hint.home === home && hint.key === k && isSameCopy(hint.copy, copy))
   if (place < 0) {
@@ -126,7 +132,7 @@ export function dropHint(n: ReplicaState, home: Name, k: string, copy: Copy, ctx
   })
 }
 
-/** Whether a stand-in that is up can still reach a home with what it holds for it. */
+/** Whether some live node has a hint that it can still deliver to the intended replica. */
 export function hasHintToDeliver(world: World<QuorumState>): boolean {
   return world.addresses.some((address) => {
     const state = world.state(address)

@@ -4,27 +4,27 @@ import type { Operation, World } from '../../engine/kernel/world.ts'
 import { type Judgement, registerValue, returnedOk } from './judgement.ts'
 import type { Asked, GetResult } from './messages.ts'
 
-/** What the whole history of a run says: `linearizable` of the result. */
+/** The result of the linearizability check for a whole run. Becomes the `linearizable` field of the run's result. */
 export interface HistoryVerdict {
-  /** `null`: not decided within the bound. */
+  /** Null if the search reached its bound without a decision. */
   readonly verdict: boolean | null
   /**
-   * Of a linearizable history an order that explains it, key by key; else the smallest set of operations that no order
-   * explains.
+   * For a linearizable history, a valid order of the operations for each key. Otherwise, the smallest set of operations
+   * that has no valid order.
    */
   readonly witness: readonly Witness[]
 }
 
 export interface Witness {
   readonly operation: Operation
-  /** The instant at which it takes effect, in microseconds; absent where the history is not linearizable. */
+  /** The operation's linearization point, in microseconds. Absent if the history is not linearizable. */
   readonly at_us?: number
 }
 
 /**
- * An operation as the checker sees it: a put that did not return ok may still have taken effect; a get without
- * an answer says nothing. Its times are places in the order of all invocations, so that equal times do not
- * blur what came first.
+ * Converts an operation for the linearizability checker. A put that did not return ok may still have taken effect, and
+ * a get without a result is omitted. Times are positions in the order of all invocations, so that equal timestamps do
+ * not hide which event came first.
  */
 function historyEntry(operation: Operation, operations: readonly Operation[]): HistoryEntry | undefined {
   const { id, description, result, judgement } = operation
@@ -37,7 +37,7 @@ function historyEntry(operation: Operation, operations: readonly Operation[]): H
   return { do: 'get', key: asked.key, value, call: id, return: end }
 }
 
-/** Judges operations as a history of registers, one for each key. */
+/** Checks whether the operations are linearizable, treating each key as a register. */
 export function historyOf(operations: readonly Operation[], bound?: number): HistoryVerdict {
   const judged = operations.flatMap((operation) => {
     const entry = historyEntry(operation, operations)
@@ -58,7 +58,7 @@ export function historyOf(operations: readonly Operation[], bound?: number): His
       })),
     )
     ofKey.forEach(({ id }, i) => {
-      // Whole microseconds: both ends of the interval are.
+      // Rounding down stays inside the interval, because both of its ends are whole microseconds.
       points.set(id, Math.floor(at[i] as number))
     })
   }
@@ -76,34 +76,38 @@ function byKey(operations: readonly Operation[]): Map<string, Operation[]> {
   return groups
 }
 
-/** The clients of the operations that no order explains, as far as that is known; of each key by itself. */
+/** The cached result of the check for one key, with the clients whose operations cannot be linearized. */
 interface Judged {
-  /** How many operations had returned. */
+  /** The number of operations that had returned at the time of the check. */
   readonly returned: number
   readonly violators: readonly string[]
-  /** The search gave up. */
+  /** Whether the search reached its bound without a decision. */
   readonly isUndecided: boolean
 }
 
-/** What is known of the histories of all keys. */
+/** The combined result of the linearizability check for all keys. */
 export interface Violators {
-  /** The clients of the smallest violation of each key. */
+  /** The clients involved in the smallest violation of each key. */
   readonly clients: readonly string[]
-  /** Whether there may be more, because the search gave up on some key. */
+  /** Whether there may be more violations, because the search reached its bound for some key. */
   readonly isUndecided: boolean
 }
 
-/** Configurations that are tried for a key after each return; the result tries more. */
+/**
+ * The maximum number of search states per key for the check after each return. The check for the final result uses a
+ * higher bound.
+ */
 export const LIVE_BOUND = 2_000
 
 const verdicts = new WeakMap<World<unknown>, Map<string, Judged>>()
 
 /**
- * Who has part in a violation at this moment of a run. What was judged is remembered for as long as no operation of the
- * key returns, and for good once it is violated: what happens later explains no answer.
+ * Returns the clients involved in a linearizability violation at this point of a run. The verdict for a key is cached
+ * until another operation on that key returns. A violation is cached permanently, because later operations cannot undo
+ * it.
  */
 export function violatorsOf(world: World<unknown>): Violators {
-  // A run at full speed is judged once, at its end: that judgement may take as long as the result's.
+  // A run at full speed is checked only once, at its end, so the first check uses the same bound as the final result.
   const bound = verdicts.has(world) ? LIVE_BOUND : undefined
   const known = verdicts.get(world) ?? new Map<string, Judged>()
   verdicts.set(world, known)
@@ -112,7 +116,7 @@ export function violatorsOf(world: World<unknown>): Violators {
   for (const [key, operations] of byKey(world.operations)) {
     const returned = operations.filter((one) => one.returned_us !== undefined).length
     const before = known.get(key)
-    // A put that begins can explain no answer that was given before; so returns alone are news.
+    // A put that has just started cannot explain an earlier read, so only a return can change the verdict.
     const isNews = before === undefined || (before.violators.length === 0 && before.returned !== returned)
     const judged = isNews ? judge(operations, returned, bound) : before
     if (isNews) known.set(key, judged)
@@ -123,8 +127,8 @@ export function violatorsOf(world: World<unknown>): Violators {
 }
 
 /**
- * Whether the last return of a key was the one that no order explains. Only in a run that is judged step by step, after
- * `violatorsOf`.
+ * Whether the most recent return on a key made its history non-linearizable. Valid only in a run that is checked at
+ * every step, after `findLinearizabilityViolators`.
  */
 export function breaksOrder(world: World<unknown>, key: string): boolean {
   const judged = verdicts.get(world)?.get(key)

@@ -2,29 +2,29 @@ import type { Operation, World } from '../../engine/kernel/world.ts'
 import type { Asked, GetResult, PutResult } from './messages.ts'
 import { type Copy, compareVersions, covers, isSamePut, supersedes, type Version, versionsIn } from './versions.ts'
 
-/** What is remembered of every operation that returns. */
+/** The facts that are recorded when an operation returns. */
 export interface Judgement {
   /**
-   * How many operations had been invoked by then: those with a greater number came after it, even where the
-   * times are equal.
+   * The number of operations that had been invoked at the return. Operations with a higher id started later, even if
+   * the timestamps are equal.
    */
   readonly invoked: number
-  /** Only of a get that returned ok. */
+  /** Present only for a get that returned ok. */
   readonly get?: GetJudgement
 }
 
-/** What is true of the answer of a get, judged when it returns. */
+/** The checks on a get's result, evaluated when it returns. */
 export interface GetJudgement {
   /**
-   * The newest version among the puts that the get has missed; where it has missed none, among those that had returned
-   * ok before it was invoked. `null`: none had.
+   * The newest version among the puts that the get missed. If it missed none, the newest version among the puts that
+   * returned ok before the get started. Null if there is no such put.
    */
   readonly newest: Version | null
-  /** Whether no put that had returned ok before the get was invoked came after that of its answer. */
+  /** Whether the result is up to date: no later put returned ok before the get started. */
   readonly fresh: boolean
-  /** Whether a replica that answered had acked that put. True where there is no such put. */
+  /** Whether one of the responding replicas had acknowledged the put of `newest`. True if there is no such put. */
   readonly overlaps: boolean
-  /** Whether its value is that of a put that was invoked before. NIL always is. */
+  /** Whether the value was written by a put that had already started. Always true for NIL. */
   readonly known: boolean
 }
 
@@ -35,7 +35,7 @@ export function judge(operation: Operation, world: World<unknown>): Judgement {
   return isGet ? { invoked, get: judgeGet(operation, world.operations) } : { invoked }
 }
 
-/** Judges the answer of a get against the puts of its key. */
+/** Checks the result of a get against the puts to its key. */
 function judgeGet(operation: Operation, operations: readonly Operation[]): GetJudgement {
   const { key } = operation.description as Asked
   const { answers, copy } = operation.result as GetResult
@@ -58,20 +58,21 @@ function judgeGet(operation: Operation, operations: readonly Operation[]): GetJu
 }
 
 /**
- * The puts that began when that of the answer had returned: by true time, because a clock may be wrong and a version with
- * it. Of puts that ran beside it, either may be the last one (regular register, Lamport 1986).
+ * Returns the completed puts that started after the put of the get's result had returned. Compares real time, because
+ * clock skew can make versions wrong. Of two concurrent puts, either may count as the last (regular register, Lamport
+ * 1986).
  */
 function overtaken(done: readonly Operation[], puts: readonly Operation[], copy: Copy | null): Operation[] {
   if (copy === null) return [...done]
   const source = puts.find((put) => isSamePut(versionOf(put), copy.version))
   if (source === undefined) return [...done]
-  // One that did not return ok may take effect at any time.
+  // A put that did not return ok may take effect at any later time.
   return returnedOk(source) ? done.filter((put) => isBefore(source, put)) : []
 }
 
 /**
- * The value of a get as a history of registers has it, which knows no siblings: of these the one that was put last, by
- * true time. `null`: NIL.
+ * Returns a get's result as the single value of a register. Of several siblings, returns the one that was put last in
+ * real time. Null means NIL.
  */
 export function registerValue(copy: Copy | null, operations: readonly Operation[]): string | null {
   const versions = versionsIn(copy)
@@ -83,7 +84,9 @@ export function registerValue(copy: Copy | null, operations: readonly Operation[
   return (last?.description as Extract<Asked, { do: 'put' }> | undefined)?.value ?? null
 }
 
-/** The puts that no other one supersedes: one, but for concurrent ones with vector clocks. */
+/**
+ * Returns the puts that no other put supersedes. There are several only if vector clocks show them to be concurrent.
+ */
 export function latestPuts(puts: readonly Operation[]): Operation[] {
   const latest: Operation[] = []
   for (const put of puts) {
@@ -95,7 +98,6 @@ export function latestPuts(puts: readonly Operation[]): Operation[] {
   return latest
 }
 
-/** Whether an operation has returned ok. */
 export function returnedOk({ result }: Pick<Operation, 'result'>): boolean {
   return (result as PutResult | GetResult | undefined)?.status === 'ok'
 }
@@ -106,11 +108,11 @@ function isBefore(a: Operation, b: Operation): boolean {
   return judgement !== undefined && judgement.invoked < b.id
 }
 
-/** The version of a put: that which its leader gave it, else that of its client. */
+/** Returns the version that the leader assigned to a put, or else the version that its client assigned. */
 export const versionOf = (put: Operation): Version =>
   (put.result as PutResult | undefined)?.version ?? (put.description as Asked & { do: 'put' }).version
 
-/** What was asked with the put of a version. */
+/** Returns the request of the put that created a version. */
 export function putOf(version: Version | null, operations: readonly Operation[]): (Asked & { do: 'put' }) | undefined {
   const put = operations.find(
     (one) => version !== null && (one.description as Asked).do === 'put' && isSamePut(versionOf(one), version),
@@ -118,7 +120,7 @@ export function putOf(version: Version | null, operations: readonly Operation[])
   return put?.description as (Asked & { do: 'put' }) | undefined
 }
 
-/** The put with the newest version. */
+/** Returns the put with the newest version. */
 export function newestPut(puts: readonly Operation[]): Operation | undefined {
   return puts.reduce<Operation | undefined>(
     (best, put) => (best === undefined || compareVersions(versionOf(put), versionOf(best)) > 0 ? put : best),

@@ -9,8 +9,9 @@ import { progress, theClient } from './words.ts'
 type ClientContext = Context<QuorumMessage, QuorumTimer>
 
 /**
- * Hinted handoff in a strict quorum (Cassandra): a replica that has acked keeps a copy for each one that is silent. That
- * is no ack, and happens after the put has returned, too.
+ * Starts the timer for hinted handoff in a strict quorum, as in Cassandra. When it fires, a replica that has acked
+ * stores a hint for each replica that has not. A hint does not count as an ack, and may be stored after the put has
+ * returned.
  */
 export function waitToLeaveHints(op: PutState, { sloppy, standIn_us }: Quorum, ctx: ClientContext): void {
   if (sloppy || standIn_us === undefined) return
@@ -19,7 +20,6 @@ export function waitToLeaveHints(op: PutState, { sloppy, standIn_us }: Quorum, c
 
 const silentIn = ({ replicas, acks }: PutState) => replicas.filter((name) => !acks.includes(name))
 
-/** With the last ack there is nobody left who needs a hint. */
 export function needsNoHint(op: PutState, ctx: ClientContext): void {
   if (op.hintTimer === undefined || silentIn(op).length > 0) return
   ctx.cancelTimer(op.hintTimer)

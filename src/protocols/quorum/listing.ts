@@ -9,8 +9,8 @@ type Options = Pick<
 >
 
 /**
- * Quorum consensus as CS162 slide 3 says it, with the coordinator in the client's library (Dynamo 2007, section 6.4);
- * `verbs`: what the actions do.
+ * Returns the pseudocode of quorum consensus as in CS162 slide 3, with the coordinator in the client library (Dynamo
+ * 2007, section 6.4). `verbs` holds the `do` values of the scenario's actions.
  */
 export function listing(options: Options, verbs: ReadonlySet<string> = new Set()): readonly Procedure[] {
   const { scheme, ackAfter, hintedHandoff, antiEntropy_s } = options

@@ -4,163 +4,186 @@ import type { Comparison, SyncCommand, SyncMessage } from './sync/messages.ts'
 import { type Copy, type Version, versionsIn } from './versions.ts'
 import { brief } from './words.ts'
 
-/** A replica or a client, as a scenario calls it. */
+/** The name of a replica or a client in a scenario. */
 export type Name = string
 
-/** How an operation stands: a put can fail, either can run out of time, and a crashed client never hears. */
+/**
+ * The status of an operation: `failed` if too many replicas refused a write, and `unavailable` after a timeout. An
+ * operation stays `pending` if its client crashes.
+ */
 export type Status = 'pending' | 'ok' | 'failed' | 'unavailable'
 
-/** What a stand-in holds for a home that did not answer (Dynamo 2007, section 4.6). */
+/** A write that a node holds for the replica `home`, which did not respond (Dynamo 2007, section 4.6). */
 export interface Hint {
   readonly home: Name
   readonly key: string
   copy: Copy
-  /** How often it was offered to its home in vain. */
+  /** The number of delivery attempts so far. */
   tries: number
 }
 
-/** What a replica keeps on its disk, and how many of its next writes fail. */
+/**
+ * A replica's state. `copies` holds the values on its disk, and `refusing` is the number of upcoming writes that will
+ * fail.
+ */
 export interface ReplicaState {
   readonly role: 'replica'
   copies: Record<string, Copy>
   refusing: number
-  /** What it holds for others. */
+  /** The writes that this node holds for other replicas. */
   hints: Hint[]
-  /** Goes off when it offers its hints again; null while it has none to offer. */
+  /** Fires at the next handoff attempt. Null if there is no hint to deliver. */
   handoffTimer: TimerId | null
-  /** Its comparisons with others, by Merkle trees, in the order in which it joined them: the last one, and others until they are over. */
+  /**
+   * The replica's Merkle tree comparisons, oldest first: the most recent comparison and any earlier ones that are
+   * unfinished.
+   */
   comparisons: Comparison[]
-  /** How many turns it has had to begin a comparison. */
+  /** The number of anti-entropy rounds that this replica has started or skipped. */
   rounds: number
-  /** By key: its part in the order that a leader gives to puts. Empty in the other schemes. */
+  /** The leader-based replication state of each key. Empty in the other schemes. */
   orders: Record<string, KeyOrder>
 }
 
-/** A node that stands in for a home. */
+/** A fallback `node` that replaces the unresponsive replica `home` in a sloppy quorum. */
 export interface StandIn {
   readonly home: Name
   readonly node: Name
 }
 
-/** A put that its client coordinates. It stays for a while after its return, for the acks that come late. */
+/** A put that the client coordinates. It is kept for a while after it returns, to handle late acks. */
 export interface PutState {
   readonly do: 'put'
   readonly id: OperationId
   readonly key: string
   readonly value: string
   readonly version: Version
-  /** The N replicas of the key: its homes. */
+  /** The key's N replicas, also called its home replicas. */
   readonly replicas: readonly Name[]
-  /** How many acks it waits for: W. */
+  /** The number of acks that the put waits for (W). */
   readonly need: number
   status: Status
-  /** Nodes that acked, in the order of their acks; late ones and stand-ins included. */
+  /** The nodes that acked, in arrival order. Includes late acks and fallback nodes. */
   acks: Name[]
-  /** Those of them that have stored nothing, because they have a newer version; absent while there are none. */
+  /** The nodes in `acks` that stored nothing because they have a newer version. Absent if there are none. */
   newerAt?: Name[]
   refused: Name[]
-  /** Who was asked to stand in for a silent home, in the order of asking. */
+  /** The fallback nodes that were asked in place of unresponsive replicas, in the order of the requests. */
   standIns: StandIn[]
   timer: TimerId
-  /** Goes off when silent homes need stand-ins; null where the quorum is strict. */
+  /** Fires when it is time to replace unresponsive replicas with fallback nodes. Null in a strict quorum. */
   standInTimer: TimerId | null
-  /** Goes off when replicas that are silent need hints; only in a strict quorum with handoff. */
+  /** Fires when it is time to store hints for unresponsive replicas. Only in a strict quorum with hinted handoff. */
   hintTimer?: TimerId
-  /** Only with a leader: the term whose leader was asked last. */
+  /** The term of the leader that was asked last. Only in the leader scheme. */
   term?: number
 }
 
-/** What one replica answered to a get. */
+/** One replica's response to a get. */
 export interface Reply {
   readonly from: Name
-  /** `null` is the slide's NIL. */
+  /** Null means that the replica has no value (NIL in the slides). */
   readonly copy: Copy | null
 }
 
-/** What a get writes to replicas that do not have what it returns. */
+/** The write that a get sends to replicas that lack the newest value. */
 export interface Repair {
   readonly copy: Copy
-  /** The replicas that it is sent to. */
+  /** The replicas that the repair is sent to. */
   readonly to: Name[]
-  /** Replicas that are known to have it, or a newer version: they acked, or they answered it where that counts. */
+  /**
+   * The replicas that are known to have this value or a newer one, because they acked it or, in a blocking read repair,
+   * responded with it.
+   */
   acks: Name[]
-  /** Some of them have a newer version. */
+  /** Set if one of those replicas has a newer version. */
   isSuperseded?: true
   refused: Name[]
-  /** How many must have it before the get returns; 0 when the get has returned before. */
+  /** The number of replicas that must have the value before the get returns. 0 if the get has already returned. */
   readonly need: number
-  /** An older version was sent before, because a late answer was newer. */
+  /** Set if this repair replaces an earlier one, because a late response had a newer version. */
   readonly isRevised?: true
 }
 
-/** A get that its client coordinates. It stays for a while after its return, for the answers that come late. */
+/** A get that the client coordinates. It is kept for a while after it returns, to handle late responses. */
 export interface GetState {
   readonly do: 'get'
   readonly id: OperationId
   readonly key: string
-  /** The N replicas of the key: its homes. */
+  /** The key's N replicas, also called its home replicas. */
   readonly replicas: readonly Name[]
-  /** How many answers it waits for: R. */
+  /** The number of responses that the get waits for (R). */
   readonly need: number
   status: Status
-  /** Nodes that were asked so far; leaders as often as they were asked. */
+  /** The nodes that have been sent a request. A leader appears once per request. */
   asked: Name[]
-  /** In the order of their arrival; late ones included. */
+  /** The responses in arrival order, including late ones. */
   answers: Reply[]
-  /** Set when the get has R answers and writes to replicas what they lack. */
+  /** Set once the get has R responses and starts a read repair or a write-back. */
   repair: Repair | null
-  /** Who was asked to stand in for a silent home, in the order of asking. */
+  /** The fallback nodes that were asked in place of unresponsive replicas, in the order of the requests. */
   standIns: StandIn[]
   timer: TimerId
   standInTimer: TimerId | null
-  /** Only with a leader: the term whose leader was asked last. */
+  /** The term of the leader that was asked last. Only in the leader scheme. */
   term?: number
 }
 
-/** What a client keeps: its clock, and the operations that it coordinates. */
+/** A client's state: its clock and the operations that it coordinates. */
 export interface ClientState {
   readonly role: 'client'
-  /** How far its clock is ahead, in microseconds; negative when it is behind. */
+  /** The clock skew in microseconds: positive if the clock is ahead, negative if it is behind. */
   skew_us: number
-  /** Number of puts that it invoked; tells puts of the same instant apart. */
+  /** The number of puts that the client has invoked. Distinguishes puts with the same timestamp. */
   puts: number
-  /** By key: the vector clock of what it has seen, which its next put is given. Empty with timestamps. */
+  /**
+   * For each key, the vector clock of the versions that the client has seen. The next put builds on it. Empty when
+   * versions are timestamps.
+   */
   contexts: Record<string, Record<string, number>>
-  /** By key: the term whose leader it asks, where it is not the first. Empty without leaders. */
+  /**
+   * For each key, the term whose leader the client contacts. A missing entry means term 1. Empty in schemes without a
+   * leader.
+   */
   terms: Record<string, number>
-  /** In the order of their ids. */
+  /** Sorted by id. */
   operations: (PutState | GetState)[]
-  /** Those that have returned, in the order of their returns. */
+  /** The operations that have returned, in the order in which they returned. */
   returned: OperationId[]
 }
 
 export type QuorumState = ClientState | ReplicaState
 
-/** The four legs of the two operations: W and A of a put, R and S of a get (Bailis et al. 2012, section 4). */
+/**
+ * The messages of puts and gets. They form the four legs of the WARS model: W and A for a put, R and S for a get
+ * (Bailis et al. 2012, section 4).
+ */
 type OperationMessage =
   | {
       readonly kind: 'write'
       readonly operation: OperationId
       readonly key: string
       readonly copy: Copy
-      /** The receiver stands in for this home. */
+      /** Set if the receiver should store the write as a hint for this replica. */
       readonly home?: Name
     }
   | {
       readonly kind: 'ack'
       readonly operation: OperationId
-      /** The replica has stored nothing: it has a newer version. */
+      /** Set if the replica stored nothing because it has a newer version. */
       readonly hasNewer?: true
-      /** It keeps a hint for this home, which counts for nothing in a strict quorum. */
+      /** Set if the sender stored a hint for this replica. In a strict quorum, such an ack does not count toward W. */
       readonly hintFor?: Name
     }
   | { readonly kind: 'refused'; readonly operation: OperationId }
   | { readonly kind: 'read'; readonly operation: OperationId; readonly key: string }
   | { readonly kind: 'answer'; readonly operation: OperationId; readonly copy: Copy | null }
-  /** A get writes what it has found; travels and is acked like a put's write. */
+  /** A get's read repair or write-back. It is delivered and acknowledged like a put's write. */
   | { readonly kind: 'repair'; readonly operation: OperationId; readonly key: string; readonly copy: Copy }
 
-/** A stand-in gives a home what it holds for it; the home has stored it. They belong to no operation. */
+/**
+ * `handoff` delivers a hint to its intended replica, and `handedOff` acknowledges it. Neither belongs to an operation.
+ */
 type HandoffMessage =
   | {
       readonly kind: 'handoff'
@@ -177,19 +200,18 @@ type HandoffMessage =
 
 export type QuorumMessage = OperationMessage | HandoffMessage | SyncMessage | LeaderMessage
 
-/** What a node waits for. */
 export type QuorumTimer =
-  /** The client has waited long enough for this operation. */
+  /** The operation times out. */
   | { readonly operation: OperationId; readonly do?: undefined }
-  /** Homes that are silent still need stand-ins. */
+  /** The client replaces unresponsive replicas with fallback nodes. */
   | { readonly operation: OperationId; readonly do: 'standIn' }
-  /** Replicas that are silent still need hints. */
+  /** The client has hints stored for unresponsive replicas. */
   | { readonly operation: OperationId; readonly do: 'hint' }
-  /** A stand-in offers its hints. */
+  /** A node tries to deliver its hints. */
   | { readonly operation?: undefined; readonly do: 'handoff' }
-  /** A replica compares itself with the next one. */
+  /** A replica starts its next anti-entropy round. */
   | { readonly operation?: undefined; readonly do: 'antiEntropy' }
-  /** A leader forwards what it has answered. */
+  /** A leader forwards the writes that it has already acknowledged. */
   | { readonly operation?: undefined; readonly do: 'forward'; readonly key: string }
 
 export type QuorumCommand =
@@ -197,7 +219,7 @@ export type QuorumCommand =
       readonly do: 'put'
       readonly key: string
       readonly value: string
-      /** True time of the command, to which the client adds the fault of its clock. */
+      /** The real time of the command. The client adds its clock skew to get the timestamp. */
       readonly now_us: number
     }
   | { readonly do: 'get'; readonly key: string; readonly from: readonly Name[] }
@@ -206,30 +228,30 @@ export type QuorumCommand =
   | { readonly do: 'wipe' }
   | SyncCommand
 
-/** What was asked of a client: the description of its operation. */
+/** The put or get that a client was asked to perform. Stored as the operation's `description`. */
 export type Asked = {
   readonly key: string
   readonly replicas: readonly Name[]
   readonly need: number
 } & ({ readonly do: 'put'; readonly value: string; readonly version: Version } | { readonly do: 'get' })
 
-/** How a put returned. The lists are as they were at that moment. */
+/** The result of a put. `acks` is a snapshot from the moment of the return. */
 export interface PutResult {
   readonly status: Exclude<Status, 'pending'>
   readonly acks: readonly Name[]
-  /** The version that a leader gave it; absent where the client gives versions. */
+  /** The version that the leader assigned. Absent in schemes where the client assigns versions. */
   readonly version?: Version
 }
 
-/** How a get returned. The lists are as they were at that moment. */
+/** The result of a get. `answers` is a snapshot from the moment of the return. */
 export interface GetResult {
   readonly status: Exclude<Status, 'pending'>
   readonly answers: readonly Reply[]
-  /** The newest copy among the answers, with its siblings; `null`: NIL, or no result. */
+  /** The newest value among the responses, with its siblings. Null for NIL or if the get has no result. */
   readonly copy: Copy | null
 }
 
-/** A copy in the words of the slides; siblings beside each other. */
+/** Formats a stored value as in the slides: NIL if there is none, and siblings separated by " | ". */
 export const valueText = (copy: Copy | null | undefined): string =>
   copy === null || copy === undefined
     ? 'NIL'
@@ -237,7 +259,7 @@ export const valueText = (copy: Copy | null | undefined): string =>
         .map(({ value }) => value)
         .join(' | ')
 
-/** A message in the words of its capsule: the value, where it carries one. */
+/** Returns the label of a message's capsule. A message that carries a value is labeled with that value. */
 export function label(message: QuorumMessage): string {
   switch (message.kind) {
     case 'write':

@@ -4,14 +4,14 @@ import type { Action } from '../../engine/scenario/scenario.ts'
 import type { QuorumState } from './messages.ts'
 import { clientOfAction } from './population.ts'
 
-/** Why an action that a user asks for by hand cannot be done in the system as it is. */
+/** Returns the reasons why a manual action cannot be performed in the current state. */
 export function objections(action: Action, world: World<QuorumState>): Fault[] {
   const [client] = clientOfAction(action)
   const name = client ?? action.node
   if (name === undefined) return []
   const status = world.status(name)
   const because = (text: string): Fault[] => [{ path: '', text }]
-  // A client of a new name comes into being when it is asked.
+  // A client with a new name is created by its first action.
   if (status === undefined) return client === undefined ? because(`There is no node ${name} at this step.`) : []
   if (action.do === 'antiEntropy' && world.state(action.with as string)?.role !== 'replica')
     return because(`${action.with as string} is not a replica.`)

@@ -1,16 +1,16 @@
 import type { OperationId } from '../../engine/kernel/role.ts'
 import type { ClientState, GetState, PutState } from './messages.ts'
 
-/** A client remembers so many operations that have returned, for replies that come late. */
+/** The number of returned operations that a client keeps, to handle late replies. */
 const REMEMBERED = 8
 
-/** An operation that the client coordinates; undefined when it has forgotten it. */
+/** Returns one of the client's operations, or undefined if the client no longer tracks it. */
 export function findOperation(client: ClientState, id: OperationId): PutState | GetState | undefined {
   const found = client.operations[placeOf(client, id)]
   return found?.id === id ? found : undefined
 }
 
-/** Notes that an operation has returned. Of those that returned, the oldest is forgotten when there are many. */
+/** Records that an operation has returned, and discards the oldest returned operation if there are too many. */
 export function noteReturn(client: ClientState, id: OperationId): void {
   client.returned.push(id)
   if (client.returned.length <= REMEMBERED) return
@@ -18,7 +18,10 @@ export function noteReturn(client: ClientState, id: OperationId): void {
   client.operations.splice(placeOf(client, oldest), 1)
 }
 
-/** Where an operation stands, or would stand: they are in the order of their ids. Looks at few of them. */
+/**
+ * Returns the index at which an operation is or would be inserted. Uses binary search, because operations are sorted by
+ * id.
+ */
 function placeOf({ operations }: ClientState, id: OperationId): number {
   let [low, high] = [0, operations.length]
   while (low < high) {

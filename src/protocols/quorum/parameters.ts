@@ -18,7 +18,9 @@ const UNREACHABLE = {
   answerLocal: 'responding without a quorum',
 } as const
 
-/** What a user can set of a quorum scenario, in words. Sizes that the scheme does not use are not said. */
+/**
+ * Returns the display text of each parameter of a quorum scenario. Omits the parameters that the scheme does not use.
+ */
 export function parameters({ config }: Scenario): Record<string, string> {
   const { n, w, r, scheme, ackAfter, read, versions, sloppy, hintedHandoff, unreachable, legs } = config as QuorumConfig
   const W = legs.W

@@ -3,7 +3,10 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { QuorumConfig } from './config.ts'
 import type { Name } from './messages.ts'
 
-/** The N replicas of each key: those that the scenario names, else by consistent hashing. */
+/**
+ * Returns a function that gives a key's N replicas: those listed in the scenario, or else those chosen by consistent
+ * hashing.
+ */
 export function placementOf({
   nodes,
   n,
@@ -19,8 +22,8 @@ export function placementOf({
 }
 
 /**
- * The nodes that are no home of a key, in the order in which they stand in for one (Dynamo 2007, section 4.6): the
- * circle goes on; where the scenario names the homes, the nodes stand in as the scenario lists them.
+ * Returns a function that gives a key's fallback nodes in order of preference (Dynamo 2007, section 4.6). They follow
+ * the replicas on the ring. If the scenario lists the key's replicas, they follow the order of `nodes` instead.
  */
 export function standInsOf(config: Pick<QuorumConfig, 'nodes' | 'n' | 'placement'>): (key: string) => readonly Name[] {
   const { nodes, placement } = config
@@ -34,13 +37,15 @@ export function standInsOf(config: Pick<QuorumConfig, 'nodes' | 'n' | 'placement
 
 interface Point {
   readonly name: Name
-  /** SHA-1 of the name in hexadecimal digits, so that text order is the order on the circle. */
+  /** The SHA-1 of the name in hexadecimal, so that string order is the order on the ring. */
   readonly at: string
 }
 
 const position = (name: string): string => bytesToHex(sha1(utf8ToBytes(name)))
 
-/** The first `count` nodes at or after a point of the circle (Dynamo 2007, section 4.3: the preference list). */
+/**
+ * Returns the first `count` nodes at or after a position on the ring (the preference list, Dynamo 2007, section 4.3).
+ */
 function successors(circle: readonly Point[], from: string, count: number): Name[] {
   const first = Math.max(
     circle.findIndex(({ at }) => at >= from),

@@ -3,8 +3,8 @@ import type { QuorumConfig } from './config.ts'
 import type { ClientState, Name, QuorumState, ReplicaState } from './messages.ts'
 
 /**
- * The nodes at the start: clients that put, the replicas, and the clients that only get. Clients stand in the
- * order in which the actions name them; one that is named by hand later comes when it is asked.
+ * Returns the initial nodes: first the clients that put, then the replicas, then the other clients. Clients are ordered
+ * by their first action. A client that appears only in a manual action is created when that action runs.
  */
 export function population(config: QuorumConfig, actions: readonly Action[]): [Name, QuorumState][] {
   const { writers, others } = clientsOf(actions)
@@ -32,7 +32,7 @@ function newReplica(): ReplicaState {
   }
 }
 
-/** The clients that the planned actions name. */
+/** Returns the clients that appear in planned (not manual) actions. */
 export function clientsOf(actions: readonly Action[]): { writers: Name[]; others: Name[] } {
   const planned = actions.filter((action) => action.at_step === undefined)
   const named = new Set(planned.flatMap(clientOfAction))
@@ -43,7 +43,10 @@ export function clientsOf(actions: readonly Action[]): { writers: Name[]; others
   }
 }
 
-/** The client that an action makes, where there is none of its name yet. */
+/**
+ * Returns the client that an action names, as a list of zero or one names. The action creates that client if it does
+ * not exist yet.
+ */
 export function clientOfAction(action: Action): Name[] {
   if (action.do === 'put' || action.do === 'get') return [action.client as Name]
   return action.do === 'clockSkew' ? [action.node as Name] : []

@@ -14,24 +14,24 @@ import { type GetJudgement, type Judgement, latestPuts, returnedOk, versionOf } 
 import type { Asked, Name, QuorumState } from './messages.ts'
 import { type Copy, covers, isSameCopy, newest } from './versions.ts'
 
-/** One key as it stands: its puts that returned ok, and the copies on its replicas. */
+/** The current state of one key: its latest successful puts and the value on each of its replicas. */
 interface KeyState {
   readonly key: string
-  /** The puts that returned ok and that no other one supersedes. */
+  /** The puts that returned ok and that no other put supersedes. */
   readonly latest: readonly Operation[]
   readonly copies: readonly { readonly name: Name; readonly up: boolean; readonly copy: Copy | undefined }[]
 }
 
-/** What the properties look at. */
+/** The data that the invariants are checked against. */
 interface Survey {
   readonly keys: readonly KeyState[]
   readonly gets: readonly { readonly client: Address; readonly judgement: GetJudgement }[]
-  /** Whether an operation has returned ok: a history without answers needs no order. */
+  /** Whether any operation has returned ok. Until then, linearizability holds trivially. */
   readonly isAnswered: boolean
   readonly violators: Violators
 }
 
-/** What the operations say by themselves, whatever the replicas hold. */
+/** The part of the input that depends only on the operations and not on the replicas' states. */
 interface Heard extends Pick<Survey, 'gets' | 'isAnswered' | 'violators'> {
   readonly keys: readonly (Pick<KeyState, 'key' | 'latest'> & { readonly replicas: readonly Name[] })[]
 }
@@ -62,7 +62,7 @@ function hear(world: World<QuorumState>): Heard {
   return { keys, gets, isAnswered: world.operations.some(returnedOk), violators: violatorsOf(world) }
 }
 
-/** The replicas are looked at once somebody asks for their copies. */
+/** Adds the replicas' values, which are read lazily on the first access to `keys`. */
 function surveyWith({ keys, ...heard }: Heard, world: World<QuorumState>): Survey {
   let stored: readonly KeyState[] | undefined
   return {
@@ -97,7 +97,10 @@ function copiesOf(keys: Heard['keys'], world: World<QuorumState>): KeyState[] {
   }))
 }
 
-/** Hears the operations again where one was invoked or has returned: most steps are of neither kind. */
+/**
+ * Returns a function that recomputes the summary only after an operation has started or returned. Most steps do
+ * neither.
+ */
 function listening(world: World<QuorumState>): () => Heard {
   let heard = hear(world)
   let known = 0
@@ -116,8 +119,8 @@ function listening(world: World<QuorumState>): () => Heard {
 }
 
 /**
- * Whether the latest puts that returned ok are on W replicas, or superseded there. All puts of a run have the
- * same W and versions only grow, so the older puts are with them.
+ * Whether each of the latest successful puts, or a newer version, is on W replicas. Older puts need no check, because
+ * all puts of a run have the same W and versions only increase.
  */
 export function isOnWReplicas({ latest, copies }: Omit<KeyState, 'key'>): boolean {
   return latest.every((put) => {
@@ -127,14 +130,14 @@ export function isOnWReplicas({ latest, copies }: Omit<KeyState, 'key'>): boolea
   })
 }
 
-/** Live replicas whose copy is not what is newest among them. */
+/** Returns the live replicas that lack the newest value among the live replicas. */
 function disagreeing({ copies }: KeyState): Name[] {
   const live = copies.filter(({ up }) => up)
   const best = newest(live.map(({ copy }) => copy))
   return live.filter(({ copy }) => !isSameCopy(copy, best)).map(({ name }) => name)
 }
 
-/** What every get must be; of no gets nothing can be said. */
+/** Checks a condition on every completed get. The verdict is vacuous if there are no gets yet. */
 function ofGets({ gets }: Survey, isRight: (judgement: GetJudgement) => boolean): Verdict {
   if (gets.length === 0) return vacuous('no reads yet')
   return holdsUnless([...new Set(gets.filter(({ judgement }) => !isRight(judgement)).map(({ client }) => client))])
@@ -153,7 +156,7 @@ function replicasAgree({ keys }: Survey): Verdict {
   return holdsUnless([...new Set(stored.flatMap(disagreeing))])
 }
 
-/** What quorums promise, and what they do not. */
+/** The invariants of the quorum lab. Some of them hold only in certain configurations. */
 const properties: readonly (Property & { readonly check: (survey: Survey) => Verdict })[] = [
   {
     name: 'EveryPutOnWReplicas',

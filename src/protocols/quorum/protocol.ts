@@ -29,7 +29,7 @@ import { stuck } from './stuck.ts'
 
 export type QuorumProtocol = LabProtocol<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>
 
-/** Quorum consensus as the engine runs it. */
+/** The protocol definition of the quorum lab. */
 export const quorum: QuorumProtocol = {
   lab: 'quorum',
   format: quorumFormat,
@@ -68,13 +68,13 @@ function behaviour(scenario: Scenario): Code {
   }
 }
 
-/** Replicas that compare themselves by themselves begin at once. */
+/** If periodic anti-entropy is enabled, every replica schedules it at the start of the run. */
 function opening({ config }: Scenario): Instruction<QuorumCommand>[] {
   const { antiEntropy_s, nodes } = config as QuorumConfig
   return antiEntropy_s === undefined ? [] : nodes.map((node) => ({ do: 'command', node, command: { do: 'schedule' } }))
 }
 
-/** What replicas send each other by themselves: nobody waits for it. */
+/** Whether a message is background traffic between replicas, which no client waits for. */
 function isBackground(message: QuorumMessage): boolean {
   switch (message.kind) {
     case 'handoff':
@@ -89,7 +89,7 @@ function isBackground(message: QuorumMessage): boolean {
   }
 }
 
-/** The leg that a kind of message travels on; those between replicas have none. */
+/** The leg of the WARS model that each kind of message belongs to. Messages between replicas have none. */
 const LEGS: Readonly<Partial<Record<QuorumMessage['kind'], keyof QuorumConfig['legs']>>> = {
   write: 'W',
   repair: 'W',
@@ -99,7 +99,7 @@ const LEGS: Readonly<Partial<Record<QuorumMessage['kind'], keyof QuorumConfig['l
   answer: 'S',
 }
 
-/** Each leg has a distribution of its own where the scenario gives one, else that of the network. */
+/** Each leg uses its own delay distribution if the scenario defines one, and otherwise the network's latency. */
 function transitOf({ legs }: QuorumConfig): NonNullable<Code['transit']> {
   const samplers = new Map(
     Object.entries(legs).flatMap(([leg, latency]) =>

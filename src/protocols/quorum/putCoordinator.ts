@@ -72,7 +72,10 @@ export function put(
   })
 }
 
-/** With vector clocks a put follows what its client has seen of the key, and nothing else (Dynamo 2007, section 4.4). */
+/**
+ * Returns the version of a new put. With vector clocks, it supersedes only the versions of the key that the client has
+ * seen (Dynamo 2007, section 4.4).
+ */
 function nextVersion(
   client: ClientState,
   { key, now_us }: Extract<QuorumCommand, { do: 'put' }>,
@@ -88,7 +91,7 @@ function nextVersion(
   return { ...version, clock }
 }
 
-/** A replica has stored the value, or has a newer one. The put returns with the W-th ack. */
+/** Handles an ack: the replica has stored the value or has a newer one. The put returns at the W-th ack. */
 export function acked(client: ClientState, op: PutState, from: Name, hasNewer: boolean, ctx: ClientContext): void {
   if (op.acks.includes(from)) {
     ctx.explain?.({
@@ -100,7 +103,7 @@ export function acked(client: ClientState, op: PutState, from: Name, hasNewer: b
   op.acks.push(from)
   needsNoHint(op, ctx)
   if (hasNewer) op.newerAt = [...(op.newerAt ?? []), from]
-  // Of a write that arrived twice, the first may have failed.
+  // If the write was duplicated, the replica may have refused the first copy.
   if (op.refused.includes(from)) op.refused = op.refused.filter((name) => name !== from)
   if (op.status !== 'pending') return lateAck(op, from, hasNewer, ctx)
   const done = op.acks.length >= op.need
@@ -121,8 +124,8 @@ export function acked(client: ClientState, op: PutState, from: Name, hasNewer: b
 }
 
 /**
- * A replica could not store the value. With more than N − W of these, W acks are out of reach; in a sloppy quorum another
- * node takes the write in its place, as long as there is one.
+ * Handles a replica's refusal to store the value. After more than N − W refusals, W acks are impossible and the put
+ * fails. In a sloppy quorum, a fallback node takes the write instead, as long as one is left.
  */
 export function refused(client: ClientState, op: PutState, from: Name, quorum: Quorum, ctx: ClientContext): void {
   const heard = op.refused.includes(from) || op.acks.includes(from)
@@ -165,12 +168,15 @@ export function refused(client: ClientState, op: PutState, from: Name, quorum: Q
   })
 }
 
-/** Silent homes: the next nodes take the write in their place, with a hint (Dynamo 2007, section 4.6). */
+/**
+ * Sends the write, with a hint, to fallback nodes in place of the replicas that have not responded (Dynamo 2007,
+ * section 4.6).
+ */
 export function putNeedsStandIns(op: PutState, quorum: Quorum, ctx: ClientContext): void {
   op.standInTimer = null
   const found = standInsFor(op, silentHomes(op, op.acks), quorum)
   if (found.length === 0) return
-  // Where a home has refused, it is its stand-in that is silent.
+  // If a replica refused the write, the unresponsive node is its fallback node.
   const silent = found.map(({ home }) =>
     op.refused.includes(home) ? (op.standIns.findLast((one) => one.home === home)?.node ?? home) : home,
   )
@@ -183,7 +189,7 @@ function askStandIns(op: PutState, found: readonly StandIn[], quorum: Quorum, ct
   const { id: operation, key, value, version } = op
   for (const { home, node: standIn } of found)
     ctx.send(standIn, { kind: 'write', operation, key, copy: duplicate({ value, version }), home })
-  // They have as much time as the homes had.
+  // Restart the timer, so that the fallback nodes get as much time as the replicas had.
   if (op.standInTimer !== null) ctx.cancelTimer(op.standInTimer)
   waitForHomes(op, quorum, ctx)
   ctx.announce?.({
@@ -194,7 +200,7 @@ function askStandIns(op: PutState, found: readonly StandIn[], quorum: Quorum, ct
   })
 }
 
-/** The client has waited long enough: it does not know whether the value is stored. */
+/** Handles a put's timeout. The client cannot know whether the value was stored. */
 export function putTimedOut(client: ClientState, op: PutState, { unreachable }: Quorum, ctx: ClientContext): void {
   const have = progress(op.acks.length, op.need, 'ack')
   if (unreachable === 'answerLocal' && op.acks.length > 0) {
@@ -216,7 +222,7 @@ export function putTimedOut(client: ClientState, op: PutState, { unreachable }: 
   })
 }
 
-/** Where the value is, as far as the client knows. */
+/** Returns the nodes that the client knows to store the value. */
 const storedAt = ({ acks, newerAt = [] }: PutState) => acks.filter((name) => !newerAt.includes(name))
 
 function lateAck(op: PutState, from: Name, hasNewer: boolean, ctx: ClientContext): void {

@@ -4,43 +4,51 @@ import type { QuorumConfig } from './config.ts'
 import type { Name } from './messages.ts'
 import { placementOf, standInsOf } from './placement.ts'
 
-/** What every node knows of the system: the sizes of the quorums, where keys are, and the policies. */
+/** The settings that all nodes share: the quorum sizes, the placement of keys and the policies. */
 export interface Quorum {
   readonly nodes: readonly Name[]
   readonly n: number
   readonly w: number
   readonly r: number
-  /** How many acks and answers clients wait for: W and R, unless a line of theirs says less. */
+  /**
+   * The number of acks and responses that clients wait for. These are W and R, unless the user changed the line to wait
+   * for one less.
+   */
   readonly acks: number
   readonly answers: number
   readonly timeout_us: Microseconds
   readonly scheme: QuorumConfig['scheme']
-  /** With a leader: how many followers store a put before it is answered. */
+  /** In the leader scheme, the number of followers that must store a put before the leader acknowledges it. */
   readonly ackAfter: number
-  /** With a leader that answers first: how long after that it forwards. */
+  /** The delay between acknowledging a put and forwarding it, for a leader that acknowledges first. */
   readonly forward_us: Microseconds
   readonly read: QuorumConfig['read']
   readonly versions: QuorumConfig['versions']
   readonly unreachable: QuorumConfig['unreachable']
-  /** Whether the acks and answers of stand-ins count. In a strict quorum others can only keep hints. */
+  /**
+   * Whether the acks and responses of fallback nodes count toward the quorum. In a strict quorum, other nodes can only
+   * store hints.
+   */
   readonly sloppy: boolean
-  /** How long a home may be silent before another node keeps a copy for it; undefined where nobody does. */
+  /**
+   * How long a client waits for a replica before it turns to another node. Undefined if both sloppy quorums and hinted
+   * handoff are off.
+   */
   readonly standIn_us: Microseconds | undefined
-  /** How long a stand-in waits before it first offers a hint; undefined where it keeps them. */
+  /** The delay before a node first tries to deliver a hint. Undefined if hinted handoff is off. */
   readonly handoff_us: Microseconds | undefined
-  /** Between two comparisons that a replica begins by itself; undefined where it begins none. */
+  /** The interval between a replica's periodic anti-entropy rounds. Undefined if there are none. */
   readonly antiEntropy_us: Microseconds | undefined
-  /** The lines that run, where a user has left some out or put them differently. */
+  /** Says which lines of the listing the user has disabled or replaced. */
   readonly code: Code
-  /** Levels of a Merkle tree below its root. */
+  /** The number of levels of a Merkle tree below its root. */
   readonly merkleDepth: number
-  /** The N replicas of a key, in the order in which a client thinks of them. */
+  /** Returns a key's N replicas in order of preference. */
   replicasOf(key: string): readonly Name[]
-  /** The other nodes, in the order in which they stand in. */
+  /** Returns the remaining nodes, in the order in which they are used as fallbacks. */
   standInsOf(key: string): readonly Name[]
 }
 
-/** The quorum system that a scenario configures. */
 export function quorumOf(config: QuorumConfig, code: Code): Quorum {
   const { nodes, n, w, r, timeout_ms, read, versions, unreachable, sloppy, hintedHandoff } = config
   const { scheme, ackAfter, forward_ms, standIn_ms, handoff_ms, antiEntropy_s, merkleDepth } = config

@@ -9,9 +9,9 @@ type ClientContext = Context<QuorumMessage, QuorumTimer>
 const words = ({ key }: Pick<GetState, 'key'>) => call(`get(${key})`)
 
 /**
- * After the return, and with each answer that comes late: the newest of all answers goes to those replicas that answered
- * something older, in the background (Dynamo 2007, section 5). It may be newer than what the get returned. A stand-in has
- * no copy of its own to repair.
+ * Sends the newest value in the background to the replicas that responded with an older one (Dynamo 2007, section 5).
+ * Runs after the get returns and after each late response, so the value may be newer than the get's result. Fallback
+ * nodes are skipped, because they are not replicas of the key.
  */
 export function repairStale(op: GetState, ctx: ClientContext): void {
   const best = newest(op.answers.map(({ copy }) => copy))
@@ -36,8 +36,9 @@ export function repairStale(op: GetState, ctx: ClientContext): void {
 }
 
 /**
- * Before the return: writes the newest copy to W replicas. `everywhere` sends it to all N and counts acks alone
- * (write-back, Attiya, Bar-Noy and Dolev 1995); else those that answered it count, and get nothing.
+ * Writes the newest value to W replicas before the get returns. With `isWriteBack`, the value goes to all N replicas
+ * and only acks count (Attiya, Bar-Noy and Dolev 1995). Otherwise, replicas that responded with the value already count
+ * and are not sent it.
  */
 export function repairFirst(op: GetState, copy: Copy, need: number, everywhere: boolean, ctx: ClientContext): Repair {
   const have = op.answers.filter((reply) => !isNewer(copy, reply.copy)).map(({ from }) => from)
@@ -61,20 +62,20 @@ function sendRepair({ id, key }: Pick<GetState, 'id' | 'key'>, copy: Copy, to: r
   for (const name of to) ctx.send(name, { kind: 'repair', operation: id, key, copy: duplicate(copy) })
 }
 
-/** What the replicas that acked a repair have, as far as the client knows. */
+/** Describes the value on the replicas that acked a repair, as far as the client knows. */
 export const heldText = ({ copy, isSuperseded }: Repair) =>
   `the value ${valueText(copy)}${isSuperseded ? ' or a newer one' : ''}`
 
-/** After a second repair the ack may be that of the first. */
+/** If the repair was sent twice, the ack may belong to the first value, so the text names no value. */
 function repairedText({ copy, isRevised }: Repair, hasNewer: boolean): string {
   if (hasNewer) return 'a newer version'
   return isRevised ? 'stored a repaired value' : `stored the value ${valueText(copy)}`
 }
 
-/** What an ack or a refusal of a repair means for the get. */
+/** The state of a get after an ack or a refusal of its repair. */
 export type RepairOutcome = 'waits' | 'done' | 'failed'
 
-/** A replica has what the get returns, or has something newer. */
+/** Records that a replica has the repaired value or a newer one. */
 export function repairAcked(op: GetState, from: Name, hasNewer: boolean, ctx: ClientContext): RepairOutcome {
   const { repair } = op
   if (repair === null) return 'waits'
@@ -102,7 +103,7 @@ export function repairAcked(op: GetState, from: Name, hasNewer: boolean, ctx: Cl
   return 'waits'
 }
 
-/** A replica could not store the repair. With more than N − W of these, the get cannot return. */
+/** Records that a replica could not store the repair. After more than N − W refusals, the get fails. */
 export function repairRefused(op: GetState, from: Name, ctx: ClientContext): RepairOutcome {
   const { repair } = op
   if (repair === null || op.status !== 'pending' || repair.acks.includes(from)) {

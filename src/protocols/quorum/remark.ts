@@ -4,7 +4,10 @@ import { breaksOrder } from './history.ts'
 import { type Judgement, putOf } from './judgement.ts'
 import type { Asked } from './messages.ts'
 
-/** What is wrong with the answer of a get. Its client cannot know: it sees only its own messages. */
+/**
+ * Returns a clause that says why a get's result is wrong. The client cannot know this, because it sees only its own
+ * messages.
+ */
 export function remark(operation: Operation, world: World<unknown>): Sentence | undefined {
   const { description, judgement } = operation
   const got = (judgement as Judgement | undefined)?.get

@@ -19,10 +19,10 @@ import { clientName, counted } from './words.ts'
 type ReplicaContext = Context<QuorumMessage, QuorumTimer>
 type ReplicaRole = Role<ReplicaState, QuorumMessage, QuorumTimer, QuorumCommand>
 
-/** What comes with a copy, for whoever asks the replica to store it. */
+/** A message that asks a replica to store a value. */
 type Storing = Extract<QuorumMessage, { kind: 'write' | 'repair' }>
 
-/** A node that stores copies (CS162 slides 3 to 5). What it has stored survives a crash: it is on its disk. */
+/** Returns the role of a storage node (CS162 slides 3 to 5). Its data is on disk and survives a crash. */
 export function replicaOf(quorum: Quorum): ReplicaRole {
   return {
     onCommand(n, command, ctx) {
@@ -55,7 +55,7 @@ export function replicaOf(quorum: Quorum): ReplicaRole {
   }
 }
 
-/** `refuse`: the next writes fail. */
+/** Handles the `refuse` command, which makes the replica's next `count` writes fail. */
 export function refuseNext(n: ReplicaState, count: number, ctx: ReplicaContext): void {
   n.refusing = count
   ctx.announce?.({
@@ -68,12 +68,12 @@ export function refuseNext(n: ReplicaState, count: number, ctx: ReplicaContext):
   })
 }
 
-/** The disk is lost; the replica takes part as if it had never stored anything. */
+/** Simulates the loss of a disk. The replica continues as if it had never stored anything. */
 export function wipe(n: ReplicaState, ctx: ReplicaContext): void {
   const count = Object.keys(n.copies).length + n.hints.length
   n.copies = {}
   n.hints = []
-  // What it has ordered as a leader stood there, too: it has nothing to forward.
+  // The leader state was on the disk too, so nothing is left to forward.
   n.orders = {}
   if (n.handoffTimer !== null) ctx.cancelTimer(n.handoffTimer)
   n.handoffTimer = null
@@ -84,8 +84,8 @@ export function wipe(n: ReplicaState, ctx: ReplicaContext): void {
 }
 
 /**
- * `replica.write(k, v, t)`: keeps the newer version; acks an older one, too, because it is superseded here. What is
- * meant for another home is kept apart, as a hint.
+ * `replica.write(k, v, t)`: keeps the newer version. An older write is also acked, because it is already superseded
+ * here. A write that is meant for another replica is stored separately, as a hint.
  */
 function write(n: ReplicaState, message: Storing, from: Name, quorum: Quorum, ctx: ReplicaContext): void {
   const { operation, key: k, copy } = message
@@ -109,7 +109,9 @@ function write(n: ReplicaState, message: Storing, from: Name, quorum: Quorum, ct
   ctx.explain?.({ line: 'write.ack', sends: say`sends an ${call('ack')} to ${clientName(from)}` })
 }
 
-/** Whether the replica cannot store a write, because it was told to refuse some. */
+/**
+ * Fails this write if the replica was set to refuse writes, and counts the refusal. Returns whether the write failed.
+ */
 export function refuses(n: ReplicaState, k: string, copy: Copy, ctx: ReplicaContext): boolean {
   const isRefused = n.refusing > 0
   ctx.explain?.({ line: 'write.refuse', value: 'write fails', outcome: isRefused })
@@ -122,7 +124,10 @@ export function refuses(n: ReplicaState, k: string, copy: Copy, ctx: ReplicaCont
   return true
 }
 
-/** Keeps what is newest of the two; without its condition, what has come last. */
+/**
+ * Keeps the newer of the stored and the incoming value. If the user disabled the version check, keeps the value that
+ * arrived last.
+ */
 function store(n: ReplicaState, k: string, copy: Copy, { code }: Quorum, ctx: ReplicaContext): void {
   const old = n.copies[k]
   const looks = code.has('write.if')
@@ -152,7 +157,7 @@ function store(n: ReplicaState, k: string, copy: Copy, { code }: Quorum, ctx: Re
   })
 }
 
-/** `replica.read(k)`: answers its copy, or what it holds for another home, or NIL. */
+/** `replica.read(k)`: responds with the newest of its own value and its hints for the key, or with NIL. */
 function read(
   n: ReplicaState,
   { operation, key: k }: Extract<QuorumMessage, { kind: 'read' }>,
@@ -173,7 +178,7 @@ function read(
   })
 }
 
-/** A home gets what a stand-in has kept for it. */
+/** Stores a hint that another node has delivered, and acknowledges it. */
 function takeBack(
   n: ReplicaState,
   { key: k, copy }: Extract<QuorumMessage, { kind: 'handoff' }>,

@@ -4,7 +4,7 @@ import { type Judgement, returnedOk } from './judgement.ts'
 import type { Asked, GetResult, PutResult, QuorumState } from './messages.ts'
 import { type Copy, versionsIn } from './versions.ts'
 
-/** What the command line prints of a run: what the replicas hold, and what the clients were told. */
+/** Returns the result that the command line prints: the replicas' data and the results of the clients' operations. */
 export function result(world: World<QuorumState>): Record<string, unknown> {
   return {
     replicas: replicasByKey(world),
@@ -34,7 +34,7 @@ function replicasByKey(world: World<QuorumState>): Record<string, unknown> {
   )
 }
 
-/** What stand-ins still hold for others. */
+/** Returns the hints that have not been delivered. */
 function hints(world: World<QuorumState>) {
   return world.addresses.flatMap((node) => {
     const state = world.state(node)
@@ -63,15 +63,15 @@ function operationResult(operation: Operation) {
   }
 }
 
-/** All values that a get returned, newest first, where they are concurrent. */
+/** Returns all values of a get, newest first, if it returned concurrent versions. */
 function siblingsOf(copy: Copy | null | undefined): { siblings?: string[] } {
   const values = versionsIn(copy).map(({ value }) => value)
   return values.length > 1 ? { siblings: values } : {}
 }
 
 /**
- * What came of an operation, and whether its answer was right (CAP): `null` while the client waits. A put without enough
- * acks is `unknown`: the replicas that it reached keep its value, and a later get may return it.
+ * Classifies an operation's result and whether it was up to date (CAP). Returns null while the client is waiting. A put
+ * without enough acks is `unknown`: the replicas that it reached keep the value, and a later get may return it.
  */
 export function outcomeOf(operation: Operation): 'fresh' | 'stale' | 'NIL' | 'stored' | 'refused' | 'unknown' | null {
   const { description, result: found, returned_us, judgement } = operation
@@ -83,11 +83,14 @@ export function outcomeOf(operation: Operation): 'fresh' | 'stale' | 'NIL' | 'st
   return (judgement as Judgement).get?.fresh === false ? 'stale' : 'fresh'
 }
 
-/** Judges the whole run as a history of registers, one for each key; with the instants at which operations take effect. */
+/**
+ * Checks the whole run for linearizability, treating each key as a register. The witness includes the linearization
+ * points.
+ */
 export function linearizable(operations: readonly Operation[]) {
   const { verdict, witness } = historyOf(operations)
   return {
-    // Where nobody was answered there is nothing to judge.
+    // If no operation returned ok, there is nothing to check.
     verdict: operations.some(returnedOk) ? verdict : null,
     witness: witness.map(({ operation, at_us }) => {
       const { node, description, invoked_us, returned_us } = operation

@@ -6,15 +6,18 @@ import { replicaNames, theClient } from './words.ts'
 type ClientContext = Context<QuorumMessage, QuorumTimer>
 
 /**
- * Finds a node for each of some homes: the next ones that are no home and were not asked yet (sloppy quorum, Dynamo 2007,
- * section 4.6). Empty when none are left.
+ * Assigns the next unused fallback node to each of the given replicas (sloppy quorum, Dynamo 2007, section 4.6).
+ * Returns fewer assignments, or none, when the fallback nodes run out.
  */
 export function standInsFor(op: PutState | GetState, homes: readonly Name[], { standInsOf }: Quorum): StandIn[] {
   const free = standInsOf(op.key).filter((name) => !op.standIns.some((one) => one.node === name))
   return homes.slice(0, free.length).map((home, i) => ({ home, node: free[i] as Name }))
 }
 
-/** The homes for which nobody has been heard. A stand-in that is silent itself needs a stand-in, too. */
+/**
+ * Returns the replicas for which neither the replica nor its latest fallback node has responded. An unresponsive
+ * fallback node is thus replaced too.
+ */
 export function silentHomes(op: PutState | GetState, heard: readonly Name[]): Name[] {
   return waitedFor(op).filter((home) => {
     const last = op.standIns.findLast((one) => one.home === home)
@@ -22,12 +25,11 @@ export function silentHomes(op: PutState | GetState, heard: readonly Name[]): Na
   })
 }
 
-/** The homes that were asked. */
 function waitedFor(op: PutState | GetState): readonly Name[] {
   return op.do === 'put' ? op.replicas : op.replicas.filter((name) => op.asked.includes(name))
 }
 
-/** Goes off again while there are nodes that can stand in. */
+/** Starts the timer for switching to fallback nodes, if the quorum is sloppy and unused fallback nodes remain. */
 export function waitForHomes(
   op: PutState | GetState,
   { sloppy, standIn_us, standInsOf }: Quorum,
@@ -37,7 +39,7 @@ export function waitForHomes(
   op.standInTimer = isLeft ? ctx.setTimer({ operation: op.id, do: 'standIn' }, standIn_us, 'foreground') : null
 }
 
-/** "The writer gets no reply from a and b". */
+/** Returns a sentence such as "The writer gets no reply from a and b in time". */
 export function silenceText(self: Name, silent: readonly Name[]): Sentence {
   return say`${theClient(self)} gets no reply from ${replicaNames(silent)} in time`
 }

@@ -12,14 +12,17 @@ import { clientName, replicaNames } from './words.ts'
 
 type QuorumWorld = World<QuorumState>
 
-/** One thing that is in the way, and what takes it away. */
+/** A reason why work cannot finish, and the action that removes it. */
 interface Obstacle {
   readonly why: Sentence
   readonly label: string
   readonly action: Action
 }
 
-/** What a run of quorums leaves undone: requests without an answer, copies that nobody hands over or compares. */
+/**
+ * Returns the work that is unfinished at the end of a run: unsuccessful operations, undelivered hints and diverged
+ * replicas.
+ */
 export function stuck(world: QuorumWorld, { config, actions }: Scenario): Stuck[] {
   const quorum = config as QuorumConfig
   const compares = quorum.antiEntropy_s !== undefined || actions.some((one) => one.do === 'antiEntropy')
@@ -31,7 +34,10 @@ export function stuck(world: QuorumWorld, { config, actions }: Scenario): Stuck[
   ]
 }
 
-/** The last request of each kind that got no answer, unless a later one did: any put of the key, a get of that client. */
+/**
+ * Returns the operations that did not return ok and were not repeated later. A repeat is the same kind of request for
+ * the same key by the same client, or a successful put to that key by any client.
+ */
 function unanswered({ operations }: QuorumWorld): Operation[] {
   return operations.filter((one, i) => {
     const asked = one.description as Asked
@@ -49,13 +55,13 @@ function unanswered({ operations }: QuorumWorld): Operation[] {
 function askAgain(operation: Operation, world: QuorumWorld, { read }: QuorumConfig): Stuck {
   const { node: client, result } = operation
   const asked = operation.description as Asked
-  // Gets write where they repair before they return.
+  // A get also writes if it repairs replicas before it returns.
   const isWriting = asked.do === 'put' || read === 'blockingRepair' || read === 'writeBack'
   const between = isWriting ? obstaclesToWrites : obstaclesBetween
   const away = world.status(client) === 'up' ? [] : [recovering(client)]
   const obstacles = [...away, ...asked.replicas.flatMap((home) => between(client, home, world))]
   const words = call(asked.do === 'put' ? `put(${asked.key}, ${asked.value})` : `get(${asked.key})`)
-  // Who replied has since gone down, and is not why.
+  // A replica that replied and went down later is not the cause.
   const silent = asked.replicas.filter((home) => !hasReplied(operation, home, isWriting))
   const [first] = [...away, ...silent.flatMap((home) => between(client, home, world))]
   const why = first?.why ?? (silent.length > 0 ? say`${replicaNames(silent)} did not reply` : TOO_FEW)
@@ -72,7 +78,10 @@ function askAgain(operation: Operation, world: QuorumWorld, { read }: QuorumConf
 
 const TOO_FEW = say`too few replicas replied`
 
-/** Whether what has returned had the reply of this replica: the ack of a put; of a get that writes, too, no answer is enough. */
+/**
+ * Whether the operation's result includes a successful reply from this replica. For an operation that writes, including
+ * a get that repairs, only an ack counts.
+ */
 function hasReplied({ result }: Operation, home: Name, isWriting: boolean): boolean {
   const { acks = [], answers = [] } = (result ?? {}) as Partial<PutResult & GetResult>
   return acks.includes(home) || (!isWriting && answers.some(({ from }) => from === home))
@@ -83,7 +92,7 @@ interface Kept {
   readonly hint: Hint
 }
 
-/** Hints whose homes lack what they hold. */
+/** Returns the hints whose intended replicas still lack the value. */
 function undelivered(world: QuorumWorld): Kept[] {
   return world.addresses.flatMap((holder) => {
     const state = world.state(holder)
@@ -103,7 +112,7 @@ function deliver({ holder, hint }: Kept, world: QuorumWorld, { hintedHandoff }: 
   const why = !hintedHandoff ? say`hinted handoff is off` : (first?.why ?? say`all delivery attempts failed`)
   const says = say`Node ${node(holder)} still holds the value ${call(valueText(copy))} as a hint for replica ${node(home)}, because ${why}`
   if (hintedHandoff && first !== undefined) return { says, remedy: remedyOf(obstacles, '', []) }
-  // What nobody hands over is put once more, by those who wrote it.
+  // If no handoff will deliver the value, suggest that its original writers put it again.
   const lacking = versionsIn(copy).filter(({ version }) => !covers(copyOf(world, home, key), version))
   const writers = lacking.flatMap(({ version: { writer } }) => [
     ...(world.status(writer) === 'up' ? [] : [recovering(writer)]),
@@ -113,7 +122,10 @@ function deliver({ holder, hint }: Kept, world: QuorumWorld, { hintedHandoff }: 
   return { says, remedy: remedyOf([...obstacles, ...writers], 'repeat the write', puts) }
 }
 
-/** Live replicas that lack what others have, where gets or comparisons are to repair that. */
+/**
+ * Reports live replicas that lack a value that other replicas have. Only used if read repair or anti-entropy should
+ * have fixed that.
+ */
 function different(world: QuorumWorld): Stuck[] {
   const placed = new Map(
     world.operations.map(({ description }) => {
@@ -125,7 +137,7 @@ function different(world: QuorumWorld): Stuck[] {
     const live = replicas.filter((name) => world.status(name) === 'up')
     const best = newest(live.map((name) => copyOf(world, name, key)))
     const old = live.filter((name) => !isSameCopy(copyOf(world, name, key), best))
-    // Where none has all siblings, the first one gathers them.
+    // If no replica has all siblings, the first live replica collects them.
     const source = live.find((name) => !old.includes(name)) ?? live[0]
     if (old.length === 0 || source === undefined) return []
     const others = old.filter((name) => name !== source)
@@ -146,7 +158,7 @@ const recovering = (name: Address): Obstacle => ({
   action: { do: 'recover', node: name },
 })
 
-/** What keeps a node from reaching a replica. */
+/** Returns the obstacles that keep a node from reaching a replica. */
 function obstaclesBetween(from: Address, home: Name, world: QuorumWorld): Obstacle[] {
   return [
     ...[from, home].filter((name) => world.status(name) === 'crashed').map((name) => recovering(name)),
@@ -156,7 +168,7 @@ function obstaclesBetween(from: Address, home: Name, world: QuorumWorld): Obstac
   ]
 }
 
-/** What keeps a node from storing something at a replica. */
+/** Returns the obstacles that keep a node from writing to a replica. */
 function obstaclesToWrites(from: Address, home: Name, world: QuorumWorld): Obstacle[] {
   const before = obstaclesBetween(from, home, world)
   if (((world.state(home) as ReplicaState | undefined)?.refusing ?? 0) === 0) return before
@@ -168,7 +180,7 @@ function obstaclesToWrites(from: Address, home: Name, world: QuorumWorld): Obsta
   return [...before, accept]
 }
 
-/** More steps than these have no room on a button. */
+/** The number of obstacles that a long button label names before it is abbreviated. */
 const MOST_WORDS = 2
 
 function remedyOf(obstacles: readonly Obstacle[], then: string, last: readonly Action[]): Stuck['remedy'] {

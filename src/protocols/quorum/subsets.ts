@@ -1,6 +1,6 @@
 /**
- * C(n, k): exact for n ≤ 50, where every step stays below 2^53; beyond that to about 12 digits, up to the greatest n of
- * the lab's tools (500).
+ * Returns C(n, k). The result is exact for n ≤ 50, where every intermediate value stays below 2^53. Above that, it is
+ * accurate to about 12 digits up to n = 500, the largest n in the lab's tools.
  */
 export function choose(n: number, k: number): number {
   if (k < 0 || k > n) return 0
@@ -9,13 +9,13 @@ export function choose(n: number, k: number): number {
   return Math.round(count)
 }
 
-/** Pairs of a write set and a read set, and those of them that have no replica in common. */
+/** The number of pairs of a write quorum and a read quorum. `apart` counts the pairs that do not overlap. */
 export interface SetPairs {
   readonly pairs: number
   readonly apart: number
 }
 
-/** Counts every write set against every read set, one by one; for n ≤ 7, where it takes no time. */
+/** Counts the pairs by enumerating every write quorum and every read quorum. Intended for n ≤ 7, where this is fast. */
 export function countPairs(n: number, w: number, r: number): SetPairs {
   const writeSets = subsetsOf(n, w)
   const readSets = subsetsOf(n, r)
@@ -24,7 +24,7 @@ export function countPairs(n: number, w: number, r: number): SetPairs {
   return { pairs: writeSets.length * readSets.length, apart }
 }
 
-/** The subsets of n replicas that have `size` members, as bits. */
+/** Returns all subsets of n replicas that have `size` members, as bit masks. */
 export function subsetsOf(n: number, size: number): number[] {
   return Array.from({ length: 2 ** n }, (_, bits) => bits).filter((bits) => members(bits) === size)
 }
@@ -36,36 +36,39 @@ function members(bits: number): number {
 }
 
 /**
- * The chance that a read set misses the write set of the last put, when each set of R replicas is equally
- * likely and no late write arrives: C(N − W, R) / C(N, R) (Bailis et al. 2012, section 3.1).
+ * Returns the probability that a read quorum misses the write quorum of the last put: C(N − W, R) / C(N, R). Assumes
+ * that all read quorums are equally likely and that no late write arrives (Bailis et al. 2012, section 3.1).
  */
 export function missProbability(n: number, w: number, r: number): number {
   return choose(n - w, r) / choose(n, r)
 }
 
-/** How many replicas may be down while an operation that waits for `need` of n replies still returns. */
+/** Returns how many replicas can be down while an operation that waits for `need` of n replies still completes. */
 export function survives(n: number, need: number): number {
   return n - need
 }
 
-/** The members of a set given as bits, by their indices. */
+/** Returns the indices of the set bits in a mask. */
 export function membersOf(bits: number): number[] {
   return Array.from({ length: 32 - Math.clz32(bits) }, (_, i) => i).filter((i) => (bits & (1 << i)) !== 0)
 }
 
-/** Write sets against read sets, when each write set has lost copies. Sets are bits. */
+/**
+ * All write quorums and read quorums, after some replicas in each write quorum have lost the value. Quorums are bit
+ * masks.
+ */
 export interface SetMatrix {
   readonly writeSets: readonly number[]
-  /** What each write set holds still. */
+  /** For each write quorum, the replicas that still have the value. */
   readonly held: readonly number[]
   readonly readSets: readonly number[]
-  /** Pairs whose read set meets no copy that is left. */
+  /** The number of pairs in which the read quorum contains no replica that still has the value. */
   readonly stale: number
 }
 
 /**
- * Every write set against every read set, for n ≤ 7. The last `lost` members of each write set have lost their copies;
- * which ones makes no difference to the number of stale pairs.
+ * Compares every write quorum with every read quorum, for n ≤ 7. The last `lost` members of each write quorum have lost
+ * the value. The choice of members does not affect the number of stale pairs.
  */
 export function setMatrix(n: number, w: number, r: number, lost: number): SetMatrix {
   const writeSets = subsetsOf(n, w)
@@ -75,7 +78,7 @@ export function setMatrix(n: number, w: number, r: number, lost: number): SetMat
   return { writeSets, held, readSets, stale }
 }
 
-/** A set without its last `count` members. */
+/** Removes the last `count` members from a set that is given as a bit mask. */
 export function withoutLast(bits: number, count: number): number {
   let rest = bits
   for (let i = 0; i < count && rest > 0; i++) rest ^= 1 << (31 - Math.clz32(rest))
@@ -83,14 +86,14 @@ export function withoutLast(bits: number, count: number): number {
 }
 
 /**
- * The chance that a read set misses the last put when `lost` of its W copies are gone: C(N − W + k, R) / C(N, R).
- * It is the worst that the loss of so many replicas can do.
+ * Returns the probability that a read quorum misses the last put after `lost` of its W replicas lose the value: C(N − W
+ * + lost, R) / C(N, R). This is the worst case for that number of losses.
  */
 export function missAfterLosses(n: number, w: number, r: number, lost: number): number {
   return missProbability(n, w - lost, r)
 }
 
-/** The same when any `lost` of the N replicas are as likely to lose what they hold: the mean over all choices of them. */
+/** Like `worstMissProbability`, but averaged over all choices of `lost` of the N replicas, each equally likely. */
 export function meanMissAfterLosses(n: number, w: number, r: number, lost: number): number {
   let mean = 0
   for (let hit = Math.max(0, lost - (n - w)); hit <= Math.min(w, lost); hit++) {

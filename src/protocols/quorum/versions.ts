@@ -1,38 +1,42 @@
-/** How many puts of each writer a version has seen (vector clock, Dynamo 2007, section 4.4). */
+/** A vector clock: for each writer, the number of its puts that a version has seen (Dynamo 2007, section 4.4). */
 export type Clock = Readonly<Record<string, number>>
 
-/** Which put wrote a value: by the writer's clock, and by more where two clocks agree. */
+/**
+ * Identifies the put that wrote a value. Versions are ordered by timestamp, with the writer and the sequence number as
+ * tie-breakers.
+ */
 export interface Version {
-  /** The writer's clock at the put; its clock may be wrong. */
+  /** The time of the put on the writer's clock, which may be skewed. */
   readonly timestamp_us: number
   readonly writer: string
-  /** Which put of its writer, counted from 1. */
+  /** The sequence number of the put at its writer, starting at 1. */
   readonly seq: number
-  /** Only with vector clocks: the puts that the writer had seen, and this one. */
+  /** The puts that the writer had seen, including this put. Only with vector clocks. */
   readonly clock?: Clock
-  /** Only with a leader: the leader's term, and the place in its order that it gave the put. */
+  /** The leader's term. `index` is the put's position in the leader's order. Only in the leader scheme. */
   readonly term?: number
   readonly index?: number
 }
 
-/** A value with its version. */
 export interface Written {
   readonly value: string
   readonly version: Version
 }
 
 /**
- * What replicas store under a key and answer: the newest version. With vector clocks, versions that do not know of
- * each other stand beside it; the newest by timestamp comes first, so that `value` is what the last writer wrote.
+ * The data that a replica stores for a key: the newest version and, with vector clocks, its concurrent siblings. The
+ * version with the newest timestamp comes first, so `value` is the last-write-wins value.
  */
 export interface Copy extends Written {
-  /** The other concurrent versions, newest first; absent where there are none. */
+  /** The other concurrent versions, newest first. Absent if there are none. */
   readonly siblings?: readonly Written[]
 }
 
 type Maybe = Copy | null | undefined
 
-/** Positive when `a` is newer than `b`. A total order: different puts never have equal versions. */
+/**
+ * Returns a positive number if `a` is newer than `b`. This is a total order: different puts never have equal versions.
+ */
 export function compareVersions(a: Version, b: Version): number {
   return (
     (a.term ?? 0) - (b.term ?? 0) ||
@@ -43,13 +47,13 @@ export function compareVersions(a: Version, b: Version): number {
   )
 }
 
-/** Whether `a` takes the place of `b`: it is newer, or with vector clocks it has seen `b`. */
+/** Whether `a` replaces `b`: `a` is newer or, with vector clocks, `a` has seen `b`. */
 export function supersedes(a: Version, b: Version): boolean {
   if (a.clock === undefined || b.clock === undefined) return compareVersions(a, b) > 0
   return !isSamePut(a, b) && hasSeen(a.clock, b.clock)
 }
 
-/** Whether both are the version of one put. */
+/** Whether both versions come from the same put. */
 export function isSamePut(a: Version, b: Version): boolean {
   return a.writer === b.writer && a.seq === b.seq
 }
@@ -58,32 +62,31 @@ function hasSeen(a: Clock, b: Clock): boolean {
   return Object.entries(b).every(([writer, count]) => (a[writer] ?? 0) >= count)
 }
 
-/** A copy's versions, newest first: one, but for siblings. */
+/** Returns the versions of a stored value, newest first. There are several only if it has siblings. */
 export function versionsIn(copy: Maybe): readonly Written[] {
   return copy === null || copy === undefined ? [] : [copy, ...(copy.siblings ?? [])]
 }
 
-/** The values of a copy, newest first; none for NIL. */
+/** Returns the values of all siblings, newest first. Empty for NIL. */
 export function valuesIn(copy: Maybe): string[] {
   return versionsIn(copy).map(({ value }) => value)
 }
 
-/** Whether a copy holds a version, or one that takes its place. */
+/** Whether a stored value contains the version or a version that supersedes it. */
 export function covers(copy: Maybe, version: Version): boolean {
   return versionsIn(copy).some((held) => isSamePut(held.version, version) || supersedes(held.version, version))
 }
 
-/** Whether a copy holds each version of another one itself, not only one that takes its place. */
+/** Whether `copy` contains every version of `other` exactly. A superseding version does not count. */
 export function includes(copy: Maybe, other: Copy): boolean {
   return versionsIn(other).every(({ version }) => versionsIn(copy).some((held) => isSamePut(held.version, version)))
 }
 
-/** Whether `copy` holds something that `than` does not know; anything is newer than NIL. */
+/** Whether `copy` has a version that `than` neither contains nor supersedes. Any value is newer than NIL. */
 export function isNewer(copy: Copy, than: Maybe): boolean {
   return versionsIn(copy).some(({ version }) => !covers(than, version))
 }
 
-/** Whether two copies hold the same versions. */
 export function isSameCopy(a: Maybe, b: Maybe): boolean {
   const [left, right] = [versionsIn(a), versionsIn(b)]
   return (
@@ -92,7 +95,10 @@ export function isSameCopy(a: Maybe, b: Maybe): boolean {
   )
 }
 
-/** What is newest in some copies, siblings included; `null` when all are NIL. Shares no object with them. */
+/**
+ * Merges stored values and keeps the versions that are not superseded. Returns null if all are NIL. The result shares
+ * no objects with the input.
+ */
 export function newest(copies: readonly Maybe[]): Copy | null {
   const latest: Written[] = []
   for (const one of copies.flatMap(versionsIn)) {
@@ -107,7 +113,7 @@ export function newest(copies: readonly Maybe[]): Copy | null {
   return siblings.length === 0 ? first : { ...first, siblings }
 }
 
-/** A copy of its own, so that messages and states share nothing. */
+/** Returns a deep copy, so that messages and node states share no objects. */
 export function duplicate(copy: Copy): Copy {
   const own = ownWritten(copy)
   return copy.siblings === undefined ? own : { ...own, siblings: copy.siblings.map(ownWritten) }
@@ -118,7 +124,7 @@ function ownWritten({ value, version }: Written): Written {
   return { value, version: clock === undefined ? { ...version } : { ...version, clock: { ...clock } } }
 }
 
-/** The clock that has seen what all of them have seen: the context of Dynamo's get. */
+/** Returns the element-wise maximum of the clocks. Dynamo's get returns this as the context. */
 export function joined(clocks: readonly (Clock | undefined)[]): Record<string, number> {
   const all: Record<string, number> = {}
   for (const clock of clocks) {
@@ -127,13 +133,13 @@ export function joined(clocks: readonly (Clock | undefined)[]): Record<string, n
   return Object.fromEntries(Object.entries(all).sort(([a], [b]) => compareText(a, b)))
 }
 
-/** "[alice 2, bob 1]": a clock as the paper writes it. */
+/** Formats a vector clock as in the Dynamo paper: "[alice 2, bob 1]". */
 export function clockText(clock: Clock): string {
   const entries = Object.entries(clock).sort(([a], [b]) => compareText(a, b))
   return `[${entries.map(([writer, count]) => `${writer} ${count}`).join(', ')}]`
 }
 
-/** By code units: the same order on every machine. */
+/** Compares by code units, so that the order is the same in every locale. */
 function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0
 }

@@ -5,7 +5,7 @@ import { milestones } from './milestones.ts'
 import type { Asked, Client, Outcome, RaftCommand, RaftContext, RaftMessage, RaftTimer, Settings } from './state.ts'
 import { requestWords } from './words.ts'
 
-/** Twice around the largest cluster. */
+/** Enough to try every server of the largest cluster twice. */
 const MOST_TRIES = 18
 
 function replyMilestone(asked: Asked, value: string | null): Milestone {
@@ -13,7 +13,10 @@ function replyMilestone(asked: Asked, value: string | null): Milestone {
   return asked.do === 'put' ? milestones.putOk(asked.key, asked.value) : milestones.changeOk(asked.members.length)
 }
 
-/** A client has one request under way, and sends it again with the same number until a leader answers (§8). */
+/**
+ * A client has one request in progress at a time. It resends the request with the same sequence number until a leader
+ * replies (§8).
+ */
 export function clientRole({ servers, retry_ms }: Settings): Role<Client, RaftMessage, RaftTimer, RaftCommand> {
   function resetTimer(c: Client, ctx: RaftContext): void {
     if (c.timer !== null) ctx.cancelTimer(c.timer)

@@ -15,7 +15,7 @@ export function serversOf(world: World<RaftState>): Named[] {
 const reaches = (world: World<RaftState>, from: string) => (to: string) =>
   world.status(to) === 'up' && !separates(world.networkPartition, from, to)
 
-/** The live servers that can talk with a majority of those whom they take for the members. */
+/** Returns the live servers that can reach a majority of the members in their own configuration. */
 export function withMajority(world: World<RaftState>): Named[] {
   const servers = serversOf(world)
   const names = servers.map(([name]) => name)
@@ -24,14 +24,17 @@ export function withMajority(world: World<RaftState>): Named[] {
   )
 }
 
-/** The leader of the latest term among those that have a majority within reach. */
+/** Returns the leader with the highest term among the leaders that can reach a majority. */
 export function leaderOf(world: World<RaftState>): Named | undefined {
   return withMajority(world)
     .filter(([, s]) => s.role === 'leader')
     .sort(([, a], [, b]) => b.currentTerm - a.currentTerm)[0]
 }
 
-/** The members within a leader's reach that it has still something to tell, or to hear from. */
+/**
+ * Returns the reachable members that have not caught up with the leader, or whose progress the leader does not know
+ * yet.
+ */
 export function behind(world: World<RaftState>, [leader, l]: Named): string[] {
   const last = lastLogIndex(l)
   const voters = votersOf(

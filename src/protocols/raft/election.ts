@@ -9,7 +9,10 @@ import { label, tallyWords } from './words.ts'
 
 type Candidacy = Message<'requestVote' | 'requestPreVote'>
 
-/** §5.2. A server that is no member stays quiet, unless the entry that removes it may still need it to get committed. */
+/**
+ * Starts an election (§5.2). A server that is not a member does not start one, unless the entry that removes it is
+ * uncommitted and may still need this server.
+ */
 export function onTimeout(turn: Turn, campaign: Campaign): void {
   const { s, self, ctx, settings } = turn
   const mayStand = [lastLogIndex(s), s.commitIndex].some((index) =>
@@ -65,7 +68,7 @@ function canvass(turn: Turn, kind: Candidacy['kind'], term: number): void {
   })
 }
 
-/** §5.4.1: the later last term wins; with the same, the longer log. */
+/** §5.4.1: the log with the later last term is more up-to-date. If the terms are equal, the longer log is. */
 function compareLogs(
   s: Server,
   candidate: Candidacy,
@@ -77,8 +80,8 @@ function compareLogs(
 
 export function onRequestVote(turn: Turn, request: Candidacy, candidate: string): void {
   const { s, self, ctx, settings } = turn
-  // §6: a removed server hears no heartbeats, and would depose one leader after the other. But one with a newer log
-  // may have become a member by an entry that has not come here.
+  // §6: a removed server receives no heartbeats and would keep deposing leaders, so ignore it. The exception is a
+  // candidate with a newer log, which may have become a member through an entry that this server lacks.
   const { its, own } = compareLogs(s, request)
   if (s.leaderId !== null && its <= own && !votersOf(configurationOf(s, settings.servers)).includes(candidate))
     return ctx.explain?.({
@@ -127,7 +130,7 @@ function whyNot(turn: Turn, request: Candidacy, candidate: string): string | und
   return its >= own ? undefined : `its own log is more up-to-date (last entry’s ${what} ${own} > ${its})`
 }
 
-/** Ongaro's dissertation, §9.6: the answer binds nobody and changes nothing. */
+/** Handles a PreVote request (Ongaro's dissertation, §9.6). The reply is not binding and changes no state. */
 export function onRequestPreVote({ s, self, ctx, settings }: Turn, request: Candidacy, candidate: string): void {
   const isLoyal = s.role === 'leader' || s.loyalty !== null
   const { its, own } = compareLogs(s, request)
@@ -152,7 +155,7 @@ export function onRequestPreVote({ s, self, ctx, settings }: Turn, request: Cand
 
 export function onVote(turn: Turn, { kind, term, voteGranted }: Message<'vote' | 'preVote'>, voter: string): void {
   const { s, self, ctx, settings } = turn
-  // A pre-vote that is granted names a term that nobody has begun.
+  // A granted pre-vote carries a term that has not started yet.
   const isAhead = kind === 'preVote' && voteGranted
   const heeded = isAhead ? '' : heedTerm(turn, term, 'count')
   if (heeded)
@@ -199,7 +202,10 @@ function win(turn: Turn, because: string): void {
   advance(turn)
 }
 
-/** A new leader hopes that every log is like its own, and knows it of none. */
+/**
+ * Returns a new leader's `nextIndex` and `matchIndex`. The leader optimistically assumes that every log matches its
+ * own, but has confirmed nothing.
+ */
 export function progressAtStart(
   s: Server,
   self: string,

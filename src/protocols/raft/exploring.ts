@@ -4,18 +4,20 @@ import { serversOf } from './cluster.ts'
 import type { RaftConfig } from './config.ts'
 import type { RaftMessage, RaftState, RaftTimer } from './state.ts'
 
-/** Figure 8 takes four leaders, one after the other. */
+/** Figure 8 of the paper needs four successive leaders. */
 const LEADERS = 4
 
 /**
- * Choosing who hears each candidate multiplies the states, so fewer terms are checked. Without `append.older` it takes
- * three: a deposed leader overwrites an entry that its successor has committed, and a third leader lacks that entry.
+ * Choosing which servers receive each RequestVote multiplies the states, so fewer terms are checked. Without
+ * `append.older`, three terms are needed: a deposed leader overwrites an entry that its successor has committed, and a
+ * third leader lacks that entry.
  */
 const TERMS_WITH_UNHEARD_CANDIDATES = 3
 
 /**
- * Message by message, figure 8 lies some sixty events deep. So the servers' own code is explored in larger moves, with
- * timers held: a whole election, or one entry brought to one follower. Who is passed over is as good as crashed.
+ * Returns the model checker's settings. Figure 8 is about 60 events deep, so the checker freezes the timers and takes
+ * larger moves: a whole election, or one entry replicated to one follower. A server that gets no move is equivalent to
+ * a crashed server.
  */
 export function exploring(
   { config, actions, without = [] }: Scenario,
@@ -26,7 +28,7 @@ export function exploring(
   const changesMembers = members !== undefined || actions.some((action) => action.do === 'change')
   const isOfClients = property === 'Linearizable'
   const forgetsVotes = without.includes('restart.vote')
-  // A candidate that all hear leaves no second one in its term, and no old leader.
+  // If every server receives each RequestVote, a term never has a second candidate, and no old leader remains.
   const hasUnheard =
     property === 'ElectionSafety' ||
     isOfClients ||
@@ -52,7 +54,7 @@ export function exploring(
     mayInWords: `a server starts an election and appends a no-op entry if it wins; a leader sends one entry to one follower${forgetsVotes ? '; a server crashes or recovers' : ''}`,
     onlyOrders: (action) => !(action.do === 'change' || (isOfClients && (action.do === 'put' || action.do === 'get'))),
     allows({ do: verb, node }, world) {
-      // It is first asked of the state in which the exploration begins.
+      // The first call receives the initial state of the search.
       lastTerm ??= Math.max(...serversOf(world).map(([, s]) => s.currentTerm)) + terms
       const s = world.state(node as string)
       if (s === undefined || s.role === 'client') return verb !== 'crash'
@@ -76,6 +78,6 @@ export function exploring(
   }
 }
 
-/** So many in a row, from each of them on, around the end. */
+/** Returns every group of `size` consecutive names, wrapping around at the end. */
 const neighbourhoods = (names: readonly string[], size: number): string[][] =>
   names.map((_, first) => [...names, ...names].slice(first, first + size))

@@ -6,7 +6,7 @@ import type { Message, Turn } from './state.ts'
 import { follow, heedTerm, isOlder } from './terms.ts'
 import { entriesWords, label } from './words.ts'
 
-/** What has come of a leader's message, with what the follower did for it. */
+/** The result of handling a leader's message, with sentences that describe its effects. */
 interface Result {
   readonly success: boolean
   readonly index: number
@@ -34,7 +34,7 @@ export function onLeaderMessage(
     : message.kind === 'appendEntries'
       ? appendEntries(turn, message)
       : installSnapshot(turn, message)
-  // The round of an earlier term must not count for one that the same server leads now.
+  // Do not echo the round of an earlier term, because it must not count toward a term that the same server leads now.
   const answer = {
     kind: 'appended',
     term: s.currentTerm,
@@ -67,7 +67,7 @@ function appendEntries(
 ): Result {
   const { s, self, ctx, settings } = turn
   const last = lastLogIndex(s)
-  // What a snapshot has replaced is committed, and so the same as the leader's.
+  // Entries covered by a snapshot are committed, so they match the leader's entries.
   const has = (index: number, term: number) => index <= s.snapshot.lastIncludedIndex || termAt(s, index) === term
   if (settings.code.has('append.match') || prevLogIndex > last) {
     const matches = has(prevLogIndex, prevLogTerm)

@@ -10,7 +10,7 @@ import { lastTermIn } from './population.ts'
 import { raftProperties } from './properties.ts'
 import { startWarnings } from './startWarnings.ts'
 
-/** How a scenario of Raft is read: its schema, and what must fit between fields. */
+/** The format of Raft scenarios: the schema, and the constraints between fields. */
 export const raftFormat: ScenarioFormat = {
   schema: scenarioSchema('raft', raftConfigSchema, raftActionSchema),
   bends,
@@ -28,7 +28,7 @@ export const raftFormat: ScenarioFormat = {
   },
 }
 
-/** A name, or each of a list once, must be among the known ones. */
+/** Checks that a name, or each name in a list, is known and not repeated. */
 function nameFaults(path: string, named: unknown, known: readonly string[]): Fault[] {
   return [named ?? []].flat().flatMap((name, i, all) => {
     if (!known.includes(name as string)) return fault(path, `one of ${known.join(', ')}`, name, known)
@@ -58,7 +58,10 @@ function configFaults(config: RaftConfig): Fault[] {
   ]
 }
 
-/** A start that no run of Raft leads to would break its properties through no fault of its rules. */
+/**
+ * Rejects initial logs that Raft cannot produce. They would violate Raft's properties even though the rules are
+ * correct.
+ */
 function pastFaults({ servers, members = servers, leader, logs, term, committed }: RaftConfig): Fault[] {
   const logOf = (name: string) => (Object.hasOwn(logs, name) && logs[name]) || []
   const holders = members.filter((name) => logOf(name).length >= committed)

@@ -2,12 +2,12 @@ import { type HistoryEntry, type Linearizability, linearizability } from '../../
 import type { Operation } from '../../engine/kernel/world.ts'
 import type { Asked, Outcome } from './state.ts'
 
-/** Most steps leave the history as it is, and each is judged. */
+/** Caches the last result, because every step is checked and most steps do not change the history. */
 let latest: { readonly text: string; readonly found: Linearizability } | undefined
 
 /**
- * Judges what clients have asked and heard; the witness is of operations. An operation's `judgement` is how many had begun
- * when it returned, so that equal times do not blur what came first.
+ * Checks the clients' operations for linearizability, and returns the witness as operations. When an operation returns,
+ * the protocol records how many operations have started. This orders events that have the same timestamp.
  */
 export function historyOf(operations: readonly Operation[]): {
   readonly verdict: boolean | null

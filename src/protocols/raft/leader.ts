@@ -8,7 +8,7 @@ import type { Message, Turn } from './state.ts'
 import { heedTerm } from './terms.ts'
 import { entriesWords, formatCommand, label, requestWords, tallyWords } from './words.ts'
 
-/** §5.3 and §8. */
+/** Handles a client's request (§5.3 and §8). */
 export function onRequest(turn: Turn, { seq, asked }: Message<'request'>, client: string): void {
   const { s, self, ctx, settings } = turn
   const serial = Object.freeze({ client, seq })
@@ -49,7 +49,7 @@ export function onRequest(turn: Turn, { seq, asked }: Message<'request'>, client
       says: say`Leader ${node(self)} ${change(`appends ${formatCommand(asked)}`)} to its log as entry ${lastLogIndex(s)}`,
     })
   }
-  // Only an entry of its own term tells a leader what is committed.
+  // A leader learns what is committed only by committing an entry of its own term.
   if (lastLogTerm(s) !== s.currentTerm) append(s, { command: { do: 'noop' } })
   broadcast(turn, asked.do === 'change' ? 'change.catchUp' : 'serve.send')
   advance(turn)
@@ -108,7 +108,7 @@ const holds =
   (name: string) =>
     name === self || (s.matchIndex[name] ?? 0) >= index
 
-/** The last entry up to an index that a majority has; `commitIndex` where there is no later one. */
+/** Returns the highest index up to `upTo` that a majority stores, or `commitIndex` if there is no later index. */
 function lastOnMajority(turn: Turn, upTo: number): number {
   const configuration = configurationOf(turn.s, turn.settings.servers)
   let index = upTo
@@ -116,7 +116,10 @@ function lastOnMajority(turn: Turn, upTo: number): number {
   return index
 }
 
-/** §5.4.2: copies of an older entry prove nothing, since a server whose log ends in a later term can still be elected. */
+/**
+ * Commits the entries that a majority stores. An entry from an earlier term is not committed by counting replicas,
+ * because a server whose log ends in a later term could still be elected (§5.4.2).
+ */
 function tryCommit(turn: Turn, upTo: number): void {
   const { s, self, ctx, settings } = turn
   const found = lastOnMajority(turn, upTo)
@@ -147,7 +150,10 @@ function tryCommit(turn: Turn, upTo: number): void {
   applyUpTo(turn, n)
 }
 
-/** What a leader can do without another answer: where it is a majority alone, or its members have changed. */
+/**
+ * Commits entries, serves reads and continues a membership change as far as possible without another reply. This
+ * matters if the leader alone is a majority, or if the configuration has changed.
+ */
 export function advance(turn: Turn): void {
   const { s } = turn
   do {
@@ -157,7 +163,10 @@ export function advance(turn: Turn): void {
   } while (advanceMembership(turn))
 }
 
-/** §8: a leader may have been deposed without knowing. It has not, if a majority answers what it sent after the get came. */
+/**
+ * Serves pending reads (§8). A leader may have been deposed without knowing it, so it first waits for a majority to
+ * answer a heartbeat that was sent after the read arrived.
+ */
 function serveReads(turn: Turn): void {
   const { s, self, settings } = turn
   if (s.reads.length === 0 || termAt(s, s.commitIndex) !== s.currentTerm) return

@@ -3,7 +3,7 @@ import type { Bend } from '../../engine/scenario/bends.ts'
 import { procedure } from '../listing.ts'
 import type { RaftConfig } from './config.ts'
 
-/** The rule for all servers stands at the head of each procedure that receives a term. */
+/** This rule applies to all servers, and comes first in each procedure that receives a term. */
 const newer = 'if term > currentTerm: become follower'
 const older = 'if term < currentTerm: reply false'
 
@@ -13,7 +13,7 @@ const NEXT_CONFIGURATION = {
   direct: 'append C(new) directly',
 } as const
 
-/** The rules of figure 2 of the paper, with those of its sections 6 to 8 and of figure 13. */
+/** Returns the pseudocode for figure 2 of the paper, plus the rules from sections 6 to 8 and figure 13. */
 export function listingOf({ preVote, readIndex, noop, membership }: RaftConfig): Procedure[] {
   return [
     procedure('timeout', 'on election timeout', {

@@ -2,7 +2,9 @@ import type { Configuration, Entry, Server } from './state.ts'
 
 export const lastLogIndex = (s: Server): number => s.snapshot.lastIncludedIndex + s.log.length
 
-/** Undefined beyond the log, and within the snapshot. Indices begin at 1. */
+/**
+ * Returns the entry at an index, counted from 1. Returns undefined after the end of the log and inside the snapshot.
+ */
 export const entryAt = (s: Server, index: number): Entry | undefined => s.log[index - s.snapshot.lastIncludedIndex - 1]
 
 export const termAt = (s: Server, index: number): number | undefined =>
@@ -10,23 +12,23 @@ export const termAt = (s: Server, index: number): number | undefined =>
 
 export const lastLogTerm = (s: Server): number => termAt(s, lastLogIndex(s)) as number
 
-/** The entries after one index, up to another. */
+/** Returns the entries after index `after`, up to and including `upTo`. */
 export const entriesBetween = (
   { log, snapshot: { lastIncludedIndex } }: Server,
   after: number,
   upTo = Number.POSITIVE_INFINITY,
 ): readonly Entry[] => Object.freeze(log.slice(Math.max(0, after - lastIncludedIndex), upTo - lastIncludedIndex))
 
-/** A leader adds an entry of its term. */
+/** Appends an entry with the leader's current term. */
 export function append(s: Server, entry: Omit<Entry, 'term'>): void {
   s.log = Object.freeze([...s.log, Object.freeze({ term: s.currentTerm, ...entry })])
 }
 
-/** For onlookers: the log with what the snapshot has replaced. */
+/** Returns the log including the entries that the snapshot replaced. Only views and property checks may use it. */
 export const wholeLog = ({ snapshot: { covers }, log }: Pick<Server, 'snapshot' | 'log'>): readonly Entry[] =>
   covers.length === 0 ? log : [...covers, ...log]
 
-/** The last configuration in a server's log counts, committed or not (§6). */
+/** Returns the latest configuration in a server's log, which applies even before it is committed (§6). */
 export function configurationOf(
   s: Server,
   servers: readonly string[],
@@ -49,7 +51,7 @@ const groupsOf = ({ members, old }: Configuration) => (old ? [old, members] : [m
 export const isMajority = (configuration: Configuration, counts: (name: string) => boolean): boolean =>
   groupsOf(configuration).every((group) => 2 * group.filter(counts).length > group.length)
 
-/** "3 of 5"; of a joint configuration "1 of 3 and 3 of 5". */
+/** Returns "3 of 5", or "1 of 3 and 3 of 5" for a joint configuration. */
 export const tally = (configuration: Configuration, counts: (name: string) => boolean, separator = ' and '): string =>
   groupsOf(configuration)
     .map((group) => `${group.filter(counts).length} of ${group.length}`)

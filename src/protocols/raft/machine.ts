@@ -15,13 +15,16 @@ export function reply({ ctx }: Turn, { client, seq }: Serial, value: string | nu
   ctx.explain?.({ sends: say`sends ${call(label(message))} to ${node(client)}` })
 }
 
-/** The answer that a request has got, unless its client has gone on to another. */
+/** Sends the saved reply to a request, unless its client has already moved on to a later request. */
 export function replyAsApplied(turn: Turn, serial: Serial): void {
   const session = turn.s.machine.sessions[serial.client]
   if (session?.seq === serial.seq) reply(turn, serial, session.value)
 }
 
-/** A request that was sent again may stand in the log twice; its sequence number lets it count once (§8). */
+/**
+ * Applies the entries up to `index`. A retried request may be in the log twice, but its sequence number ensures that it
+ * is applied only once (§8).
+ */
 export function applyUpTo(turn: Turn, index: number): void {
   const { s, settings } = turn
   for (const entry of entriesBetween(s, s.commitIndex, index)) {
@@ -45,7 +48,7 @@ function after(machine: Machine, { command, serial }: Entry): Machine {
   })
 }
 
-/** §7. Each server decides that by itself. */
+/** Replaces the applied entries with a snapshot (§7). Each server does this independently. */
 export function takeSnapshot({ s, ctx, settings }: Turn): void {
   const { commitIndex, snapshot } = s
   const lastIncludedTerm = termAt(s, commitIndex)

@@ -11,14 +11,14 @@ const without = (some: readonly string[], others: readonly string[]) => some.fil
 const isSame = (a: readonly string[], b: readonly string[]) => a.length === b.length && without(a, b).length === 0
 
 /**
- * The next step of a change of members, once the one before is committed: by joint consensus (§6), or one server at a
- * time (Ongaro's dissertation, §4.1). True where it has appended an entry.
+ * Takes the next step of a membership change once the previous step is committed: by joint consensus (§6), or one
+ * server at a time (Ongaro's dissertation, §4.1). Returns whether it appended an entry.
  */
 export function advanceMembership(turn: Turn): boolean {
   const { s, self, ctx, settings } = turn
   const { members, old, index } = configurationOf(s, settings.servers)
   if (index > s.commitIndex) return false
-  // Before an entry of its term is committed, another leader's change may still come back.
+  // Until the leader commits an entry of its own term, an earlier leader's change could still take effect.
   if (settings.code.has('change.ownTerm') && termAt(s, s.commitIndex) !== s.currentTerm) {
     if (s.goal) ctx.explain?.({ line: 'change.ownTerm', value: `no commit in term ${s.currentTerm}` })
     return false
@@ -38,7 +38,7 @@ export function advanceMembership(turn: Turn): boolean {
   if (joining.some((name) => (s.matchIndex[name] ?? 0) < s.commitIndex)) return false
   if (settings.membership !== 'single')
     return configure(turn, { members: wanted, ...(settings.membership === 'joint' && { old: members }) }, 'change.next')
-  // The leader goes last.
+  // The leader removes itself last.
   const leaving = without(members, [...wanted, self])[0] ?? self
   return configure(
     turn,

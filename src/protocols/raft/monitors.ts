@@ -5,7 +5,10 @@ import { isViolation } from '../../engine/run/violations.ts'
 import { raftProperties } from './properties.ts'
 import type { RaftState, Server } from './state.ts'
 
-/** Most steps are heartbeats and timers, which change nothing that these invariants read. */
+/**
+ * Checks these invariants only when their inputs change. Most steps are heartbeats and timers, which change nothing
+ * that they read.
+ */
 export function monitors(world: World<RaftState>): InvariantMonitors {
   /** @param inputs the fields that the invariant reads. Servers replace them and never change them in place. */
   function checkOnChange(property: string, inputs: (server: Server) => readonly unknown[]): InvariantMonitor {

@@ -5,7 +5,7 @@ import type { Entry, Server } from './state.ts'
 export const isSameEntry = (a: Entry | undefined, b: Entry | undefined): boolean =>
   a === b || (a?.term === b?.term && isSameData(a, b))
 
-/** Runs a step of a server, and notes from outside what the properties must remember of it. */
+/** Runs a server's step, and then updates `past`: the history variables that the safety properties need. */
 export function witnessing(s: Server, step: () => void): void {
   const { role, currentTerm, commitIndex, log, snapshot } = s
   step()

@@ -6,7 +6,7 @@ import { wholeLog } from './log.ts'
 import { isSameEntry } from './past.ts'
 import type { RaftState, Server } from './state.ts'
 
-/** Violated at each server that is at odds with one; that may be itself. */
+/** Builds a check that is violated at each server that conflicts with any server, including itself. */
 const noServer =
   (isAtOdds: (s: Server, other: Server, isSelf: boolean) => boolean) =>
   (world: World<RaftState>): Verdict => {
@@ -18,7 +18,7 @@ const noServer =
     )
   }
 
-/** Figure 3 of the paper, and what clients may expect. */
+/** The safety properties in figure 3 of the paper, plus linearizability and the existence of a leader. */
 export const raftProperties = propertySuite(
   (world: World<RaftState>) => world,
   [

@@ -33,7 +33,7 @@ const followsWrite = (message: RaftMessage) =>
   (message.kind === 'vote' && message.voteGranted) ||
   (message.kind === 'appended' && message.success && !message.isBeat)
 
-/** Raft as the engine runs it. */
+/** The protocol definition of Raft. */
 export const raft: LabProtocol<RaftState, RaftMessage, RaftTimer, RaftCommand> = {
   lab: 'raft',
   format: raftFormat,

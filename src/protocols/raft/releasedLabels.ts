@@ -1,4 +1,4 @@
-// The milestone labels of release c050a76. Stored key steps contain them, so this file never changes.
+// The milestone labels of release c050a76. Stored key steps contain them, so they must never change.
 export const RELEASED_LABELS = {
   becomeCandidate: (server: string, term: number) => `${server} stands for ${term}`,
   becomeLeader: (server: string, term: number) => `${server} leads term ${term}`,

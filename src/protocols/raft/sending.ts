@@ -4,7 +4,10 @@ import type { RaftMessage, Turn } from './state.ts'
 import { resetTimer } from './terms.ts'
 import { label } from './words.ts'
 
-/** Whom a leader keeps up to date: who votes, who did until a change that is not committed yet, and who is to. */
+/**
+ * Returns the servers that a leader replicates to: the voters, the servers whose removal is not committed yet, and the
+ * servers that are about to join.
+ */
 function followersOf({ s, self, settings: { servers } }: Turn): string[] {
   const latest = configurationOf(s, servers)
   const leaving = latest.index > s.commitIndex ? votersOf(configurationOf(s, servers, s.commitIndex)) : []
@@ -37,7 +40,7 @@ function sendEntries(
 
 const withArticle = (name: string) => say`${name === 'heartbeat' ? 'a ' : ''}${call(name)}`
 
-/** Sends a follower what it lacks, as far as the leader knows. */
+/** Sends a follower the entries from its `nextIndex`, or the snapshot if those entries were discarded. */
 export function replicate(turn: Turn, follower: string, most?: number): RaftMessage {
   const message = sendEntries(turn, follower, false, most)
   turn.ctx.explain?.({ sends: say`sends ${withArticle(label(message))} to ${node(follower)}` })

@@ -8,7 +8,10 @@ import { onHeartbeat, replicate } from './sending.ts'
 import type { RaftCommand, RaftContext, RaftMessage, RaftTimer, Server, Settings, Turn } from './state.ts'
 import { asFollower, endLoyalty, resetTimer } from './terms.ts'
 
-/** A server of Raft (Ongaro and Ousterhout 2014); section numbers in this folder are those of the extended paper. */
+/**
+ * A Raft server (Ongaro and Ousterhout 2014). Section numbers in the Raft code refer to the extended version of the
+ * paper.
+ */
 export function serverRole(settings: Settings): Role<Server, RaftMessage, RaftTimer, RaftCommand> {
   const step = (s: Server, ctx: RaftContext, rule: (turn: Turn) => void) =>
     witnessing(s, () => {

@@ -2,19 +2,21 @@ import type { Context, OperationId, TimerId } from '../../engine/kernel/role.ts'
 import type { Code } from '../../engine/scenario/bends.ts'
 import type { RaftConfig } from './config.ts'
 
-/** Who votes. While `old` is there, it is a joint configuration: both need their majority. */
+/**
+ * The voting members. If `old` is present, this is a joint configuration, and a decision needs a majority of both
+ * groups.
+ */
 export interface Configuration {
   readonly members: readonly string[]
   readonly old?: readonly string[]
 }
 
-/** What a client asks. */
 export type Asked =
   | { readonly do: 'put'; readonly key: string; readonly value: string }
   | { readonly do: 'get'; readonly key: string }
   | { readonly do: 'change'; readonly members: readonly string[] }
 
-/** Names a request, however often it is sent. */
+/** Identifies a client's request across retries. */
 export interface Serial {
   readonly client: string
   readonly seq: number
@@ -29,7 +31,7 @@ export interface Entry {
   readonly serial?: Serial
 }
 
-/** The state machine: keys with their values, and the last answer to each client. */
+/** The replicated state machine: the key-value pairs, and the last reply to each client. */
 export interface Machine {
   readonly values: readonly (readonly [key: string, value: string])[]
   readonly sessions: Readonly<Record<string, { readonly seq: number; readonly value: string | null }>>
@@ -39,49 +41,58 @@ export interface Snapshot {
   readonly lastIncludedIndex: number
   readonly lastIncludedTerm: number
   readonly machine: Machine
-  /** Null: all servers vote. */
+  /** Null means that all servers are voting members. */
   readonly configuration: Configuration | null
-  /** The entries that it stands for. Only onlookers read them. */
+  /** The entries that the snapshot replaced. Only views and property checks read them. */
   readonly covers: readonly Entry[]
 }
 
-/** What the properties must know of a server's past. No rule reads it, and no crash erases it. */
+/**
+ * History variables for the safety properties. The protocol's rules never read them, and a crash does not erase them.
+ */
 export interface Past {
   readonly ledTerms: readonly number[]
-  /** By index, from 1: what it applied first, and in which term. */
+  /** For each log index in order, the entry that the server first applied there, and the server's term at that time. */
   readonly applied: readonly { readonly entry: Entry; readonly inTerm: number }[]
   readonly appliedOtherwise: boolean
   readonly rewroteAsLeader: boolean
 }
 
-/** Lists and records that are `readonly` are frozen, and replaced as a whole. */
+/** The state of a Raft server. The `readonly` lists and records are frozen, and are replaced as a whole. */
 export interface Server {
   role: 'follower' | 'precandidate' | 'candidate' | 'leader'
-  // On stable storage.
+  // Persistent state, which survives a crash.
   currentTerm: number
   votedFor: string | null
   /** The entries after the snapshot. */
   log: readonly Entry[]
   snapshot: Snapshot
-  // Lost in a crash. What is committed is applied in the same step, so `commitIndex` is `lastApplied` too.
+  // Volatile state, which is lost in a crash. Entries are applied in the step that commits them, so `commitIndex` also
+  // serves as `lastApplied`.
   commitIndex: number
   machine: Machine
   leaderId: string | null
   votes: string[]
-  /** What the `timeout` action has said of the election that is under way. */
+  /** The options that a `timeout` action set for the current election. */
   campaign: Campaign
-  // Of a leader.
+  // Leader state.
   nextIndex: Record<string, number>
   matchIndex: Record<string, number>
-  /** Gets that wait for a round of heartbeats; the last round; the last one that each follower has answered. */
+  /**
+   * The reads that are waiting for a heartbeat round, the latest round, and the latest round that each follower has
+   * answered.
+   */
   reads: (Serial & { readonly key: string; readonly round: number })[]
   round: number
   heardRound: Record<string, number>
-  /** The members that a client has asked for. */
+  /** The membership that a client has requested, or null if no change is in progress. */
   goal: { readonly members: readonly string[]; readonly serial: Serial } | null
-  /** The election timeout; of a leader, the next heartbeat. */
+  /** The election timer or, on a leader, the heartbeat timer. */
   timer: TimerId | null
-  /** With pre-vote: runs for the shortest election timeout after a word from the leader. */
+  /**
+   * With pre-vote, this timer runs for the minimum election timeout after each message from the leader. The server
+   * refuses pre-votes while it runs.
+   */
   loyalty: TimerId | null
   isHeld: boolean
   isPaused: boolean
@@ -95,10 +106,10 @@ export interface Campaign {
 
 export interface Client {
   readonly role: 'client'
-  /** The server that it asks. */
+  /** The server that the client sends its requests to. */
   server: string
   seq: number
-  /** The first one is under way. */
+  /** The queued requests. The first one is in progress. */
   requests: { readonly operation: OperationId; readonly asked: Asked; readonly via: string | null }[]
   tries: number
   timer: TimerId | null
@@ -107,13 +118,13 @@ export interface Client {
 
 export type RaftState = Server | Client
 
-/** `unknown`: the client has given up, and the request may still take effect. */
+/** The status is `unknown` if the client gave up. The request may still take effect. */
 export interface Outcome {
   readonly status: 'ok' | 'unknown'
   readonly value: string | null
 }
 
-/** `isBeat`: sent by the clock, or the answer to that. `round`: see `Server.reads`. */
+/** `isBeat` marks a periodic heartbeat or the reply to one. For `round`, see `RaftServerState.reads`. */
 interface OfLeader {
   readonly term: number
   readonly isBeat: boolean
@@ -136,7 +147,7 @@ export type RaftMessage =
       readonly leaderCommit: number
     })
   | (OfLeader & { readonly kind: 'installSnapshot'; readonly snapshot: Snapshot })
-  /** With success the logs match up to `index`; without, they may match up to there at most. */
+  /** On success, the logs match up to `index`. On failure, they match at most up to `index`. */
   | (OfLeader & { readonly kind: 'appended'; readonly success: boolean; readonly index: number })
   | { readonly kind: 'request'; readonly seq: number; readonly asked: Asked }
   | { readonly kind: 'reply'; readonly seq: number; readonly value: string | null }
@@ -158,7 +169,7 @@ export type RaftContext = Context<RaftMessage, RaftTimer>
 
 export type Settings = RaftConfig & { readonly code: Code }
 
-/** A server in the middle of a step: what every rule works with. */
+/** The server and its environment during one step. Every rule receives this object. */
 export interface Turn {
   readonly s: Server
   readonly self: string

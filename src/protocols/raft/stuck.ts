@@ -8,7 +8,10 @@ import type { RaftState } from './state.ts'
 
 const MOST_TIMEOUTS = 100
 
-/** Elections can fail for ever, such as where a vote takes longer than a timeout. Clients give up by themselves. */
+/**
+ * Whether to stop waiting for a leader. Elections can fail forever, for example if a vote takes longer than the
+ * election timeout. Clients have their own retry limit.
+ */
 export function givesUp(world: World<RaftState>, waited_us: number, { timeout_ms, spread_ms }: RaftConfig): boolean {
   return (
     waited_us > MOST_TIMEOUTS * fromMilliseconds(timeout_ms + spread_ms) &&
@@ -17,14 +20,14 @@ export function givesUp(world: World<RaftState>, waited_us: number, { timeout_ms
   )
 }
 
-/** Whether timers have still something to bring about: a leader, or followers that know all. */
+/** Whether the timers can still make progress, by electing a leader or by bringing followers up to date. */
 export function unfinished(world: World<RaftState>): boolean {
   if (isHeld(world)) return world.messagesInFlight().length > 0
   const leader = leaderOf(world)
   return leader ? behind(world, leader).length > 0 : withMajority(world).length > 0
 }
 
-/** Why a run ends without a leader. */
+/** Explains why a run ended without a leader, and suggests a remedy. */
 export function stuck(world: World<RaftState>): Stuck[] {
   if (leaderOf(world)) return []
   const down = serversOf(world).filter(([name]) => world.status(name) !== 'up')

@@ -2,7 +2,7 @@ import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import { milestones } from './milestones.ts'
 import type { Server, Turn } from './state.ts'
 
-/** Sets the one timer of a server anew: a leader's next heartbeat, or an election timeout that chance draws. */
+/** Restarts a server's timer: the next heartbeat for a leader, and otherwise a randomized election timeout. */
 export function resetTimer({ s, ctx, settings: { timeout_ms, spread_ms, heartbeat_ms = timeout_ms / 2 } }: Turn): void {
   if (s.timer !== null) ctx.cancelTimer(s.timer)
   if (s.isHeld) s.timer = null
@@ -21,7 +21,7 @@ export function endLoyalty({ s, ctx }: Turn): void {
   s.loyalty = null
 }
 
-/** What only candidates and leaders have, as a follower has it. */
+/** Returns the values that a follower has for the candidate and leader fields. */
 export const asFollower = () =>
   ({
     role: 'follower',
@@ -44,7 +44,10 @@ export function becomeFollower(turn: Turn): void {
   turn.ctx.announce?.({ milestone: milestones.stepDown(turn.self) })
 }
 
-/** The rule for all servers. Returns what it did as the beginning of a sentence, after the server's name. */
+/**
+ * Applies the rule for all servers: on seeing a higher term, adopt it and become a follower. Returns a phrase that
+ * describes the change, or an empty string if the term is not higher.
+ */
 export function heedTerm(turn: Turn, term: number, procedure: string): string {
   const { s, ctx } = turn
   const isNewer = term > s.currentTerm

@@ -1,6 +1,6 @@
 import type { Asked, Configuration, Entry, RaftMessage } from './state.ts'
 
-/** What a client asks or an entry holds: `x=9`, `x?`, `C(old,new)`. */
+/** Returns the short form of a request or a log entry: `x=9`, `x?`, `C(old,new)`. */
 export function commandWords(command: Asked | Entry['command']): string {
   switch (command.do) {
     case 'put':
@@ -16,7 +16,10 @@ export function commandWords(command: Asked | Entry['command']): string {
   }
 }
 
-/** A command as the page shows it. `commandWords` is part of a run's result, so its text cannot change. */
+/**
+ * Formats a command for display. The output of `encodeRaftCommand` is part of a run's result, so that text cannot
+ * change.
+ */
 export const formatCommand = (command: Asked | Entry['command']): string =>
   command.do === 'get' ? `get(${command.key})` : commandWords(command)
 

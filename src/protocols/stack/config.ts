@@ -12,7 +12,7 @@ function picked<E extends v.ObjectEntries, K extends keyof E>(
   return Object.fromEntries(names.map((name) => [name, entries[name]])) as Pick<E, K>
 }
 
-/** Every heartbeat of every layer is a step, so the stack bounds its clocks more than the labs do. */
+/** Every heartbeat of every layer is a step, so the stack restricts its intervals more than the individual labs do. */
 const seconds = (meaning: string, usual: number, most: number) => v.optional(about(meaning, atLeast(1, most)), usual)
 
 export const stackConfigSchema = fields({

@@ -11,11 +11,11 @@ import { HADOOP, isFramework, PART_NAMES } from './names.ts'
 import { machinesOf, readPart } from './parts.ts'
 import { stackProperties } from './properties.ts'
 
-/** Each word is a lookup and a put, each split and each reduce a task of Mesos. */
+/** The limits are low because each word costs a lookup and a put, and each split and each reducer is a Mesos task. */
 const MOST = { characters: 20_000, words: 200, blocks: 24, reducers: 8, tasks: 100, delay_ms: 100 } as const
 const JOB = 'config.parts.mapreduce'
 
-/** How a scenario of the stack is read: each part by its own lab, and what must fit between them. */
+/** The format of stack scenarios. Each lab validates its own part, and this format adds the checks that span parts. */
 export const stackFormat: ScenarioFormat = {
   schema: scenarioSchema('stack', stackConfigSchema, stackActionSchema),
   properties: stackProperties.properties.map(({ name }) => name),

@@ -5,20 +5,24 @@ import { shortList } from '../mesos/messages.ts'
 import type { TaskSpec } from '../mesos/specs.ts'
 import type { Copy } from '../quorum/versions.ts'
 
-/** What a node of the ring knows of its neighbours. */
+/** The predecessor and the successor list of a Chord node. */
 export interface Neighbours {
   readonly predecessor: Id | null
   readonly successors: readonly Id[]
 }
 
-/** What the layers ask of each other. `submit`, `finish` and `lookup` are their labs' own commands. */
+/**
+ * A request from one layer of the stack to another. `submit`, `finish` and `lookup` are existing commands of the
+ * receiving labs.
+ */
 export type Handover =
-  // The jobtracker to Hadoop's scheduler, and to an agent.
+  // `submit`: from the jobtracker to Hadoop's scheduler. `finish`: from the jobtracker to a Mesos agent.
   | { readonly do: 'submit'; readonly tasks: readonly TaskSpec[] }
   | { readonly do: 'finish'; readonly framework: string; readonly task: string }
-  // An agent, and the scheduler, to the jobtracker.
+  // To the jobtracker, from a Mesos agent (`launched`) or from Hadoop's scheduler (`lost`).
   | { readonly do: 'launched' | 'lost'; readonly slot: string; readonly machine: string }
-  // A reducer to the store's client; that to the ring; the ring to the key's owner, which answers the client.
+  // A reducer sends `results` to the store client, which sends `lookup` to the ring. The ring sends `introduce` to the
+  // key's owner, which answers the client with `placed`.
   | {
       readonly do: 'results'
       readonly reduce: number
@@ -26,9 +30,9 @@ export type Handover =
     }
   | { readonly do: 'lookup' | 'introduce'; readonly key: Id }
   | { readonly do: 'placed'; readonly key: Id; readonly nodes: readonly Id[] }
-  // A machine that has restarted to the store's client.
+  // From a restarted machine to the store client.
   | { readonly do: 'back' }
-  // A node of the ring to the replica on its machine, and replicas to each other.
+  // `neighbours`: from a Chord node to the replica on the same machine. `share`: from one replica to another.
   | ({ readonly do: 'neighbours' } & Neighbours)
   | {
       readonly do: 'share'
@@ -69,16 +73,18 @@ export interface StackContext extends PartContext<unknown, unknown> {
   hand(part: Part, to: Address, handover: Handover): void
 }
 
-/** What happens to a node, and how its lab's own role would take it. */
+/** An input to a node, together with a function that runs the original lab's handler for that input. */
 export interface Happening {
   readonly kind: 'message' | 'timer' | 'command' | 'recover'
   readonly input: unknown
-  /** Undefined where it is no command. */
+  /** Undefined if the input is not a command. */
   readonly handover: Handover | undefined
   asAlone(ctx: StackContext): void
 }
 
-/** A lab's role with the stack's code around each of its steps. */
+/**
+ * Wraps a lab's role so that every input goes to `step`, which decides whether and when to run the original handler.
+ */
 export function around<S>(lab: unknown, step: (state: S, happening: Happening, ctx: StackContext) => void): AnyRole {
   const role = lab as AnyRole
   const run = (state: unknown, kind: Happening['kind'], input: unknown, ctx: unknown, asAlone: Happening['asAlone']) =>
@@ -97,7 +103,9 @@ export function around<S>(lab: unknown, step: (state: S, happening: Happening, c
   }
 }
 
-/** Drops a layer's milestones except those of the kinds in `kept`: all of them would crowd the stack's timeline. */
+/**
+ * Drops a layer's milestones, except the kinds in `kept`, because showing all of them would crowd the stack's timeline.
+ */
 export function withoutMilestones(ctx: StackContext, kept: readonly string[] = []): StackContext {
   const { announce } = ctx
   if (announce === undefined) return ctx

@@ -13,8 +13,9 @@ import { jobtracker } from './jobtracker.ts'
 import { QUORUM, STORE } from './names.ts'
 
 /**
- * So long the client waits for its job; then the actions after `submit` go on. It is time for the layers to mend, and for one
- * machine to do all work twice, with pairs that take twice the room of their words.
+ * Returns how many seconds the client waits for its job before the scenario continues with the actions after `submit`.
+ * The time is enough for the layers to recover from a failure, and for one machine to do all the work twice, assuming
+ * that the pairs are twice the size of the input.
  */
 export function jobPatience_s({
   input,
@@ -25,7 +26,10 @@ export function jobPatience_s({
   return Math.min(3600, Math.ceil(120 + 4 * pass_s))
 }
 
-/** MapReduce and HDFS in the stack: tasks get their places from Mesos, lost blocks are copied, results go to the store. */
+/**
+ * Creates the MapReduce and HDFS roles of the stack. Mesos places the tasks, lost blocks are re-replicated, and the
+ * results go to the key-value store.
+ */
 export function jobRoles(config: MapReduceConfig, datanode_timeout_s: number): (address: Address) => AnyRole {
   const settings: Settings = { ...settingsOf(config), keepsBlocks: true, placesTasks: false }
   const roles: Readonly<Record<Address, AnyRole>> = {
@@ -57,10 +61,13 @@ function waitingClient(settings: Settings, patience_s: number): AnyRole {
   })
 }
 
-/** Results leave in the step in which their reduce is reported done: a crash cannot come between the two. */
+/**
+ * Returns a worker that sends its results to the store in the same step in which it reports the reduce task as done, so
+ * no crash can occur between the two.
+ */
 function storingWorker(settings: Settings): AnyRole {
   return around<WorkerState>(worker(settings), (w, { kind, asAlone }, ctx) => {
-    // Of all that runs on a machine, the worker starts last.
+    // The worker is the last node on a machine to restart, so the replica is already up.
     if (kind === 'recover') ctx.hand(QUORUM, STORE, { do: 'back' })
     const open = Object.keys(w.reduces).filter((id) => w.reduces[id]?.phase !== 'done')
     asAlone(ctx)

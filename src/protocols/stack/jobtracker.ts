@@ -11,9 +11,12 @@ import { milestones } from './milestones.ts'
 import { HADOOP, MESOS } from './names.ts'
 
 export interface Jobtracker extends MasterState {
-  /** Tasks of Mesos, each the room for one task of the job: `m0`, then `m0.1` … With the machine, once it is launched. */
+  /**
+   * The Mesos tasks that reserve resources for the job's tasks, named `m0`, then `m0.1` and so on. The value is the
+   * machine, or null until the launch.
+   */
   slots: Record<string, string | null>
-  /** How many it has asked for, by task. */
+  /** Number of slots requested so far, by task. */
   slotsAsked: Record<string, number>
 }
 
@@ -24,7 +27,10 @@ function taskIn(job: Job, slot: string): Task {
   return (kind === 'map' ? job.maps : job.reduces)[task] as Task
 }
 
-/** MapReduce's master on Mesos (NSDI 2011, section 5.1): it places nothing itself, and runs a task where Mesos has made room. */
+/**
+ * Creates the MapReduce master that runs on Mesos (NSDI 2011, section 5.1). It does not place tasks itself, but runs
+ * each task where Mesos has allocated resources.
+ */
 export function jobtracker(settings: Settings): AnyRole {
   return around<Jobtracker>(master(settings), (m, { kind, handover, asAlone }, ctx) => {
     if (handover?.do === 'launched') launched(m, handover.slot, handover.machine, ctx)
@@ -67,7 +73,7 @@ function launched(m: Jobtracker, slot: string, worker: string, ctx: StackContext
   })
 }
 
-/** The scheduler queues a lost task again by itself, so its slot is awaited once more. */
+/** Marks a lost slot as pending again, because Hadoop's scheduler requeues a lost task automatically. */
 function lost(m: Jobtracker, slot: string, machine: string, settings: Settings, ctx: StackContext): void {
   const hasRun = m.slots[slot] === machine
   if (slot in m.slots) m.slots[slot] = null
@@ -75,7 +81,7 @@ function lost(m: Jobtracker, slot: string, machine: string, settings: Settings, 
     line: 'slots.lost',
     says: say`The ${node(ctx.self)} learns from Mesos that task ${slot} was lost`,
   })
-  // Alone, only silence makes it give a worker up: here it has not waited for that.
+  // The MapReduce lab's narration says that the worker timed out. Replace it, because here Mesos reported the loss.
   const { announce } = ctx
   const told: Note = {
     line: 'slots.lost',
@@ -87,7 +93,7 @@ function lost(m: Jobtracker, slot: string, machine: string, settings: Settings, 
     ? { ...ctx, announce: (note: Note) => announce(note.line === 'tick.lost' ? told : note) }
     : ctx
   if (hasRun) workerLost(m, m.job as Job, machine, settings, retold)
-  // Those that ran beside it are lost too, and come back as it does.
+  // The other slots on that machine are also lost, and the scheduler requeues them too.
   if (hasRun) for (const [other, on] of Object.entries(m.slots)) if (on === machine) m.slots[other] = null
 }
 

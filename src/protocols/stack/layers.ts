@@ -12,7 +12,7 @@ import { ringId } from './parts.ts'
 import type { StoreClient } from './storeClient.ts'
 import type { StoreReplica } from './storeReplica.ts'
 
-/** From the top down. HDFS is of the part `mapreduce`. */
+/** The layers from top to bottom. HDFS belongs to the part `mapreduce`. */
 export const LAYERS = ['mapreduce', 'mesos', 'hdfs', 'chord', 'quorum'] as const
 export type Layer = (typeof LAYERS)[number]
 
@@ -24,25 +24,24 @@ export const replicaOn = (world: World<unknown>, machine: string): StoreReplica 
   world.state(QUORUM.outer(machine)) as StoreReplica
 export const storeIn = (world: World<unknown>): StoreClient => world.state(STORE) as StoreClient
 
-/** The live machines in the order of the ring. */
 export const liveRing = (world: World<unknown>): string[] =>
   machinesIn(world)
     .filter((name) => isUp(world, name))
     .sort((a, b) => ringId(a) - ringId(b))
 
-/** Where a word belongs now: its owner among the live machines, and those after it. */
+/** Returns the machines that should store a word: its owner among the live machines, and the owner's successors. */
 export function homesOf(ring: readonly string[], word: string, copies: number): string[] {
   const first = ring.length === 0 ? 0 : ownerIndex(ringId(word), ring.map(ringId))
   return [...ring, ...ring].slice(first, first + Math.min(copies, ring.length))
 }
 
-/** The words that have been put, with their counts. */
+/** Returns the words for which a put has been issued, with their counts. */
 export function wordsPut(world: World<unknown>): Map<string, string> {
   const asked = world.operations.flatMap(({ node, description }) => (node === STORE ? (description as Asked) : []))
   return new Map(asked.flatMap((one): [string, string][] => (one.do === 'put' ? [[one.key, one.value]] : [])))
 }
 
-/** Words that one of their homes lacks. */
+/** Returns the words that are missing from at least one machine that should store them. */
 export function wordsLacking(world: World<unknown>): string[] {
   const ring = liveRing(world)
   const { copies } = storeIn(world)
@@ -53,7 +52,7 @@ export function wordsLacking(world: World<unknown>): string[] {
   )
 }
 
-/** Whether a layer still takes a machine for alive. */
+/** Returns whether a layer still considers a machine alive. */
 export function countsOn(world: World<unknown>, layer: Layer, machine: string): boolean {
   const others = liveRing(world).filter((name) => name !== machine)
   switch (layer) {

@@ -28,7 +28,10 @@ const ADDED: Readonly<Record<PartName, readonly Procedure[]>> = {
   ],
 }
 
-/** A lab's listing, with what the stack adds to it. Some labs list only what their actions use. */
+/**
+ * Returns a lab's listing plus the procedures that the stack adds. Dummy actions are passed because some labs list only
+ * the procedures that their actions use.
+ */
 export function partListing(scenario: Scenario, part: PartName): Procedure[] {
   const actions = ['lookup', 'put', 'get', 'crash'].map((verb) => ({ do: verb }))
   return [...PROTOCOLS[part].listing({ ...partScenario(scenario, part), actions }), ...ADDED[part]]

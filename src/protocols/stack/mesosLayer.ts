@@ -8,7 +8,10 @@ import { HADOOP, MAPREDUCE } from './names.ts'
 
 const KEPT_MILESTONES: readonly (keyof typeof milestones)[] = ['markDead']
 
-/** Mesos in the stack: an agent tells the jobtracker when one of Hadoop's tasks has its room, the scheduler when one is lost. */
+/**
+ * Creates the Mesos role of the stack. An agent notifies the jobtracker when one of Hadoop's tasks starts, and Hadoop's
+ * scheduler notifies it when a task is lost.
+ */
 export function mesosRole(lab: AnyRole): AnyRole {
   return around<MesosState>(lab, (state, { kind, input, asAlone }, ctx) => {
     const message = kind === 'message' ? (input as MesosMessage) : undefined
@@ -18,7 +21,7 @@ export function mesosRole(lab: AnyRole): AnyRole {
     const layerContext = withoutMilestones(ctx, KEPT_MILESTONES)
     if (message?.kind === 'revive') withBriefRevive(layerContext, asAlone)
     else asAlone(layerContext)
-    // What was repeated or came too late has added no task.
+    // A duplicate or outdated message adds no task, so there is nothing to report.
     if (count() <= before) return
     if (message?.kind === 'runTask' && message.launch.framework === HADOOP)
       ctx.hand(MAPREDUCE, MASTER, { do: 'launched', slot: message.launch.task, machine: ctx.self as string })
@@ -29,7 +32,10 @@ export function mesosRole(lab: AnyRole): AnyRole {
   })
 }
 
-/** Says "Offers to Hadoop resume" only if no offer follows in the same step: both do not fit in two lines. */
+/**
+ * Narrates "Offers to Hadoop resume" only if no offer follows in the same step, because the two sentences do not fit in
+ * two lines.
+ */
 function withBriefRevive(ctx: StackContext, run: (ctx: StackContext) => void): void {
   const { explain } = ctx
   if (explain === undefined) return run(ctx)

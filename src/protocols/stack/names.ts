@@ -1,13 +1,16 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Part } from '../../engine/parts/part.ts'
 
-/** The framework by which MapReduce asks Mesos for room, and the client of the store of results. */
+/** The Mesos framework through which MapReduce requests resources. */
 export const HADOOP = 'Hadoop'
 export const STORE = 'store'
 
 export const isMachine = (name: unknown): boolean => /^w\d$/.test(String(name))
 
-/** A part whose nodes on machines are called `agent w1` or the like, and whose others have these names in the kernel. */
+/**
+ * Defines a part's addresses in the kernel. Nodes on machines get a prefix, as in `agent w1`, and `others` maps the
+ * remaining nodes to their addresses.
+ */
 function partOf(name: string, onMachine: string, others: Readonly<Record<string, string>>): Part {
   const inners = new Map<Address, string>(Object.entries(others).map(([local, outer]) => [outer, local]))
   const prefix = `${onMachine} `
@@ -27,7 +30,7 @@ export const MAPREDUCE = partOf('mapreduce', 'worker', {
 })
 export const QUORUM = partOf('quorum', 'replica', { [STORE]: STORE })
 
-/** Nobody else has numbers for addresses. */
+/** Chord IDs need no prefix, because no other part uses numeric addresses. */
 export const CHORD: Part = {
   name: 'chord',
   outer: (id) => id,
@@ -36,7 +39,10 @@ export const CHORD: Part = {
 
 const AGENTS = partOf('mesos', 'agent', { master: 'Mesos' })
 
-/** Whether a name is free for a framework, which keeps it. */
+/**
+ * Returns whether a framework may use this name. Frameworks get no prefix, so the name must not collide with any other
+ * address.
+ */
 export const isFramework = (name: Address): boolean =>
   name !== 'master' &&
   !isMachine(name) &&

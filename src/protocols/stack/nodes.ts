@@ -26,7 +26,7 @@ import { storeReplica } from './storeReplica.ts'
 
 export const isUpkeep = (handover: unknown): boolean => ['share', 'neighbours'].includes((handover as Handover).do)
 
-/** The code of the four labs, each with what ties it to the others. */
+/** Combines the roles of the four labs, each wrapped in the code that connects it to the other layers. */
 export function behaviour(scenario: Scenario): Behaviour<unknown, Envelope, unknown, unknown> {
   const config = scenario.config as StackConfig
   const { parts } = config
@@ -51,7 +51,7 @@ export function behaviour(scenario: Scenario): Behaviour<unknown, Envelope, unkn
   return together(new Map(PART_NAMES.map((part) => [PARTS[part], { ...alone(part), role: roles[part] }])), isUpkeep)
 }
 
-/** The nodes of the four labs, with what the stack adds to their states. */
+/** Returns the initial nodes of the four labs, with the state fields that the stack adds. */
 export function population(scenario: Scenario, workload: RandomStream): Map<Address, unknown> {
   const config = scenario.config as StackConfig
   const nodes = new Map<Address, unknown>()

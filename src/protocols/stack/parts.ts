@@ -17,10 +17,10 @@ export const PROTOCOLS = { mapreduce, mesos, chord, quorum } as unknown as Reado
 
 export const BITS = 8
 
-/** Machines are given their places: so few hashes would crowd one side of the ring. */
+/** Machines get fixed ring IDs, because so few hashed IDs would cluster on one side of the ring. */
 const known = new Map<string, Id>([20, 50, 80, 110, 140, 170, 200, 230].map((id, i) => [`w${i + 1}`, id]))
 
-/** The place of a machine on the ring, or that of a word, which is its hash. */
+/** Returns the ring ID of a machine or a word. The ID of a word is its hash. */
 export function ringId(name: string): Id {
   const id = known.get(name) ?? idOfName(name, BITS)
   known.set(name, id)
@@ -30,7 +30,7 @@ export function ringId(name: string): Id {
 export const machinesOf = ({ machines }: StackConfig): string[] =>
   Array.from({ length: machines.count }, (_, i) => `w${i + 1}`)
 
-/** What runs on a machine, from the bottom up. */
+/** Returns the addresses of the nodes on a machine, from the bottom layer to the top. */
 export const nodesOn = (machine: string): Address[] => [
   QUORUM.outer(machine),
   ringId(machine),
@@ -64,7 +64,7 @@ function configsOf(config: StackConfig): Record<PartName, object> {
   }
 }
 
-/** A part as a scenario of its own lab, which that lab checks. */
+/** Builds a standalone scenario for one part and validates it with that lab's format. */
 export function readPart(config: StackConfig, lab: PartName): ParseResult {
   return checkScenario(
     { schema: SCHEMA, lab, title: lab, config: configsOf(config)[lab], actions: [] },
@@ -74,7 +74,7 @@ export function readPart(config: StackConfig, lab: PartName): ParseResult {
 
 const read = new WeakMap<object, Readonly<Record<PartName, Scenario>>>()
 
-/** The same of a stack that is checked: it has no actions. */
+/** Returns the standalone scenario of one part of an already validated stack scenario. The result has no actions. */
 export function partScenario({ config, network, seed, title }: Scenario, part: PartName): Scenario {
   const own = config as StackConfig
   const all =

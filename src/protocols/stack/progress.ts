@@ -11,14 +11,17 @@ import { stackProperties, WHOLE } from './properties.ts'
 
 const LONGEST_us = fromSeconds(180)
 
-/** Repairs that cannot succeed would go on for ever. The two clients have a patience of their own. */
+/**
+ * Returns whether the run should stop waiting, because a repair that cannot succeed would continue forever. The job
+ * client and the store client have their own timeouts.
+ */
 export const givesUp = (world: World<unknown>, waited_us: number): boolean =>
   waited_us > LONGEST_us &&
   !('patience' in jobIn(world).client) &&
   storeIn(world).errands.length === 0 &&
   world.messagesInFlight(STORE).length === 0
 
-/** Whether some layer has still something to notice or to mend. */
+/** Returns whether any layer still has work to finish, a failure to detect, or a repair to make. */
 export function unfinished(world: World<unknown>): boolean {
   const live = machinesIn(world).filter((name) => isUp(world, name))
   if (live.length === 0) return false

@@ -8,7 +8,7 @@ import { countsOn, isUp, jobIn, type Layer, liveRing, machinesIn, wordsLacking, 
 import { PARTS, type PartName } from './names.ts'
 import { PROTOCOLS, ringId } from './parts.ts'
 
-/** A property of a lab, judged by that lab on its share of the world. */
+/** Returns a lab's property, evaluated by that lab on its own part of the world. */
 function ofPart(part: PartName, name: string): Property & { check(world: World<unknown>): Verdict } {
   const { suite } = PROTOCOLS[part]
   const { label, meaning, kind, isViolationPermanent } = suite.properties.find((one) => one.name === name) as Property
@@ -24,7 +24,7 @@ function ofPart(part: PartName, name: string): Property & { check(world: World<u
 
 const booksAgree = ofPart('mesos', 'BooksAgree')
 
-/** The property that says of each layer that it is whole. */
+/** For each layer, the name of the property that holds when the layer is healthy. */
 export const WHOLE: Readonly<Record<Layer, string>> = {
   mapreduce: 'OutputIsDirectCount',
   mesos: 'BooksAgree',

@@ -23,7 +23,7 @@ import { nodesOn, PROTOCOLS, ringId } from './parts.ts'
 import { givesUp, stuck, unfinished } from './progress.ts'
 import { stackProperties } from './properties.ts'
 
-/** MapReduce over HDFS, Mesos, Chord and quorums in one kernel, on the same machines. */
+/** Runs MapReduce, HDFS, Mesos, Chord and a quorum store in one kernel, on the same machines. */
 export const stack: LabProtocol<unknown, Envelope, unknown, unknown> = {
   lab: 'stack',
   lessonStartsAt: 'inputWritten',
@@ -120,7 +120,7 @@ function instructions(action: Action): Instruction<unknown>[] {
 }
 
 function judge(operation: Operation, world: LiveWorld<unknown>): unknown {
-  // Quorums tell what came first by the numbers of operations, which are the kernel's.
+  // The quorum checker orders operations by their IDs, so `invoked` must count all operations of the kernel.
   if (operation.node === STORE)
     return {
       ...judgeOfQuorum(localOperation(QUORUM, operation), worldOf(QUORUM, world)),

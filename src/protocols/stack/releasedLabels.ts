@@ -1,4 +1,4 @@
-/** The milestone labels of release c050a76. Stored key steps contain them, so they never change. */
+/** The milestone labels of release c050a76. Stored key steps contain them, so they must never change. */
 export const RELEASED_LABELS = {
   crashMachine: (machine: string) => `${machine} dies`,
   jobLosesMachine: (machine: string) => `job loses ${machine}`,

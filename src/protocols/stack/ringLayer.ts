@@ -10,7 +10,10 @@ import { CHORD, QUORUM, STORE } from './names.ts'
 export const neighboursOf = (n: ChordState): Neighbours =>
   Object.freeze({ predecessor: n.predecessor, successors: successorsOf(n) })
 
-/** Chord in the stack stores nothing: it finds a key's owner, which names the key's `copies` replicas, itself and its successors. */
+/**
+ * Creates the Chord role of the stack, which stores no data. It finds a key's owner, and the owner returns the key's
+ * replicas: itself and its successors.
+ */
 export function ringRole(lab: AnyRole, copies: number, machineOf: (id: Id) => string): AnyRole {
   return around<ChordState>(lab, (n, { input, handover, asAlone }, ctx) => {
     if (handover?.do === 'introduce') return introduce(n, handover.key, copies, ctx)

@@ -10,7 +10,7 @@ import { milestones } from './milestones.ts'
 import { CHORD } from './names.ts'
 import { ringId } from './parts.ts'
 
-/** A put, or with no value a get, that has not returned ok yet. */
+/** A put or a get that has not succeeded yet. A get has the value null. */
 interface Errand {
   readonly word: string
   readonly value: string | null
@@ -18,15 +18,18 @@ interface Errand {
 }
 
 export interface StoreClient extends ClientState {
-  /** N. */
+  /** The replication factor N. */
   readonly copies: number
-  /** The first one is under way: so one word can be followed from its lookup to its last ack. */
+  /**
+   * The request queue. Only the first request is in progress, so the user can follow one word from its lookup to its
+   * last acknowledgment.
+   */
   errands: Errand[]
-  /** Puts for which too few replicas answered. They wait until one is back. */
+  /** Puts that failed because too few replicas answered. They are retried when a replica recovers. */
   postponed: Errand[]
-  /** Runs while the ring is asked. */
+  /** The timeout of the current Chord lookup. Null if no lookup is in progress. */
   lookupTimer: TimerId | null
-  /** The machine whose node of the ring it asks, by its place. */
+  /** Index of the machine at whose Chord node lookups start. */
   entry: number
 }
 
@@ -40,10 +43,13 @@ const KEPT_MILESTONES: readonly (keyof typeof quorumMilestones)[] = [
   'getRetry',
 ]
 
-/** Enough for the slowest ring to close. */
+/** Enough attempts for the ring to repair itself at the slowest allowed stabilization interval. */
 const MOST_TRIES = 30
 
-/** The client of the store asks the ring where a word belongs, and then is the quorum lab's client with those replicas. */
+/**
+ * Creates the store client. It looks up a word's replicas in the Chord ring, then runs the quorum lab's client against
+ * those replicas.
+ */
 export function storeClient(quorum: Quorum, machineOf: (id: Id) => string): AnyRole {
   function lookUp(c: StoreClient, ctx: StackContext): void {
     const [errand] = c.errands
@@ -87,7 +93,7 @@ export function storeClient(quorum: Quorum, machineOf: (id: Id) => string): AnyR
     ctx.cancelTimer(c.lookupTimer)
     c.lookupTimer = null
     const { word, value } = errand
-    // It is the only writer: the number of a put orders it.
+    // This client is the only writer, so sequence numbers order its puts and no timestamp is needed.
     const command =
       value === null
         ? ({ do: 'get', key: word, from: [] } as const)

@@ -11,11 +11,11 @@ import { QUORUM } from './names.ts'
 import { ringId } from './parts.ts'
 
 export interface StoreReplica extends ReplicaState {
-  /** As the node of the ring on its machine has told it last. */
+  /** The neighbors most recently reported by the Chord node on the same machine. */
   neighbours: Neighbours
 }
 
-/** The copies of the words that an owner has after its predecessor. */
+/** Returns the stored entries whose ring IDs are in the interval (`after`, `owner`]. */
 function copiesIn({ copies }: StoreReplica, after: Id, owner: string): [string, Copy][] {
   return Object.entries(copies).flatMap(([word, copy]): [string, Copy][] =>
     inHalfOpen(ringId(word), after, ringId(owner)) ? [[word, duplicate(copy)]] : [],
@@ -23,8 +23,9 @@ function copiesIn({ copies }: StoreReplica, after: Id, owner: string): [string, 
 }
 
 /**
- * A replica of the quorum lab that follows the ring: now and then it shows the words that it owns to its successors. They
- * take what they lack, and answer with what it lacks. A copy that is no longer needed stays where it is.
+ * Creates a quorum replica that follows the Chord ring. It periodically sends the words that it owns to its successors,
+ * which store the entries that they lack and reply with the entries that the owner lacks. Surplus replicas are never
+ * deleted.
  */
 export function storeReplica(quorum: Quorum, period_us: Microseconds, machineOf: (id: Id) => string): AnyRole {
   return around<StoreReplica>(replicaOf(quorum), (n, { kind, input, handover, asAlone }, ctx) => {
@@ -39,7 +40,8 @@ export function storeReplica(quorum: Quorum, period_us: Microseconds, machineOf:
     }
     if (kind !== 'recover' && Object(input).do !== 'round') return asAlone(ctx)
     const { predecessor: after, successors } = n.neighbours
-    // With N = 1 the successor gets no copies, but may have some from the time when it stood in.
+    // With N = 1, the successor gets no entries. It is still contacted, because it may have stored some while this node
+    // was down.
     if (after !== null)
       for (const id of successors.slice(0, Math.max(1, quorum.n - 1)))
         ctx.hand(QUORUM, machineOf(id), {

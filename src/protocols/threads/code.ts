@@ -38,19 +38,19 @@ export function setupOf({ config, without = [] }: Pick<Scenario, 'config' | 'wit
   })
 }
 
-/** The lines that a routine has, by their names. */
+/** Returns the name and definition of each line that a routine has in this variant. */
 export const linesOf = ({ lines }: Routine): [string, Line][] =>
   Object.entries(lines).filter((entry): entry is [string, Line] => entry[1] !== false)
 
 const made = new WeakMap<Setup, Code>()
 
-/** A program as a scenario has it. */
+/** A program instantiated with a scenario's variant, thread count and disabled lines. */
 export class Code {
   readonly program: Program
   readonly shared: Readonly<Record<string, Shared>>
   readonly routines: readonly Routine[]
   readonly threads: readonly string[]
-  /** By `routine.line`, without those that are left out. */
+  /** The enabled lines, keyed by `routine.line`. */
   readonly lines: ReadonlyMap<string, Line>
 
   static of(setup: Setup): Code {
@@ -75,7 +75,7 @@ export class Code {
     return this.routines.find(({ threads }) => threads.includes(name)) as Routine
   }
 
-  /** The lines of a thread, from top to bottom. */
+  /** Returns the IDs of a thread's lines, from top to bottom. */
   idsOf(name: string): string[] {
     const prefix = `${this.routineOf(name).name}.`
     return [...this.lines.keys()].filter((id) => id.startsWith(prefix))
@@ -89,7 +89,7 @@ export class Code {
     return { i: this.routineOf(name).threads.indexOf(name) + 1, round, locals }
   }
 
-  /** What a thread does to memory next, whatever it computes for itself before. */
+  /** Returns a thread's next access to shared memory, skipping lines that only set local variables. */
   nextAccessOf(name: string, thread: Thread): Access | undefined {
     const { access, sets } = this.lineAt(thread) ?? {}
     if (access || !sets) return this.accessOf(name, thread)
@@ -97,7 +97,7 @@ export class Code {
     return this.nextAccessOf(name, { ...thread, line: ids[ids.indexOf(thread.line as string) + 1] ?? null })
   }
 
-  /** What the line at which a thread stands does to memory. */
+  /** Returns the shared memory access of a thread's current line, if it has one. */
   accessOf(name: string, thread: Thread): Access | undefined {
     return this.lineAt(thread)?.access?.(this.ownOf(name, thread))
   }

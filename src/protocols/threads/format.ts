@@ -16,7 +16,7 @@ const OPTIONAL_LINES = PROGRAM_NAMES.flatMap((program) =>
   ),
 )
 
-/** How a scenario of threads is read: its schema, and what must fit between fields. */
+/** The format of threads scenarios: the schema and the checks that involve several fields. */
 export const threadsFormat: ScenarioFormat = {
   schema: scenarioSchema('threads', threadsConfigSchema, threadsActionSchema),
   bends: [...new Set(OPTIONAL_LINES)].map((line) => ({ line, canGo: true })),
@@ -41,7 +41,7 @@ export const threadsFormat: ScenarioFormat = {
   },
 }
 
-/** The number of threads that a program accepts, for a validation error: `2 to 4 threads`. */
+/** Formats the number of threads that a program accepts, for a validation error: `2 to 4 threads`. */
 export function formatThreadRange({ called, min, max }: Program['threads']): string {
   return `${min === max ? min : `${min} to ${max}`} ${called}`
 }

@@ -3,13 +3,13 @@ import type { Code } from './code.ts'
 import type { Access, Answer, Cell, Memory, ThreadsCommand, ThreadsMessage, ThreadsTimer } from './state.ts'
 import { label } from './words.ts'
 
-/** Shared memory: it serves one access at a time, and keeps the queues of those who wait. */
+/** Creates the role of shared memory. It performs one access at a time and keeps the queues of blocked threads. */
 export function memoryRole(code: Code): Role<Memory, ThreadsMessage, ThreadsTimer, ThreadsCommand> {
   return {
     onMessage(memory, access, from, ctx) {
       if (access.kind !== 'access') return
       const answer = serve(code, memory, access, from as string)
-      // They hear it first: when the thread has its answer, all of the line has happened.
+      // Wake the other threads first, so that the line has had all its effects when the calling thread gets its answer.
       for (const name of answer.woken) if (waitsAt(memory, name) === undefined) ctx.send(name, { kind: 'wake' })
       ctx.send(from, answer)
       ctx.announce?.({
@@ -51,7 +51,7 @@ function serve({ shared }: Code, memory: Memory, { op, on, value = 0 }: Access, 
       break
     case 'unlock':
       woken = release(cell, thread)
-      // Who has not given way has done its work.
+      // An unlock by a thread that did not back off means progress, so reset livelock detection.
       if (memory.gaveWay.length > 0 && !memory.gaveWay.includes(thread)) memory.gaveWay = []
       break
     case 'down':
@@ -92,7 +92,7 @@ function acquire(lock: Cell, thread: string): void {
   else lock.queue.push(thread)
 }
 
-/** The lock goes to who has waited longest. */
+/** Releases a lock and passes it to the thread that has waited longest. Returns the woken threads. */
 function release(lock: Cell, thread: string): string[] {
   if (lock.holder !== thread) return []
   const next = lock.queue.splice(0, 1)
@@ -100,12 +100,15 @@ function release(lock: Cell, thread: string): string[] {
   return next
 }
 
-/** The name of what a thread waits at. */
+/** Returns the name of the shared object on which a thread is blocked, if any. */
 export function waitsAt({ cells }: Memory, thread: string): string | undefined {
   return Object.keys(cells).find((name) => cells[name]?.queue.includes(thread))
 }
 
-/** Whether the way from a thread to the holder of the lock that it waits for, and so on, leads back to it. */
+/**
+ * Returns whether a thread is on a cycle of the wait-for graph, where each edge leads from a blocked thread to the
+ * holder of its lock.
+ */
 export function isInRing(memory: Memory, thread: string): boolean {
   const passed = new Set<string>()
   let at: string | null | undefined = thread

@@ -5,14 +5,15 @@ import { threads } from './protocol.ts'
 import type { ThreadsCommand, ThreadsMessage, ThreadsState, ThreadsTimer } from './state.ts'
 import { Survey } from './survey.ts'
 
-/** All orders in which the threads of a scenario can run from their start, whichever of them the scenario gives. */
+/** Returns all interleavings of a scenario's threads from the initial state, ignoring the scenario's own schedule. */
 export function ordersOf(
   scenario: Scenario,
 ): Interleavings<ThreadsState, ThreadsMessage, ThreadsTimer, ThreadsCommand> {
   const question = questionAt(threads, { ...scenario, actions: [], may: [] }, 0, { settles: true })
   return new Interleavings(question, (world) => {
     const { code, isWrong } = new Survey(world).outcome as NonNullable<Survey['outcome']>
-    // Results are grouped and sorted by `words`, so it holds the code. Show it with `formatOutcome`.
+    // Results are grouped and sorted by this text, so it holds the outcome code. Display it with
+    // `formatThreadsOutcome`.
     return { words: code, isWrong }
   })
 }

@@ -24,7 +24,7 @@ export const OUTCOME_TEXTS: Readonly<Record<FixedOutcome, string>> = {
   eachJobOnce: 'every job is done once',
 }
 
-/** The text that the page shows for the code of an outcome. */
+/** Returns the text that the page shows for an outcome code. */
 export function formatOutcome(code: string): string {
   const outcome = parseOutcome(code)
   switch (outcome.kind) {

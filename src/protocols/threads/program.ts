@@ -3,93 +3,96 @@ import type { Sentence } from '../../engine/kernel/role.ts'
 import type { Violation } from './releasedCodes.ts'
 import type { Access, Cell, Setup, Thread } from './state.ts'
 
-/** What a line knows of the thread that runs it. */
+/** The thread's own data that a line can read. */
 export interface Own {
-  /** Its number among those that run the same code, from 1. */
+  /** The thread's 1-based index among the threads that run the same routine. */
   readonly i: number
   readonly round: number
   readonly locals: Record<string, number>
 }
 
-/** What a line has got from memory, or by mail. */
+/** The result that a line gets from a shared memory access or from a message. */
 export interface Got {
   readonly value: number
   readonly before: number
   readonly from?: string
 }
 
-/** A line of a program. Other threads may run between two lines, never within one. */
+/** A line of a program. Lines are atomic: other threads can run between two lines, but never during one. */
 export interface Line {
-  /** Two spaces before it indent it. */
+  /** The text in the listing. Two leading spaces indent the line. */
   readonly text: string
   readonly access?: (own: Own) => Access
   readonly send?: (own: Own) => { readonly to: string; readonly name: string; readonly value: number }
   readonly receives?: true
-  /** The local variables that it sets. */
+  /** Returns the local variables that the line sets. */
   readonly sets?: (own: Own, got: Got) => Record<string, number>
-  /** Its condition, and the line that follows where that is false. */
+  /** The line's condition, and the line to jump to if the condition is false. */
   readonly test?: { readonly holds: (own: Own, got: Got) => boolean; readonly otherwise: string }
-  /** The line that follows, where it is not the one below. `end` ends the round, `exit` the thread. */
+  /** The line to jump to, instead of the next one. `end` ends the round, and `exit` ends the thread. */
   readonly goto?: string
-  /** The safety violation that this line has just committed, if any. */
+  /** Returns the safety violation that this line has just caused, if any. */
   readonly wrong?: (own: Own, got: Got) => Violation | false
-  /** What the thread does, without its name, where the words of the access say too little. */
+  /** Returns narration that replaces the default description of the access. It omits the thread's name. */
   readonly says?: (own: Own, got: Got) => Sentence
-  /** A user may leave it out. */
+  /** Whether the user can disable the line. */
   readonly canGo?: true
-  /** To wait here for ever is no fault: there is no work. */
+  /** Whether blocking here means that the thread has no work, so blocking forever is not a deadlock. */
   readonly isIdle?: true
 }
 
-/** Code, and the threads that run it. */
+/** A piece of code and the threads that run it. */
 export interface Routine {
   readonly name: string
   readonly signature: string
   readonly threads: readonly string[]
-  /** How often each runs it; without it, for ever. */
+  /** How many times each thread runs the routine. If omitted, the threads loop indefinitely. */
   readonly rounds?: number
-  /** By their names; `false` where this variant lacks one. */
+  /** The lines by name. A value of `false` means that this variant omits the line. */
   readonly lines: Readonly<Partial<Record<string, Line | false>>>
 }
 
 export interface Shared {
-  /** A `tally` is counted by an onlooker: no thread decides by it, so nobody races for it. */
+  /**
+   * A `tally` is a counter used only to observe the run. No thread's behavior depends on it, so it is excluded from
+   * race detection.
+   */
   readonly kind: 'variable' | 'tally' | 'lock' | 'semaphore' | 'condition' | 'barrier'
-  /** At the start; of a barrier, how many must come. */
+  /** The initial value. For a barrier, the number of threads that must arrive. */
   readonly value?: number
-  /** The routine whose threads end the waiting here. */
+  /** The routine whose threads can unblock the threads that wait on this object. */
   readonly givenBy?: string
-  /** The lock that goes with a condition. */
+  /** The lock associated with a condition variable. */
   readonly lock?: string
 }
 
-/** A problem of concurrency, in a version that goes wrong and in others. */
+/** A classic concurrency problem, with a buggy variant and one or more alternatives. */
 export interface Program {
   readonly title: string
-  /** In a few words each, by their names. */
+  /** A short title for each variant, by variant name. */
   readonly variants: Readonly<Record<string, string>>
-  /** Those that it has several of. */
+  /** The plural noun for the threads whose number is configurable, and the allowed range of that number. */
   readonly threads: {
     readonly called: string
-    /** The singular of `called`, if `min` is 1. */
+    /** The singular of `noun`. Needed if `min` is 1. */
     readonly singular?: string
     readonly min: number
     readonly usual: number
     readonly max: number
   }
-  /** What holds as long as no line goes `wrong`. */
+  /** The safety invariant that holds as long as no line reports a violation. */
   readonly promise?: Omit<Property, 'kind'>
-  /** What it calls a lock. */
+  /** The word for a lock in this program's narration, such as "fork". */
   readonly lockWord?: string
   shared(setup: Setup): Readonly<Record<string, Shared>>
   routines(setup: Setup): readonly Routine[]
-  /** The outcome code for work that is left though no thread waits for it. */
+  /** Returns an outcome code if work remains although no thread is waiting to do it. */
   undone?(cells: Readonly<Record<string, Cell>>): string | false
-  /** The outcome code of a run in which all threads finish. */
+  /** Returns the outcome code of a run in which all threads finish. */
   outcome(cells: Readonly<Record<string, Cell>>, wrong: Thread['wrong']): string
 }
 
-/** A line that is one call on something shared, such as `lock(m)`. */
+/** Returns a line that makes one call on a shared object, such as `lock(m)`. */
 export const calling = (op: Access['op'], on: string): Line => ({
   text: `${op}(${on})`,
   access: () => ({ op, on }),

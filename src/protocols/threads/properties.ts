@@ -48,6 +48,6 @@ export const threadsProperties = propertySuite<ThreadsState, Survey>(
   ],
 )
 
-/** What the other programs promise. */
+/** Returns the names of the invariants that belong to other programs and do not apply to this one. */
 export const foreignProperties = (program: ProgramName): string[] =>
   PROMISES.filter((promise) => promise !== PROGRAMS[program].promise).map(({ name }) => name)

@@ -25,10 +25,13 @@ import { Survey } from './survey.ts'
 import { MEAN_TURN_us, threadRole } from './thread.ts'
 import { label } from './words.ts'
 
-/** Chance stops here, at several times what the longest program takes: a livelock need never end. */
+/**
+ * Random scheduling stops at this time, because a livelock may never end. The longest program needs only a fraction of
+ * it.
+ */
 const LONGEST_us = 2000 * MEAN_TURN_us
 
-/** Threads on one machine, as the engine runs them; `config.program` says what they do. */
+/** The protocol definition for threads on one machine. `config.program` selects the program that they run. */
 export const threads: LabProtocol<ThreadsState, ThreadsMessage, ThreadsTimer, ThreadsCommand> = {
   lab: 'threads',
   format: threadsFormat,

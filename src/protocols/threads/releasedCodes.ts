@@ -1,7 +1,8 @@
-// These strings look like English, but they are codes. A thread's state contains them, so they enter the hash, and
-// scenario files compare the result's `outcome` with them. Never reword them: the page shows `formatOutcome(code)`.
+// These strings look like English, but they are codes. A thread's state contains them, so they affect the run's hash,
+// and scenario files compare the result's `outcome` with them. Never reword them. The page shows
+// `formatThreadsOutcome(code)` instead.
 
-/** The codes of the safety violations that a line can commit. */
+/** The codes of the safety violations that a line can cause. */
 export const VIOLATION_CODES = {
   lostUpdate: 'an update is lost',
   tooManyInside: 'too many are inside',

@@ -3,13 +3,13 @@ import type { ThreadsConfig } from './config.ts'
 
 export const MEMORY = 'memory'
 
-/** What decides which code runs. */
+/** The settings that determine which code the threads run. */
 export interface Setup extends Required<Omit<ThreadsConfig, 'scheduler'>> {
-  /** Lines that are left out. */
+  /** The IDs of the disabled lines. */
   readonly without: readonly string[]
 }
 
-/** One indivisible use of something that threads share. */
+/** One atomic operation on a shared object. */
 export interface Access {
   readonly op:
     | 'read'
@@ -28,17 +28,20 @@ export interface Access {
   readonly value?: number
 }
 
-/** What has come of an access. */
+/** Shared memory's reply to an access. */
 export interface Answer {
   readonly kind: 'answer'
-  /** Of a variable or semaphore, before and after. A `try` that gets its lock has the value 1. */
+  /**
+   * The value of the variable or semaphore before the access. `value` is the value afterward, or 1 for a successful
+   * `try`.
+   */
   readonly before: number
   readonly value: number
   readonly waits: boolean
-  /** Who has the lock now. */
+  /** The thread that holds the lock after the access. */
   readonly holder: string | null
   readonly woken: readonly string[]
-  /** The thread closes a ring of threads that wait for each other's locks. */
+  /** Whether this access completes a cycle of threads that wait for each other's locks. */
   readonly closesRing: boolean
 }
 
@@ -64,35 +67,35 @@ export interface Letter {
 
 export interface Thread {
   readonly role: 'thread'
-  /** `running`: in the middle of a line. */
+  /** `running` means that the thread is in the middle of a line. */
   phase: 'ready' | 'running' | 'waiting' | 'done'
-  /** The line that it runs next, or waits in; null when it is done. */
+  /** The line that the thread runs next or is blocked in. Null when the thread has finished. */
   line: string | null
-  /** Rounds that it has finished. */
+  /** Number of completed rounds. */
   round: number
   locals: Record<string, number>
   inbox: Letter[]
-  /** The code of the last safety violation that it committed, from `VIOLATION_CODES`. */
+  /** The code of the thread's latest safety violation, from `THREAD_VIOLATION_CODES`. Null if there was none. */
   wrong: string | null
 }
 
-/** Something that threads share. */
+/** The state of a shared variable, lock, semaphore, condition variable or barrier. */
 export interface Cell {
   value: number
   holder: string | null
-  /** Who waits here, the first to come first. */
+  /** The threads that are blocked on this object, in FIFO order. */
   queue: string[]
 }
 
-/** The machine under the threads. */
+/** The state of the node that holds all shared objects and the scheduling mode. */
 export interface Memory {
   readonly role: 'memory'
   readonly setup: Setup
   cells: Record<string, Cell>
-  /** Who has tried a lock in vain since anybody got on. */
+  /** The threads that have failed a `try` since any thread last made progress. Used to detect livelock. */
   gaveWay: string[]
   scheduler: ThreadsConfig['scheduler']
-  /** A user has chosen: the order that the scenario gives does not count any more. */
+  /** Whether the user has taken over scheduling. If so, the scenario's schedule is ignored. */
   isTakenOver: boolean
 }
 

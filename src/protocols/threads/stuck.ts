@@ -5,14 +5,14 @@ import type { ThreadsState } from './state.ts'
 import { type Seen, Survey } from './survey.ts'
 import { threadsInWords } from './words.ts'
 
-/** What a thread waits for: "fork 2 (held by P2)". */
+/** Describes the object or message that a thread is waiting for: "fork 2 (held by P2)". */
 export function waitWords({ memory }: Survey, { waitsAt }: Seen): string {
   if (waitsAt === undefined) return 'a message'
   const holder = memory.cells[waitsAt]?.holder
   return holder == null ? `“${waitsAt}”` : `${waitsAt} (held by ${holder})`
 }
 
-/** Why a run ends with work left. That it waits for the user's choice is no trouble. */
+/** Returns why a run ended with work left. A run that is only waiting for the user to pick a thread is not stuck. */
 export function stuck(world: World<ThreadsState>): Stuck[] {
   const survey = new Survey(world)
   const { deadlocked, ring, ready } = survey

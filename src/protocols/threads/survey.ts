@@ -4,19 +4,19 @@ import { isInRing, waitsAt } from './memory.ts'
 import { OUTCOME_CODES } from './releasedCodes.ts'
 import { MEMORY, type Memory, type Thread, type ThreadsState } from './state.ts'
 
-/** A thread as an onlooker sees it. */
+/** A thread's status, derived from its own state and from shared memory. */
 export interface Seen {
   readonly name: string
   readonly state: Thread
   readonly phase: Thread['phase'] | 'killed'
   readonly holds: readonly string[]
-  /** What it waits at, in memory. */
+  /** The shared object on which the thread is blocked. */
   readonly waitsAt: string | undefined
-  /** It has work left, and is alive. */
+  /** Whether the thread is alive and has work left. */
   readonly isBusy: boolean
 }
 
-/** What no thread can know: how all of them stand. */
+/** A global view of all threads and shared memory, used to detect deadlocks, livelocks and data races. */
 export class Survey {
   readonly memory: Memory
   readonly code: Code
@@ -59,12 +59,15 @@ export class Survey {
     return this.#names(({ state }) => state.wrong !== null)
   }
 
-  /** The code of a safety violation that a thread has committed. */
+  /** The code of a safety violation that any thread has caused, or null. */
   get wrong(): string | null {
     return this.threads.find(({ state }) => state.wrong !== null)?.state.wrong ?? null
   }
 
-  /** The edges of the wait-for graph: the holder of a lock, else everybody who could still end the waiting. */
+  /**
+   * Returns a thread's edges in the wait-for graph: the holder of its lock, or else every thread that could still
+   * unblock it.
+   */
   waitsFor({ name, phase, waitsAt: at }: Seen): string[] {
     if (phase !== 'waiting') return []
     const holder = this.memory.cells[at ?? '']?.holder
@@ -77,13 +80,16 @@ export class Survey {
     return this.#names((other) => other.phase !== 'done' && couldGive(other))
   }
 
-  /** Those who wait for each other's locks, once the last of them has heard so. */
+  /**
+   * The threads that wait for each other's locks in a cycle. Empty until the last of them has received its answer and
+   * blocked.
+   */
   get ring(): string[] {
     const ring = this.threads.filter(({ name }) => isInRing(this.memory, name))
     return ring.some(({ phase }) => phase === 'running') ? [] : ring.map(({ name }) => name)
   }
 
-  /** Who waits for ever: in a ring, or because nobody is left who could run. */
+  /** The threads that are blocked forever, either in a cycle or because no thread can run. */
   get deadlocked(): string[] {
     const isStill = this.ready.length === 0 && this.#world.messagesInFlight().length === 0
     return isStill && this.busy.length > 0
@@ -91,13 +97,13 @@ export class Survey {
       : this.ring
   }
 
-  /** All who have work, where each has given way and none has got on since. */
+  /** All busy threads, if each of them has backed off and none has made progress since. Otherwise empty. */
   get livelocked(): string[] {
     const { busy } = this
     return busy.every((name) => this.memory.gaveWay.includes(name)) ? busy : []
   }
 
-  /** Two threads whose next accesses are to one variable, which at least one of them changes. */
+  /** A data race: two or more threads are about to access the same variable, and at least one of them modifies it. */
   get race(): { readonly on: string; readonly threads: readonly string[] } | undefined {
     const uses = this.threads.flatMap(({ name, state, phase }) => {
       const access = phase === 'ready' || phase === 'running' ? this.code.nextAccessOf(name, state) : undefined
@@ -107,7 +113,7 @@ export class Survey {
     return write && { on: write.on, threads: uses.filter(({ on }) => on === write.on).map(({ name }) => name) }
   }
 
-  /** What the run has come to; undefined while it goes on. */
+  /** The outcome of the run. Undefined while the run is still in progress. */
   get outcome(): { readonly code: string; readonly isWrong: boolean } | undefined {
     if (this.deadlocked.length > 0) return { code: OUTCOME_CODES.deadlock, isWrong: true }
     if (this.busy.length > 0) return undefined

@@ -17,15 +17,19 @@ import {
 } from './state.ts'
 import { accessWords, label } from './words.ts'
 
-/** Waiting times are exponential, so whatever has happened, each thread that can run is as likely as any other to be next. */
+/**
+ * The mean delay before a ready thread runs. Delays are exponentially distributed, so every ready thread is equally
+ * likely to run next, regardless of history.
+ */
 export const MEAN_TURN_us = 1000
 const DRAWS = 4096
 
 const NOTHING: Got = { value: 0, before: 0 }
 
 /**
- * A thread runs one line a turn. A line that uses memory is three events that take no time: the thread asks, memory
- * serves, the thread hears. Only the last one is worth a stop.
+ * Creates the role of a thread, which runs one line per turn. A line that uses shared memory consists of three
+ * instantaneous events: the thread sends the access, memory performs it, and the thread receives the answer. The first
+ * two are routine steps.
  */
 export function threadRole(code: Code): Role<Thread, ThreadsMessage, ThreadsTimer, ThreadsCommand> {
   return {

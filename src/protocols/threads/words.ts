@@ -15,14 +15,14 @@ export function label(message: ThreadsMessage): string {
   }
 }
 
-/** "A, B and C". */
+/** Lists thread names as "A, B and C". */
 export function threadsInWords(names: readonly string[]): Sentence {
   return names.flatMap((name, i) => [...(i === 0 ? [] : [i === names.length - 1 ? ' and ' : ', ']), node(name)])
 }
 
 const ringWords = ({ program }: Code): string => `each thread waits for another’s ${program.lockWord ?? 'lock'}`
 
-/** What a thread has done to memory, without its name. */
+/** Describes a thread's access to shared memory. The sentence omits its subject, the thread's name. */
 export function accessWords(code: Code, thread: string, { op, on }: Access, answer: Answer): Sentence {
   const { before, value, waits, holder, woken } = answer
   const lock = code.program.lockWord === undefined ? `lock ${on}` : on

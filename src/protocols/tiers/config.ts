@@ -74,5 +74,5 @@ export const tiersActionSchema = v.variant('do', [...ownActions, ...commonAction
 export type TiersConfig = v.InferOutput<typeof tiersConfigSchema>
 export type TiersAction = v.InferOutput<(typeof ownActions)[number]>
 
-/** Some values, and the usual ones for the rest. */
+/** Returns a configuration with the given values and defaults for the rest. */
 export const configWith = (values: Partial<TiersConfig>): TiersConfig => v.parse(tiersConfigSchema, values)

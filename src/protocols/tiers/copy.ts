@@ -5,7 +5,7 @@ import { type About, type CopyState, label, PASSIVE, type TiersContext, type Tie
 import { milestones } from './milestones.ts'
 import { INDEX } from './names.ts'
 
-/** One copy of a shard: a cache in memory, which forgets what was used least recently. */
+/** Returns the role of a shard's replica: an in-memory cache with least-recently-used eviction. */
 export function copyOf({ cacheSize }: TiersConfig, code: Code): TiersRole<CopyState> {
   function keep(copy: CopyState, key: number, version: number, ctx: TiersContext): void {
     if (version < (copy.versions[key] ?? 0) && code.has('keep.if')) {
@@ -62,7 +62,7 @@ function forget(copy: CopyState, ctx: TiersContext, says: ReturnType<typeof say>
   })
 }
 
-/** Makes a key the most recently used. False where the cache does not have it. */
+/** Marks a key as the most recently used. Returns false if the key is not cached. */
 function touch({ cache }: CopyState, key: number): boolean {
   const place = cache.lastIndexOf(key)
   if (place >= 0 && place < cache.length - 1) {

@@ -1,7 +1,10 @@
 import type { Exploring } from '../../engine/explore/exploring.ts'
 import type { TiersMessage, TiersState, TiersTimer } from './messages.ts'
 
-/** A hedge races with the answers; what is only counted makes no difference to a page. */
+/**
+ * For the model checker, the hedge timer races with the replies. Statistics counters are ignored, because they do not
+ * affect a page.
+ */
 export const exploring: Exploring<TiersState, TiersMessage, TiersTimer> = {
   timing: (timer) => (timer.do === 'timeout' ? 'timeout' : 'work'),
   essence(state) {

@@ -6,9 +6,9 @@ export interface Asked {
 }
 
 export interface Answer {
-  /** Of a page: that of its oldest part. Null where nothing came. */
+  /** For a page, the version of its oldest part. Null if no reply arrived. */
   readonly version: number | null
-  /** Parts or acks that never came. */
+  /** The number of parts or acks that never arrived. */
   readonly missing: number
 }
 
@@ -17,15 +17,15 @@ export interface About {
   readonly key: number
 }
 
-/** A miss on its way through the second tier and back. */
+/** A cache miss that travels through the second tier and back. */
 export interface Miss extends About {
   readonly shard: number
   readonly web: Address
-  /** A copy, or the web server itself. */
+  /** The node that gets the row: a replica or the web server itself. */
   readonly asker: Address
 }
 
-/** By key; a key that was never updated has version 0. */
+/** The version of each key. A key that was never updated has version 0. */
 export type Versions = Record<number, number>
 
 export type TiersMessage = Readonly<
@@ -44,13 +44,13 @@ export type TiersMessage = Readonly<
 export type TiersTimer = Readonly<{ do: 'hedge' | 'timeout'; op: OperationId } | { do: 'work' }>
 export type TiersCommand = Asked | { readonly do: 'stall' | 'clear' | 'rebuild' }
 
-/** What a web server has begun and not answered. */
+/** A request that a web server has received and not answered yet. */
 export interface Open extends Asked, About {
   readonly user: Address
-  /** Its number at the balancer: it says which copy is asked first. */
+  /** The request's sequence number at the load balancer. It determines which replica is asked first. */
   readonly turn: number
   tries: number
-  /** Shards of a request; the database and then the copies of an update. */
+  /** The pending replies. For a read, these are shards. For an update, first the database and then the replicas. */
   missing: Address[]
   version: number | null
   timers: TimerId[]
@@ -62,7 +62,7 @@ export type WebState = { readonly role: 'web'; open: Open[] }
 export interface CopyState {
   readonly role: 'copy'
   readonly shard: number
-  /** The least recently used first. */
+  /** The cached keys, least recently used first. */
   cache: number[]
   versions: Versions
   hits: number
@@ -77,7 +77,7 @@ export type TiersState = UserState | BalancerState | WebState | CopyState | Inde
 export type TiersContext = Context<TiersMessage, TiersTimer>
 export type TiersRole<S> = Role<S, TiersMessage, TiersTimer, TiersCommand>
 
-/** For roles that have no timers or take no commands. */
+/** Default handlers for roles that have no timers or take no commands. */
 export const PASSIVE = { onTimer(): void {}, onCommand(): void {} }
 
 export function label(message: TiersMessage): string {

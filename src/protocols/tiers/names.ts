@@ -8,10 +8,10 @@ export const JOBS = 'jobs'
 
 export const upTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1)
 
-/** Made once: a crowd needs a name millions of times. */
+/** Precomputed, because a load test looks up a name millions of times. */
 const COPIES = upTo(MOST.shards).map((shard) => 'abc'.split('').map((letter) => shard + letter))
 
-/** Shards count from 1, their copies from 0. */
+/** Shards are numbered from 1, and their replicas from 0. */
 export const copyName = (shard: number, copy: number): string => COPIES[shard - 1]?.[copy] as string
 
 export const copiesOf = (shard: number, { replicas }: TiersConfig): string[] =>
@@ -30,7 +30,7 @@ export const allNodes = (config: TiersConfig): string[] => [
   JOBS,
 ]
 
-/** The parts of page i lie on k shards in a row, from shard i on. */
+/** Returns the shards that store the parts of a page: k consecutive shards, starting at shard i for page i. */
 export function shardsOf(key: number, { shards, fanOut }: TiersConfig): number[] {
   return upTo(fanOut).map((i) => ((key + i - 2) % shards) + 1)
 }

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { TiersConfig } from './config.ts'
 
-/** `1 in 100` */
+/** Formats a probability as `1 in 100`. */
 export const oddsText = (share: number): string =>
   share === 0 ? 'none' : `1 in ${(1 / share).toLocaleString('en', { maximumFractionDigits: 1 })}`
 

@@ -5,7 +5,7 @@ import type { Answer, Asked, TiersState } from './messages.ts'
 export const askedOf = ({ description }: Operation): Asked => description as Asked
 export const answerOf = ({ result }: Operation): Answer | undefined => result as Answer | undefined
 
-/** Whether a page has a part that is older than an update which was confirmed before the page was asked for. */
+/** Whether a page has a part that is older than an update that was confirmed before the page was requested. */
 export function judgeStale(page: Operation, { operations }: World<TiersState>): boolean {
   const { do: verb, key } = askedOf(page)
   const version = answerOf(page)?.version ?? null

@@ -29,7 +29,7 @@ import { stuck } from './stuck.ts'
 import { transitOf } from './times.ts'
 import { webOf } from './web.ts'
 
-/** The tiers of a cloud as the engine runs them. */
+/** The protocol definition of the cloud tiers lab. */
 export const tiers: LabProtocol<TiersState, TiersMessage, TiersTimer, TiersCommand> = {
   lab: 'tiers',
   format: tiersFormat,

@@ -10,7 +10,7 @@ export function latencyOf({ invoked_us, returned_us }: Operation): number | null
 export interface Counts {
   readonly hits: number
   readonly misses: number
-  /** How often each shard was asked, all of its copies together; shard 1 first. */
+  /** The number of requests to each shard, summed over its replicas. Shard 1 comes first. */
   readonly load: readonly number[]
   readonly databaseReads: number
   readonly refused: number

@@ -13,12 +13,15 @@ import { milestones } from './milestones.ts'
 import { DATABASE, INDEX } from './names.ts'
 import { JOB_ms, LOOKUP_ms } from './times.ts'
 
-/** Who stood further back would hardly be answered before the timeout. */
+/** Requests queued beyond this would most likely time out anyway. */
 const LONGEST_LINE = 50
 
 const work = (ms: number, ctx: TiersContext) => ctx.setTimer({ do: 'work' }, fromMilliseconds(ms), 'foreground')
 
-/** It knows where rows lie, and looks up one at a time: that is what the caches shield. */
+/**
+ * The index knows where each row is stored. It handles one lookup at a time, so it is the bottleneck that the caches
+ * protect.
+ */
 export const index: TiersRole<IndexState> = {
   ...PASSIVE,
   onMessage(state, message, _, ctx) {

@@ -4,7 +4,7 @@ import type { Stuck } from '../../engine/run/protocol.ts'
 import type { TiersState } from './messages.ts'
 import { askedOf } from './properties.ts'
 
-/** Users without a reply, unless they have asked the same again. */
+/** Returns the requests that got no reply, except those that the user repeated later. */
 export function stuck(world: World<TiersState>): Stuck[] {
   const mending = [
     ...(world.networkPartition === undefined ? [] : [{ do: 'heal' }]),

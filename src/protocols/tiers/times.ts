@@ -4,7 +4,7 @@ import type { Transit } from '../../engine/network/transit.ts'
 import type { TiersConfig } from './config.ts'
 import type { TiersMessage } from './messages.ts'
 
-/** A slow answer takes at least this long, and a request that does is called slow. */
+/** The minimum duration of a slow reply. A request that takes at least this long counts as slow. */
 export const SLOW_ms = 80
 export const TIMEOUT_ms = 200
 export const LOOKUP_ms = 2
@@ -14,7 +14,10 @@ const SEEK_ms = 65
 const fast = (random: RandomStream) => fromMilliseconds(8 + 25 * random.float() * random.float())
 const stalled = (random: RandomStream) => fromMilliseconds(SLOW_ms + 30 * random.float())
 
-/** The work for an answer is part of its way: so chance is in the times alone, and the explorer tries every order. */
+/**
+ * Processing time is modeled as part of a reply's network delay. All randomness is then in the delays, so the model
+ * checker covers it by trying every delivery order.
+ */
 export function transitOf({ slow }: TiersConfig): (message: TiersMessage, network: Transit) => Microseconds {
   const either = (random: RandomStream) => (random.float() < slow ? stalled(random) : fast(random))
   return (message, network) => {

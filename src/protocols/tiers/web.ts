@@ -7,7 +7,7 @@ import { milestones } from './milestones.ts'
 import { BALANCER, copiesOf, copyName, DATABASE, INDEX, shardsOf } from './names.ts'
 import { TIMEOUT_ms } from './times.ts'
 
-/** A web server: it keeps nothing but what it waits for. */
+/** Returns the role of a web server. Its only state is its pending requests. */
 export function webOf(config: TiersConfig, code: Code): TiersRole<WebState> {
   const hedges = config.hedge_ms > 0 && config.replicas > 1 && code.has('answer.hedge')
   const awaitsAcks = config.updates === 'wait' && code.has('update.wait')
@@ -35,7 +35,7 @@ export function webOf(config: TiersConfig, code: Code): TiersRole<WebState> {
         })
         return
       }
-      // The last takes its place: thousands need not move up.
+      // Remove the entry by moving the last one into its slot, which avoids shifting thousands of entries.
       open.missing[place] = open.missing.at(-1) as Address
       open.missing.pop()
       open.version = Math.min(open.version ?? message.version, message.version)
@@ -126,7 +126,7 @@ function write(open: Open, ctx: TiersContext): void {
   })
 }
 
-/** Returns the copies that are sent the new version. */
+/** Sends the new version to every replica of the page, and returns those replicas. */
 function spread({ op, key }: Open, version: number, config: TiersConfig, ctx: TiersContext): string[] {
   const copies = shardsOf(key, config).flatMap((shard) => copiesOf(shard, config))
   const message = { kind: 'put', op, key, version } as const

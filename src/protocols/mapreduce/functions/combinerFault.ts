@@ -4,7 +4,7 @@ import type { Pair } from '../state.ts'
 import { shownValue, toText } from '../text.ts'
 import { type Cluster, contentOf, outputBlocks } from '../world.ts'
 
-/** What a combiner of the user's own has changed in the result, which it must not, and how that comes. */
+/** Describes how a user-defined combiner changed the result of a job, and why that is wrong. */
 export interface CombinerFault {
   readonly change: string
   readonly reason: string
@@ -13,7 +13,9 @@ export interface CombinerFault {
 const REASON =
   'A combiner must not change the result. For example, an average of averages is wrong when the groups have different sizes. To compute an average, emit the sum and the count instead.'
 
-/** Undefined where the combiner has changed nothing, or the job is not done. */
+/**
+ * Compares the job's output with a run without the combiner. Returns undefined if they match or the job is not done.
+ */
 export function combinerFault({ client, master, namenode, workers }: Cluster): CombinerFault | undefined {
   const { job } = master
   if (client.own === undefined || job?.phase !== 'done') return undefined

@@ -13,17 +13,17 @@ const MAX_PAGES = 32_768
 const MAX_STACK_BYTES = 256 * 1024
 /** Limits recursion in C, such as JSON.stringify of a nested list, before the stack of the host overflows. */
 const MAX_FRAMES = 2500
-/** The allowance for our own code: starting the interpreter, or reading a stack trace. */
+/** The resources reserved for our own code, which starts the interpreter and reads stack traces. */
 const RESERVE = { fuel: 10_000_000n, pages: 16 } as const
 
 /** QuickJS with hard limits on work, memory and recursion. */
 export interface Interpreter {
   /** Its handles are never disposed: `reset` discards them all. */
   readonly context: QuickJSContext
-  /** Restores the state after the prelude, whatever has happened since, and leaves no fuel. */
+  /** Restores the snapshot taken after the prelude, and sets the fuel to 0. */
   reset(memoryBytes: number): void
   addFuel(amount: number): void
-  /** The fuel that is left. */
+  /** Returns the remaining fuel. */
   fuel(): number
   /** The limit that made a call into `context` throw this error; undefined if the error has another cause. */
   limitBehind(error: unknown): SandboxLimit | undefined

@@ -16,7 +16,7 @@ export const STEPS_PER_INTERRUPT = 10_000
 export const FUEL = { base: 400_000_000, perCharacter: 3000 } as const satisfies Limit
 /** Resetting the interpreter takes about as long as spending this much fuel. */
 export const FUEL_PER_RESET = 200_000
-/** The fuel that the page spends on its own thread, a few frames' worth. Slower functions run in a worker. */
+/** The fuel that may be spent on the page's main thread, which takes a few frames. Slower functions run in a worker. */
 export const QUICK_FUEL = 20_000_000
 
 export const MEMORY_BYTES: Limit = { base: 64 * 2 ** 20, perCharacter: 64, max: 512 * 2 ** 20 }
@@ -24,7 +24,7 @@ export const MEMORY_BYTES: Limit = { base: 64 * 2 ** 20, perCharacter: 64, max: 
 /** Results leave the interpreter, so its memory limit does not cover them. */
 export const OUTPUT_CHARACTERS: Limit = { base: 4_000_000, perCharacter: 8, max: 64_000_000 }
 
-/** The bytes that all map tasks of a job may keep as output, and again all reduce tasks. */
+/** The total output size allowed for all map tasks of a job. The same limit applies separately to all reduce tasks. */
 export const JOB_OUTPUT_BYTES = { base: 32_000_000, perInputByte: 16 } as const
 
 /**
@@ -33,7 +33,7 @@ export const JOB_OUTPUT_BYTES = { base: 32_000_000, perInputByte: 16 } as const
  */
 export const TIME_ms = { base: 8000, perCharacter: 0.01 } as const satisfies Limit
 
-/** The message of an exception is copied into states and messages. */
+/** Exception messages are truncated because they are copied into node states and messages. */
 export const MAX_MESSAGE_LENGTH = 1000
 
 export const allowance = ({ base, perCharacter, max = Number.POSITIVE_INFINITY }: Limit, characters: number) =>

@@ -51,7 +51,10 @@ const GLOBAL_EXPORT = 3
 /** Emscripten's only global is the stack pointer. The others are appended. */
 const GLOBAL = { stackPointer: 0, fuel: 1, frames: 2, pages: 3, byteCount: 4 } as const
 const EXPORTED_GLOBALS = ['stackPointer', 'fuel', 'frames', 'pages'] as const
-/** About a million, in signed LEB128. The module's start function runs before anybody can set the counters. */
+/**
+ * About a million, in signed LEB128. The counters need an initial value because the module's start function runs before
+ * they can be set.
+ */
 const INITIAL_VALUE = [0x80, 0x80, 0x3f]
 const I32_GLOBAL = [TYPE.i32, MUTABLE, OP.i32Const, ...INITIAL_VALUE, OP.end]
 const I64_GLOBAL = [TYPE.i64, MUTABLE, OP.i64Const, ...INITIAL_VALUE, OP.end]

@@ -3,7 +3,10 @@ import type { Bytes, MapFunction, OwnJob, Pair, Value } from '../state.ts'
 import { toBytes, toText } from '../text.ts'
 import { applyCached } from './resultCache.ts'
 
-/** Map's pairs of each record: of a line, `map(name of the file, line)`; of a pair, `map(key, value)`. */
+/**
+ * Returns the pairs that the user's map function emits for each record. It is called as `map(fileName, line)` for text,
+ * and as `map(key, value)` for pairs.
+ */
 export function mapOwn(job: OwnJob, file: string, records: readonly Bytes[], how: MapFunction): Pair[][] {
   const inputs = records.map((record) => {
     if (how !== 'pairs') return [file, toText(record)]
@@ -14,7 +17,9 @@ export function mapOwn(job: OwnJob, file: string, records: readonly Bytes[], how
   return pairs.map((emitted) => emitted.map(([key, value]) => [toBytes(key), bytesOf(value)]))
 }
 
-/** What `combine` or `reduce` makes of each group; a group for which it returns nothing is left out. */
+/**
+ * Applies the user's `combine` or `reduce` function to each group. Omits groups for which the function returns nothing.
+ */
 export function foldOwn(job: OwnJob, name: 'combine' | 'reduce', groups: readonly Group[]): Pair[] {
   const isCombine = name === 'combine' && job.combine !== undefined
   const inputs = groups.map(([key, values]) => [toText(key), values.map(textOf)])
@@ -26,6 +31,6 @@ export function foldOwn(job: OwnJob, name: 'combine' | 'reduce', groups: readonl
   })
 }
 
-// Both keep the string mark of a value, which only the sandbox removes.
+// Both conversions keep a value's `STRING_MARK`, which only the sandbox removes.
 const textOf = (value: Value): Value => (typeof value === 'number' ? value : toText(value))
 const bytesOf = (value: Value): Value => (typeof value === 'number' ? value : toBytes(value))

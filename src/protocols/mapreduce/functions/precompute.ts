@@ -15,7 +15,7 @@ import { checkMapOutput, checkReduceOutput } from './outputLimit.ts'
 import { cachedOutcomes, cacheJob, isJobCached, type Outcomes } from './resultCache.ts'
 import { FunctionError, finishesWithin, orFailure } from './sandbox.ts'
 
-/** A job with more input goes to the worker without a try. */
+/** A job with more input always runs in a worker, without a trial on the main thread. */
 const MAX_QUICK_INPUT_BYTES = 50_000
 
 const configOf = (scenario: Scenario) => scenario.config as MapReduceConfig
@@ -46,7 +46,7 @@ function callFunctions(scenario: Scenario, input: readonly InputFile[]): void {
   directCount({ input, map: shape.map, own: shape.own })
 }
 
-/** The map, combine and reduce functions of a scenario. */
+/** Precomputes and caches the results of a scenario's map, combine and reduce functions. */
 export const jobFunctions: UserCode = {
   isReady(scenario) {
     if (configOf(scenario).job === 'wordcount') return true

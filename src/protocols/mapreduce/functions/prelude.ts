@@ -1,4 +1,4 @@
-/** What may be a key or a value, and how values are written and read; exported jobs do the same. */
+/** JavaScript source that validates, serializes and parses keys and values. The sandbox and exported jobs share it. */
 export const CONVERSIONS = `const { parse, stringify } = JSON
 const shown = (value) => (typeof value === 'function' ? 'a function' : String(stringify(value)).slice(0, 60))
 const keyOf = (key) => {
@@ -23,12 +23,12 @@ const read = (value) => {
 }
 `
 
-/** Values travel as JSON, which has no BigInt. This message enters the hash of a run. */
+/** Values are transferred as JSON, which has no BigInt. This message is part of the hash of a run. */
 export const NO_BIGINT = 'a function of a job has numbers, whose arithmetic takes no time'
 
 /**
- * What runs in the interpreter before the functions of a job. It takes away what would make a result depend on more than
- * the input, and says so to whoever asks for it.
+ * JavaScript source that runs in the interpreter before a job's functions. It removes the globals that would make a
+ * result depend on anything but the input. Accessing one of them throws an error that explains why.
  */
 export const PRELUDE = `'use strict'
 const applyEach = (() => {

@@ -1,10 +1,10 @@
 import type { MapFunction, OwnJob } from '../state.ts'
 
-/** A job to begin with, written as a user would write it. */
+/** An example job that users can start from, written as a user would write it. */
 export interface ReadyJob {
   readonly id: string
   readonly title: string
-  /** Map differs with the input: lines of files, or pairs. */
+  /** The map function for each kind of input: lines of text, or pairs. */
   readonly map: Readonly<Record<'words' | 'pairs', string>>
   readonly combine: string
   readonly reduce: string
@@ -92,7 +92,7 @@ export const READY_JOBS: readonly ReadyJob[] = [
   },
 ]
 
-/** The functions of a ready job for an input of lines or pairs. */
+/** Returns the functions of an example job for the given kind of input. */
 export function functionsOf({ map, combine, reduce }: ReadyJob, how: MapFunction): Required<OwnJob> {
   return { map: map[how === 'pairs' ? 'pairs' : 'words'], combine, reduce }
 }

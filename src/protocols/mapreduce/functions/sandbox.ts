@@ -14,7 +14,7 @@ import {
 } from './limits.ts'
 import { NO_BIGINT, PRELUDE } from './prelude.ts'
 
-/** A user's function has failed. */
+/** Thrown when a user-defined function throws or exceeds a sandbox limit. */
 export class FunctionError extends Error {
   readonly failure: FunctionFailure
 
@@ -24,7 +24,7 @@ export class FunctionError extends Error {
   }
 }
 
-/** What `work` gives, or how a function of the job's failed in it. */
+/** Returns the result of `work`, or the `UserFunctionError` that it throws. */
 export function orFailure<T>(work: () => T): T | FunctionError {
   try {
     return work()
@@ -43,9 +43,9 @@ const timeLeft = new Map<string, number>()
 let trialFuel = Number.POSITIVE_INFINITY
 
 /**
- * Loads the interpreter, half a megabyte: handlers are synchronous, so it must be there before a run starts.
+ * Loads the interpreter (about 0.5 MB). Handlers are synchronous, so this must finish before a run starts.
  *
- * @param now the time in milliseconds, if the time limit applies.
+ * @param now returns the time in milliseconds. Pass it to enforce the time limit.
  */
 export async function loadSandbox(now?: () => number): Promise<void> {
   clock = now ?? clock
@@ -93,7 +93,7 @@ export function applyEach(name: FunctionName, source: string, inputs: readonly u
   }
 }
 
-/** This message enters the hash of a run. */
+/** This message is part of the hash of a run. */
 const MALFORMED_RESULTS = 'its results cannot be read, because it changes a built-in prototype'
 
 /** A longer JavaScript stack means that the function recurses, for example through `Array.prototype.map`. */
@@ -135,11 +135,12 @@ function runTask(interpreter: Interpreter, { name, source, batches, characters, 
       stepsLeft -= STEPS_PER_INTERRUPT
       return stepsLeft < 0 || isLate()
     })
-    // An expression is the value of its script; a declaration is found by its name.
+    // If the source is an expression, the script's value is the function. A declared function is looked up by name.
     context.setProp(context.global, 'written', evaluate(source, name))
     const call = `applyEach('${name}', typeof written === 'function' ? written : ${name}, given)`
     return batches.flatMap(({ json, count }) => {
-      // The budget grows as the input is consumed, so an endless loop on the first line of a book ends early.
+      // The budget grows as the input is consumed, so an infinite loop on the first line of a long text is stopped
+      // early.
       stepsLeft += STEPS.perCharacter * json.length
       grantFuel(FUEL.perCharacter * json.length)
       context.newString(json).consume((given) => context.setProp(context.global, 'given', given))
@@ -163,7 +164,7 @@ function runTask(interpreter: Interpreter, { name, source, batches, characters, 
   }
 }
 
-/** Comments, texts, and numbers such as 2n, which are caught. */
+/** Matches comments, strings and BigInt literals such as 2n. Only the literals are captured. */
 const TOKENS = /\/\/.*|\/\*[\s\S]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|(?<![\w$.])(\d[\da-fox_]*n)\b/gi
 
 function refuseBigInts(name: FunctionName, source: string): void {
@@ -194,7 +195,7 @@ function failureOf(name: FunctionName, thrown: unknown): FunctionFailure {
   return limit ? { kind: 'functionStopped', name, line, limit } : { kind: 'functionThrew', name, line, message }
 }
 
-/** `String` throws for an object whose `toString` is no function. */
+/** `String` throws for an object whose `toString` is not a function. */
 function textOf(value: unknown): string {
   try {
     return String(value)

@@ -8,7 +8,7 @@ import { asObject, asSubject } from './words.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
-/** Begins to append a record to a file: GFS (SOSP 2003), section 3.3 and figure 2. */
+/** Starts appending a record to a file: GFS (SOSP 2003), section 3.3 and figure 2. */
 export function startAppend(
   record: OperationId,
   file: string,
@@ -39,7 +39,7 @@ export function startAppend(
   return append
 }
 
-/** The namenode has named the replicas, the primary first: the record goes to all of them. */
+/** Handles the namenode's list of replicas, with the primary first. Pushes the record to all of them. */
 export function onPrimary(
   append: FileAppend,
   message: Received<'primary'>,
@@ -72,7 +72,10 @@ export function onPrimary(
   })
 }
 
-/** A replica has the record in its memory. When all have, the primary is asked to append it. */
+/**
+ * Handles a replica's confirmation that it has buffered the record. Once all replicas have, asks the primary to append
+ * the record.
+ */
 export function onPushed(append: FileAppend, from: string, settings: Settings, ctx: MapReduceContext): void {
   const { writer, record, block, stamp, replicas, pushed } = append
   if (append.phase !== 'push' || pushed.includes(from)) return
@@ -87,7 +90,7 @@ export function onPushed(append: FileAppend, from: string, settings: Settings, c
   append.phase = 'append'
   const primary = replicas[0] as string
   ctx.send(primary, { kind: 'append', writer, record, block: block as string, stamp })
-  // The primary may have to ask for its lease, and waits for the others.
+  // Allow three hops, because the primary may have to request a lease and must wait for the secondaries.
   wait(append, settings.wait(0, 3), ctx)
   ctx.explain?.({
     line: 'append.order',
@@ -97,7 +100,7 @@ export function onPushed(append: FileAppend, from: string, settings: Settings, c
   })
 }
 
-/** The primary says where the record is, or that it has to be tried again. */
+/** Handles the primary's reply, which gives the record's offset or requires a retry. */
 export function onAppended(
   append: FileAppend,
   message: Received<'appended'>,
@@ -130,7 +133,7 @@ export function onAppended(
   ask(append, settings, ctx)
 }
 
-/** Something has not been answered, or a lease is over. */
+/** Handles a request timeout, or the end of the wait for an old lease to expire. */
 export function onNoAppend(append: FileAppend, settings: Settings, ctx: MapReduceContext): void {
   append.timer = null
   const { phase, replicas, pushed } = append
@@ -146,7 +149,7 @@ export function onNoAppend(append: FileAppend, settings: Settings, ctx: MapReduc
   tryAgain(append, phase === 'locate' ? append.failed : (silent ?? null), settings, ctx)
 }
 
-/** At least once: some replicas may have the record already, and will have it twice. */
+/** Retries the append. The guarantee is at-least-once: replicas that already have the record will store it twice. */
 function tryAgain(append: FileAppend, failed: string | null, settings: Settings, ctx: MapReduceContext): void {
   append.failed = failed
   append.tries++

@@ -8,40 +8,43 @@ import { formatBalancerOutcome, formatMoveReason, percent } from './reasonTexts.
 import { holderOf, liveOf, note, stampsOf } from './replicas.ts'
 import type { BalancerOutcome, Balancing, BlockId, BlockInfo, Move, NamenodeState } from './state.ts'
 
-/** Hadoop's `Balancer`: a datanode is balanced whose use is within so many points of the cluster's. */
+/**
+ * As in Hadoop's `Balancer`, a datanode is balanced if its disk usage is within 10 percentage points of the cluster's
+ * mean.
+ */
 const THRESHOLD = 0.1
 
-/** In a round a datanode gives or takes at most so many bytes, and at most this part of its disk. */
+/** In one round, a datanode sends or receives at most this many bytes, and at most this fraction of its disk. */
 const ROUND_BYTES = 10e9
 const ROUND_PART = 0.1
 
-/** Moves that a datanode takes part in at once. */
+/** The maximum number of moves that involve one datanode at the same time. */
 const MOVES = 5
 
-/** It ends after so many rounds in which nothing could be moved. */
+/** The balancer stops after this many consecutive rounds without a successful move. */
 const IDLE_ROUNDS = 5
 
-/** How full a datanode is beside the others. */
+/** A datanode's disk usage relative to the mean. `over` and `under` are beyond the threshold. */
 type Group = 'over' | 'above' | 'below' | 'under'
 
 interface Datanode {
   readonly name: string
   readonly rack: string
-  /** The part of its disk that is used. */
+  /** The used fraction of the disk. */
   readonly use: number
   readonly group: Group
-  /** Bytes that it may still give or take in this round. */
+  /** The bytes that the datanode may still send or receive in this round. */
   left: number
 }
 
-/** Who gives to whom, first within a rack, then across racks. */
+/** The source and target groups to pair, in order. All pairs are tried within a rack first, then across racks. */
 const PAIRS: readonly (readonly [Group, Group])[] = [
   ['over', 'under'],
   ['over', 'below'],
   ['above', 'under'],
 ]
 
-/** A user asks for balance. A balancer that runs goes on. */
+/** Starts the balancer on a user's request, unless it is already running. */
 export function rebalance(n: NamenodeState, ctx: MapReduceContext): void {
   const operation = ctx.begin({ do: 'rebalance' } satisfies Described)
   if (n.balancing?.phase === 'running') {
@@ -53,7 +56,7 @@ export function rebalance(n: NamenodeState, ctx: MapReduceContext): void {
   nextRound(n, n.balancing, ctx)
 }
 
-/** The live datanodes by how full they are. */
+/** Returns the mean disk usage, and the live datanodes with their usage groups. */
 export function groupsOf(n: NamenodeState): { readonly mean: number; readonly datanodes: Datanode[] } {
   const live = Object.entries(n.datanodes).filter(([, { alive }]) => alive)
   const disks = live.map(([name, { rack }]) => ({ name, rack, disk: diskOf(n, name), free: freeOn(n, name) }))
@@ -69,7 +72,7 @@ export function groupsOf(n: NamenodeState): { readonly mean: number; readonly da
   return { mean, datanodes }
 }
 
-/** Decides what moves in a round. */
+/** Chooses the blocks to move in one round. */
 export function planRound(n: NamenodeState, round: number): Move[] {
   const { mean, datanodes } = groupsOf(n)
   const moves: Move[] = []
@@ -115,7 +118,10 @@ function blocksOn(n: NamenodeState, datanode: string) {
   )
 }
 
-/** Never onto a datanode that has the block, and never so that the block is on fewer racks. */
+/**
+ * Whether a block may move. The target must not have the block already, and the move must not reduce the number of
+ * racks that hold the block.
+ */
 function mayMove(n: NamenodeState, info: BlockInfo, from: string, to: string): boolean {
   const racks = (names: readonly string[]) => new Set(names.map((name) => n.datanodes[name]?.rack)).size
   const after = [...info.replicas.filter((name) => name !== from), to]
@@ -149,7 +155,7 @@ function nextRound(n: NamenodeState, b: Balancing, ctx: MapReduceContext): void 
   orderMoves(n, b, ctx)
 }
 
-/** Has the blocks copied whose datanodes are not busy with other moves. */
+/** Starts the waiting moves whose datanodes are not busy with other moves. */
 function orderMoves(n: NamenodeState, b: Balancing, ctx: MapReduceContext): void {
   const busy = (datanode: string) =>
     b.moves.filter(({ phase, from, to }) => phase === 'copying' && (from === datanode || to === datanode)).length
@@ -161,7 +167,7 @@ function orderMoves(n: NamenodeState, b: Balancing, ctx: MapReduceContext): void
     move.tick = n.tick
     const stamp = infoOf(n, move)?.stamp
     ctx.send(from, { kind: 'copy', block, to, ...(stamp === undefined ? {} : { stamp }), moves: true })
-    // The first one says why; the others are in the list.
+    // Narrate only the first move in detail. The others appear in the list of moves.
     if (others++ > 0) continue
     ctx.explain?.({
       line: 'balance.copy',
@@ -174,14 +180,17 @@ function orderMoves(n: NamenodeState, b: Balancing, ctx: MapReduceContext): void
 
 const infoOf = (n: NamenodeState, { file, block }: Move) => n.files[file]?.find(({ id }) => id === block)
 
-/** A datanode has got a block: if that was a move, its source may delete the replica. False when it was none. */
+/**
+ * Handles a newly received replica. If it belongs to a move, tells the source to delete its replica. Returns whether it
+ * belonged to a move.
+ */
 export function moved(n: NamenodeState, block: BlockId, from: Address, ctx: MapReduceContext): boolean {
   const b = n.balancing
   const move = b?.moves.find((one) => one.block === block && one.to === from && one.phase === 'copying')
   if (b === undefined || move === undefined) return false
   const info = infoOf(n, move)
   const others = info?.replicas.filter((name) => name !== move.from) ?? []
-  // A replica that died meanwhile is worth more than the balance.
+  // Keep the source replica if another replica was lost in the meantime. Redundancy matters more than balance.
   const isSafe =
     info !== undefined && liveOf(n, { replicas: others }).length >= Math.min(liveOf(n, info).length, n.replication)
   move.phase = isSafe && others.includes(move.to) ? 'done' : 'failed'
@@ -199,7 +208,7 @@ export function moved(n: NamenodeState, block: BlockId, from: Address, ctx: MapR
   return true
 }
 
-/** Copies that do not come are given up. */
+/** Fails the moves that have timed out or that involve a dead datanode. */
 export function watchMoves(n: NamenodeState, settings: Settings, ctx: MapReduceContext): void {
   const b = n.balancing
   if (b?.phase !== 'running') return
@@ -236,7 +245,7 @@ function end(b: Balancing, outcome: BalancerOutcome, ctx: MapReduceContext): voi
   })
 }
 
-/** The balancer does not outlive its namenode. */
+/** Ends the balancer run after the namenode has crashed. */
 export function forgetBalancing(n: NamenodeState, ctx: MapReduceContext): void {
   if (n.balancing?.phase === 'running') end(n.balancing, { kind: 'crashed', node: ctx.self }, ctx)
 }

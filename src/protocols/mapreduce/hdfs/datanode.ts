@@ -5,12 +5,12 @@ import type { HdfsMessage } from './messages.ts'
 import type { BlockId } from './state.ts'
 import { asObject } from './words.ts'
 
-/** A datanode: the part of a worker that keeps blocks on its disk. */
+/** The part of a worker's state that belongs to its datanode. */
 type Datanode = Pick<WorkerState, 'blocks' | 'relays'>
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
-/** Stores a block and forwards it along the pipeline; the last one acknowledges it. */
+/** Stores a block and forwards it down the pipeline. The last datanode sends the acknowledgment. */
 export function store(d: Datanode, message: Received<'write'>, settings: Settings, ctx: MapReduceContext): void {
   const { writer, file, index, block, data, route, at } = message
   const relay = d.relays[block]
@@ -34,7 +34,7 @@ export function store(d: Datanode, message: Received<'write'>, settings: Setting
   forward(d, message, settings, ctx)
 }
 
-/** Sends a block on to the next datanode of its pipeline, and waits for the acknowledgement. */
+/** Sends a block to the next datanode in its pipeline, and waits for the acknowledgment. */
 function forward(d: Datanode, message: Received<'write'>, settings: Settings, ctx: MapReduceContext): void {
   const { writer, block, data, route, at } = message
   const next = route[at + 1] as string
@@ -49,7 +49,7 @@ function forward(d: Datanode, message: Received<'write'>, settings: Settings, ct
   })
 }
 
-/** The datanodes after this one have stored the block: tells the one before. */
+/** Passes the acknowledgment from the rest of the pipeline on to the previous node. */
 export function relayStored(d: Datanode, message: Received<'stored'>, ctx: MapReduceContext): void {
   const { block, replicas, failed } = message
   const relay = d.relays[block]
@@ -64,7 +64,10 @@ export function relayStored(d: Datanode, message: Received<'stored'>, ctx: MapRe
   acknowledge(block, writer, [ctx.self as string, ...replicas], failed, route, at, ctx)
 }
 
-/** The next datanode is silent: the writer has to know. */
+/**
+ * Handles a timeout of the next datanode in the pipeline: reports it to the writer or, without a job, bypasses that
+ * datanode.
+ */
 export function relayFailed(d: Datanode, block: BlockId, settings: Settings, ctx: MapReduceContext): void {
   const relay = d.relays[block]
   if (relay === undefined) return
@@ -79,7 +82,7 @@ export function relayFailed(d: Datanode, block: BlockId, settings: Settings, ctx
   const stored = d.blocks[block]
   if (!settings.hdfsAlone || stored === undefined)
     return acknowledge(block, writer, [ctx.self as string], next, route, at, ctx)
-  // The datanode leaves the pipeline, and the others go on. The namenode makes up for its copy later.
+  // Continue the pipeline without the failed datanode. The namenode replaces the missing replica later.
   const survivors = [...route.slice(0, at + 1), ...route.slice(at + 2)]
   if (survivors.length === at + 1) {
     return acknowledge(block, writer, [ctx.self as string], null, route, at, ctx)
@@ -87,7 +90,7 @@ export function relayFailed(d: Datanode, block: BlockId, settings: Settings, ctx
   forward(d, { kind: 'write', writer, ...stored, block, route: survivors, at }, settings, ctx)
 }
 
-/** Tells the namenode that it is there, and which blocks it has; then again and again. */
+/** Sends the namenode a heartbeat with a block report, and schedules the next heartbeat. */
 export function beat(d: Datanode, isBack: boolean, settings: Settings, ctx: MapReduceContext): void {
   const blocks = Object.keys(d.blocks)
   const appended = Object.entries(d.blocks).flatMap(([block, { data, stamp }]) =>
@@ -104,11 +107,11 @@ export function beat(d: Datanode, isBack: boolean, settings: Settings, ctx: MapR
     })
 }
 
-/** Sends a copy of a block to another datanode, by order of the namenode. */
+/** Sends a replica of a block to another datanode, on the namenode's request. */
 export function copy(d: Datanode, { block, to, stamp, moves }: Received<'copy'>, ctx: MapReduceContext): void {
   const stored = Object.hasOwn(d.blocks, block) ? d.blocks[block] : undefined
   if (stored === undefined) return
-  // The stamp is that of the order: what is appended after it may be missing.
+  // Use the stamp from the request, because records appended after the request may be missing from this transfer.
   const { file, index, data, parts } = stored
   const grown = parts === undefined ? {} : { parts: parts.map((part) => ({ ...part })) }
   const marks = { ...(stamp === undefined ? {} : { stamp }), ...(moves ? { moves } : {}) }
@@ -121,7 +124,7 @@ export function copy(d: Datanode, { block, to, stamp, moves }: Received<'copy'>,
   })
 }
 
-/** Keeps the copy that another datanode has sent. */
+/** Stores a replica that another datanode has sent, and reports it to the namenode. */
 export function keep(d: Datanode, message: Received<'replica'>, ctx: MapReduceContext): void {
   const { block, file, index, data, parts, stamp } = message
   if (stamp !== undefined && (d.blocks[block]?.stamp ?? 0) > stamp) {
@@ -142,7 +145,7 @@ export function keep(d: Datanode, message: Received<'replica'>, ctx: MapReduceCo
   })
 }
 
-/** Deletes blocks that are garbage, or copies too many. */
+/** Deletes the garbage, stale or surplus replicas that the namenode has listed. */
 export function discard(d: Datanode, { blocks: all, stamps = {} }: Received<'discard'>, ctx: MapReduceContext): void {
   const blocks = all.filter((block) => (d.blocks[block]?.stamp ?? 0) <= (stamps[block] ?? 0))
   if (blocks.length === 0) return
@@ -154,7 +157,7 @@ export function discard(d: Datanode, { blocks: all, stamps = {} }: Received<'dis
   })
 }
 
-/** Reads bytes of a block from the disk for somebody else. */
+/** Sends a byte range of a block to a reader. */
 export function serve(d: Datanode, message: Received<'read'>, from: string | number, ctx: MapReduceContext): void {
   const { reader, block } = message
   const stored = Object.hasOwn(d.blocks, block) ? d.blocks[block] : undefined

@@ -12,11 +12,13 @@ import { findLeasedFile } from './writeLeases.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
-/** Ticks after which a lease that begins now is over, whenever within a tick it begins. */
+/**
+ * Returns the number of ticks after which a new lease has certainly expired, even if it starts in the middle of a tick.
+ */
 export const leaseTicks = ({ heartbeat_us }: Settings, more_us = 0) =>
   Math.ceil((fromSeconds(LEASE_s) + more_us) / heartbeat_us) + 1
 
-/** A user wants to append: names the last block of the file and its replicas, the primary first. */
+/** Answers an append request with the last block of the file and its replicas, with the primary first. */
 export function findPrimary(
   n: NamenodeState,
   message: Received<'findPrimary'>,
@@ -106,7 +108,7 @@ export function findPrimary(
 
 const lastOf = (n: NamenodeState, file: string) => n.files[file]?.at(-1) as BlockInfo
 
-/** The last block is full: the record goes to a new one. */
+/** Adds a block to a file that is empty or whose last block is full. Returns false if no datanode can store it. */
 function addBlock(n: NamenodeState, file: string, from: Address, settings: Settings, ctx: MapReduceContext): boolean {
   const { blockBytes: bytes } = settings
   const places = placesFor(n, { source: from, has: [], count: n.replication, bytes, excluded: [] })
@@ -114,7 +116,7 @@ function addBlock(n: NamenodeState, file: string, from: Address, settings: Setti
   const id = `blk_${n.nextBlock++}`
   const replicas = places.map(({ datanode }) => datanode)
   n.files[file] = Object.freeze([...(n.files[file] ?? []), known({ id, bytes: 0, replicas, stamp: 0 })])
-  // Nobody has it yet: until the lease is over, that is no loss.
+  // No datanode stores the block yet. While the lease lasts, its replicas do not count as lost.
   n.leases ??= {}
   n.leases[id] = {
     primary: replicas[0] as string,
@@ -130,7 +132,10 @@ function addBlock(n: NamenodeState, file: string, from: Address, settings: Setti
   return true
 }
 
-/** Goes on without a datanode that did not do its part, unless it has the lease. With the new stamp its replica is stale. */
+/**
+ * Removes a failed datanode from the block's replicas, unless it holds the lease. The new stamp makes its replica
+ * stale.
+ */
 function leaveOut(n: NamenodeState, file: string, failed: string, stamp: number, ctx: MapReduceContext): void {
   const info = lastOf(n, file)
   const { id, replicas, stamp: now = 0 } = info
@@ -146,7 +151,7 @@ function leaveOut(n: NamenodeState, file: string, failed: string, stamp: number,
   })
 }
 
-/** A datanode wants to be the primary of a block. Nobody else is granted the lease before this one is over. */
+/** Grants a datanode the lease that makes it the primary of a block. No other datanode gets the lease until it ends. */
 export function grantLease(
   n: NamenodeState,
   message: Received<'askLease'>,
@@ -174,7 +179,7 @@ export function grantLease(
     stamp,
     ...(isFirst ? { isFirst } : {}),
   }
-  // Who is down now will have missed what is appended: its replica is stale when it comes back.
+  // Datanodes that are down will miss appends, so the new stamp makes their replicas stale.
   note(n, file, (one) => (one.id === block ? { bytes, replicas: [from, ...secondaries], stamp } : undefined))
   ctx.send(from, { kind: 'lease', block, asked, file, index, stamp, isFirst, secondaries: [...secondaries] })
   ctx.explain?.({
@@ -185,7 +190,7 @@ export function grantLease(
   })
 }
 
-/** A primary does without the rest of its lease. What is copied from now on misses nothing that was confirmed. */
+/** Ends a lease that the primary has returned early. From now on, a new replica cannot miss an acknowledged append. */
 export function returned(
   n: NamenodeState,
   { block, stamp }: Received<'returned'>,

@@ -4,7 +4,7 @@ import { counted, listed } from '../words.ts'
 import type { Cluster } from '../world.ts'
 import { nthBlock } from './nthBlock.ts'
 
-/** Blocks whose copies are all on datanodes that are down, and who has to come back so that they can be read again. */
+/** Describes the blocks whose replicas are all on crashed datanodes, and suggests which datanodes to recover. */
 export function lostBlocks({ namenode, workers }: Cluster): Stuck[] {
   const up = new Set(workers.flatMap(({ name, isUp }) => (isUp ? [name] : [])))
   const lost = Object.entries(namenode.files).flatMap(([file, blocks]) =>

@@ -4,16 +4,16 @@ import type { HdfsFailure } from './failures.ts'
 import { nthBlock } from './nthBlock.ts'
 import type { BlockId, BlockInfo, BlockPart } from './state.ts'
 
-/** Messages of the file system. Only `write` and `data` carry data, and neither touches the namenode (H2). */
+/** The messages of HDFS. Messages that carry file data never pass through the namenode (H2). */
 export type HdfsMessage =
-  /** Writer to namenode: a new block, on none of the `excluded` datanodes. Answered by `allocated`. */
+  /** Writer to namenode: requests a new block, avoiding the `excluded` datanodes. Answered by `allocated`. */
   | {
       readonly kind: 'allocate'
       readonly writer: string
       readonly file: string
       readonly index: number
       readonly excluded: readonly string[]
-      /** Bytes of the block, in a user's write; a job's block may be a whole one. */
+      /** The size of the block, for a user's write. If omitted, as in a job, a full block is assumed. */
       readonly bytes?: number
     }
   | {
@@ -24,9 +24,11 @@ export type HdfsMessage =
       readonly block: BlockId
       readonly pipeline: readonly string[]
     }
-  /** Namenode to a user who asks for a block or completes a file without holding its lease. */
+  /**
+   * Namenode to user: refuses a request to add a block or complete a file, because the user does not hold the lease.
+   */
   | { readonly kind: 'refused'; readonly writer: string; readonly why: HdfsFailure }
-  /** A block on its way along the pipeline. `route`: the writer's address, then the datanodes. */
+  /** A block that is sent down the write pipeline. `route` is the writer's address followed by the datanodes. */
   | {
       readonly kind: 'write'
       readonly writer: string
@@ -35,10 +37,13 @@ export type HdfsMessage =
       readonly block: BlockId
       readonly data: string
       readonly route: readonly Address[]
-      /** Where the receiver stands in the route. */
+      /** The index of the receiver in `route`. */
       readonly at: number
     }
-  /** Back along the pipeline: who stores the block, and which datanode did not answer. */
+  /**
+   * The acknowledgment that goes back up the pipeline. It lists the datanodes that stored the block, and any datanode
+   * that timed out.
+   */
   | {
       readonly kind: 'stored'
       readonly writer: string
@@ -47,23 +52,23 @@ export type HdfsMessage =
       readonly failed: string | null
       readonly at: number
     }
-  /** Writer to namenode: the file is whole. The first writer of a name wins. Answered by `completed`. */
+  /** Writer to namenode: the file is complete. The first writer to complete a name wins. Answered by `completed`. */
   | {
       readonly kind: 'complete'
       readonly writer: string
       readonly file: string
       readonly blocks: readonly BlockInfo[]
     }
-  /** `taken`: a user's file has not been kept, because there is one of that name. */
+  /** `taken`: the user's file was discarded, because a file with that name already exists. */
   | {
       readonly kind: 'completed'
       readonly writer: string
       readonly file: string
       readonly taken?: true
-      /** The writer was silent for so long that its blocks have been given up. */
+      /** Set if the writer was silent for so long that its blocks were discarded. */
       readonly late?: true
     }
-  /** User to namenode: the file is not needed any more. Answered by `deleted`. */
+  /** User to namenode: delete a file. Answered by `deleted`. */
   | { readonly kind: 'delete'; readonly user: string; readonly file: string }
   | { readonly kind: 'deleted'; readonly user: string; readonly file: string }
   /** Reader to namenode: (file name, block id). Answered by `located`: (block id, block location). */
@@ -74,12 +79,15 @@ export type HdfsMessage =
       readonly reader: string
       readonly index: number
       readonly block: BlockId | null
-      /** Of a block that was appended to: as many as fit, for only its datanodes know. */
+      /**
+       * The size of the block. For a block with appends this is the maximum size, because only its datanodes know the
+       * current length.
+       */
       readonly bytes: number
       readonly locations: readonly string[]
-      /** Whether the block was appended to, so that a copy which the namenode does not count on is stale. */
+      /** Whether the block has had appends. If so, a replica that is not in `locations` is stale. */
       readonly grows?: true
-      /** There is no such file. */
+      /** Set if the file does not exist. */
       readonly gone?: true
       /** The file is still being written, so it may get more blocks. */
       readonly isOpen?: true
@@ -100,17 +108,17 @@ export type HdfsMessage =
       readonly from: number
       readonly data: string | null
     }
-  /** A datanode tells the namenode that it is alive and, where HDFS runs alone, which blocks it has. */
+  /** Datanode to namenode: a heartbeat. It includes a block report if block maintenance is active. */
   | {
       readonly kind: 'heartbeat'
       readonly blocks?: readonly BlockId[]
       readonly isBack?: true
-      /** Of blocks that were appended to: how long they are now, and with which stamp. */
+      /** The current length and stamp of each block that has had appends. */
       readonly grown?: Readonly<Record<BlockId, { readonly bytes: number; readonly stamp: number }>>
     }
   /**
-   * Namenode to datanode: send a copy of the block to another datanode. Only the order goes through the namenode.
-   * `moves`: the balancer asks for it.
+   * Namenode to datanode: send a replica of the block directly to another datanode. `moves` is set if the balancer
+   * requested the transfer.
    */
   | {
       readonly kind: 'copy'
@@ -119,7 +127,7 @@ export type HdfsMessage =
       readonly stamp?: number
       readonly moves?: true
     }
-  /** Datanode to datanode: the copy. */
+  /** Datanode to datanode: the data of a new replica. */
   | {
       readonly kind: 'replica'
       readonly file: string
@@ -130,22 +138,22 @@ export type HdfsMessage =
       readonly stamp?: number
       readonly moves?: true
     }
-  /** Datanode to namenode: the copy is on its disk. */
+  /** Datanode to namenode: the new replica is stored. */
   | { readonly kind: 'received'; readonly block: BlockId; readonly stamp?: number }
-  /** Namenode to datanode, in answer to a heartbeat: these blocks are garbage, or copies too many. */
+  /** Namenode to datanode, in reply to a heartbeat: delete these garbage, stale or surplus replicas. */
   | {
       readonly kind: 'discard'
       readonly blocks: readonly BlockId[]
-      /** Of blocks that were appended to: a copy with a newer stamp is another one, and stays. */
+      /** The stamps of the blocks that have had appends. The datanode keeps a replica that has a newer stamp. */
       readonly stamps?: Readonly<Record<BlockId, number>>
     }
   | AppendMessage
 
-/** Messages of record append, after figure 2 of GFS (SOSP 2003). `push` alone carries data. */
+/** The messages of record append, following figure 2 of GFS (SOSP 2003). Only `push` carries data. */
 export type AppendMessage =
   /**
-   * User to namenode: whom do I ask to append to the file? `full`: the block into which the record did not fit. `failed`:
-   * a datanode that did not do its part while the block had this `stamp`. Answered by `primary`.
+   * User to namenode: requests the primary of the file's last block. `full` is the block into which the record did not
+   * fit. `failed` is a datanode that failed an append while the block had this `stamp`. Answered by `primary`.
    */
   | {
       readonly kind: 'findPrimary'
@@ -155,7 +163,10 @@ export type AppendMessage =
       readonly failed: string | null
       readonly stamp: number
     }
-  /** `replicas`: the datanodes that have the block, the primary first. With none, `wait_us` says when to ask again. */
+  /**
+   * `replicas` lists the datanodes that have the block, with the primary first. If it is empty, `wait_us` may give the
+   * time until a retry.
+   */
   | {
       readonly kind: 'primary'
       readonly writer: string
@@ -167,17 +178,17 @@ export type AppendMessage =
       /** The user who is still writing the file. */
       readonly leaseHolder?: Address
     }
-  /** The record on its way along the replicas. Each tells the user by `pushed`. */
+  /** A record that is forwarded along the chain of replicas. Each replica confirms to the user with `pushed`. */
   | {
       readonly kind: 'push'
       readonly writer: string
       readonly data: string
       readonly route: readonly Address[]
-      /** Where the receiver stands in the route. */
+      /** The index of the receiver in `route`. */
       readonly at: number
     }
   | { readonly kind: 'pushed'; readonly writer: string; readonly datanode: string }
-  /** User to primary: append what was pushed. Answered by `appended`. */
+  /** User to primary: append the pushed record. Answered by `appended`. */
   | {
       readonly kind: 'append'
       readonly writer: string
@@ -186,14 +197,15 @@ export type AppendMessage =
       readonly stamp: number
     }
   /**
-   * Primary to namenode: may I order the appends to this block? `asked` is the timer that ends the lease: it runs since the
-   * question, so that the primary never believes longer in its lease than the namenode. Answered by `lease`.
+   * Datanode to namenode: requests the lease to act as the block's primary. `asked` is the timer that ends the lease.
+   * It starts with the request, so the lease never lasts longer at the primary than at the namenode. Answered by
+   * `lease`.
    */
   | {
       readonly kind: 'askLease'
       readonly block: BlockId
       readonly asked: TimerId
-      /** How long its replica is. */
+      /** The length of the sender's replica. */
       readonly bytes: number
     }
   | {
@@ -203,14 +215,20 @@ export type AppendMessage =
       readonly file: string
       readonly index: number
       readonly stamp: number
-      /** Whether the block begins with this lease. */
+      /** Whether this is the first lease on a new block. */
       readonly isFirst: boolean
       readonly secondaries: readonly string[]
     }
-  /** Namenode to primary: give the lease back, for the block has to be copied. Answered by `returned`, unless it is busy. */
+  /**
+   * Namenode to primary: return the lease so that the block can be re-replicated. Answered by `returned`, unless an
+   * append is in progress.
+   */
   | { readonly kind: 'revoke'; readonly block: BlockId }
   | { readonly kind: 'returned'; readonly block: BlockId; readonly stamp: number }
-  /** Primary to the others: the record goes to this offset, or (`isFull`) padding from there to the block's end. */
+  /**
+   * Primary to secondaries: write the record at this offset or, if `isFull`, pad from this offset to the end of the
+   * block.
+   */
   | {
       readonly kind: 'apply'
       readonly writer: string
@@ -224,7 +242,10 @@ export type AppendMessage =
       readonly isFull: boolean
     }
   | { readonly kind: 'applied'; readonly writer: string; readonly block: BlockId; readonly ok: boolean }
-  /** `offset` within the block; null when it failed. `isFull`: the record goes to the next block. */
+  /**
+   * `offset` is relative to the block, or null if the append failed. `isFull` means that the record must go to the next
+   * block.
+   */
   | {
       readonly kind: 'appended'
       readonly writer: string
@@ -235,24 +256,24 @@ export type AppendMessage =
     }
 
 export type HdfsTimer =
-  /** The namenode's clock. */
+  /** The namenode's periodic timer. */
   | { readonly kind: 'datanodeTick' }
-  /** A writer's or a reader's request was not answered. */
+  /** A writer's or a reader's request has timed out. */
   | { readonly kind: 'noWrite'; readonly writer: string }
   | { readonly kind: 'noRead'; readonly reader: string }
   /** The next datanode of a pipeline has not acknowledged. */
   | { readonly kind: 'noRelay'; readonly block: BlockId }
   /** A datanode's next heartbeat. */
   | { readonly kind: 'beat' }
-  /** A user's deletion was not answered. */
+  /** A user's delete request has timed out. */
   | { readonly kind: 'noDelete'; readonly user: string }
-  /** An append goes on: something was not answered, or a lease has ended. */
+  /** A request of an append has timed out, or the wait for an old lease to expire is over. */
   | { readonly kind: 'noAppend'; readonly writer: string }
-  /** A replica has not told its primary that it has the record. */
+  /** A secondary has not acknowledged a record to its primary in time. */
   | { readonly kind: 'noApply'; readonly writer: string }
   | { readonly kind: 'leaseEnds'; readonly block: BlockId }
 
-/** A message of the file system in the words of its capsule. */
+/** Returns the text that the message capsule of an HDFS message shows. */
 export function hdfsLabel(message: HdfsMessage): string {
   switch (message.kind) {
     case 'allocate':

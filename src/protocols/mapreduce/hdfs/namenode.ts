@@ -30,7 +30,7 @@ import {
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
-/** The namenode: names, blocks and places. It answers questions; no data goes through it (H2). */
+/** The namenode. It manages file names, blocks and replica locations. File data never passes through it (H2). */
 export function namenode(settings: Settings): Role<NamenodeState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
   return {
     onMessage(n, message, from, ctx) {
@@ -91,7 +91,7 @@ function allocate(
   }
   if (settings.keepsBlocks || open.lease !== undefined)
     open.until = n.tick + leaseTicks(settings, settings.wait(bytes, n.replication + 1))
-  // A question that is asked again gets the same block, on datanodes that may be others.
+  // A repeated request gets the same block, but possibly different datanodes.
   let block = open.blocks[index]
   if (block === undefined) {
     block = `blk_${n.nextBlock++}`
@@ -100,7 +100,7 @@ function allocate(
   const places = placesFor(n, { source: from, has: [], count: n.replication, bytes, excluded })
   const pipeline = places.map(({ datanode }) => datanode)
   if (open.lease !== undefined) notePipeline(open.lease, index, bytes, pipeline)
-  // Who runs a job looks at other things.
+  // Omit the placement reasons in a job, where the narration focuses on other things.
   const targets = hdfsAlone
     ? places.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)
     : pipeline
@@ -145,7 +145,8 @@ function complete(n: NamenodeState, message: Received<'complete'>, from: Address
     })
     return
   }
-  // Of reduces that write the same the first one wins. A user has to know; asked again, it is no other file.
+  // If several reduce attempts write the same file, the first one wins. Only a user is told that the name is taken, and
+  // a repeated request for the same blocks is not a conflict.
   const isTaken = isUserWriter(writer) && !isFirst && n.files[file]?.[0]?.id !== blocks[0]?.id
   if (isFirst) n.files[file] = Object.freeze(blocks.map(known))
   delete n.open[writer]
@@ -198,7 +199,7 @@ function locate(
   })
 }
 
-/** Whether a datanode is near the one who asks: it stands in the same rack. */
+/** Returns a predicate for whether a datanode is in the same rack as `from`. */
 function nearTo(n: NamenodeState, from: Address): (datanode: string) => boolean {
   const rack = n.datanodes[from]?.rack
   return (datanode) => n.datanodes[datanode]?.rack === rack
@@ -222,7 +223,7 @@ function listBlocks(n: NamenodeState, files: readonly string[], from: Address, c
   })
 }
 
-/** The name goes at once. The blocks are found to be garbage when their datanodes report them. */
+/** Removes the file name immediately. The blocks are garbage-collected when their datanodes report them. */
 function remove(n: NamenodeState, message: Received<'delete'>, from: Address, ctx: MapReduceContext): void {
   const { user, file } = message
   const isKnown = deleteOpenFile(n, file) || Object.hasOwn(n.files, file)
@@ -241,12 +242,12 @@ function remove(n: NamenodeState, message: Received<'delete'>, from: Address, ct
 function startClock(n: NamenodeState, settings: Settings, ctx: MapReduceContext): void {
   if (n.ticking) return
   n.ticking = true
-  // Nobody was asked while the clock stood.
+  // The time during which the clock was stopped does not count as missed heartbeats.
   for (const datanode of Object.values(n.datanodes)) datanode.heard = n.tick
   ctx.setTimer({ kind: 'datanodeTick' }, settings.heartbeat_us, 'background')
 }
 
-/** Starts re-replication and lease recovery in a scenario with a job: see `onDemand.ts`. */
+/** Starts re-replication and lease recovery in a scenario with a job. See `startMaintenanceOnDemand`. */
 function startMaintenance(n: NamenodeState, settings: Settings, ctx: MapReduceContext): void {
   n.isOnDemand = true
   n.lacking = []
@@ -262,7 +263,7 @@ function startMaintenance(n: NamenodeState, settings: Settings, ctx: MapReduceCo
   })
 }
 
-/** A datanode's heartbeat. The clock runs while they come. */
+/** Handles a datanode's heartbeat, and starts the namenode's clock if it is stopped. */
 function heard(
   n: NamenodeState,
   { blocks, grown }: Received<'heartbeat'>,
@@ -293,14 +294,14 @@ function heard(
   })
 }
 
-/** Gives up the datanodes that have been silent for too long. */
+/** Runs once per tick: marks silent datanodes dead, then re-replicates blocks and expires leases. */
 function watch(n: NamenodeState, settings: Settings, ctx: MapReduceContext): void {
   n.tick++
   const names = Object.keys(n.datanodes)
   const missed = (name: string) => n.tick - (n.datanodes[name]?.heard ?? 0) - 1
   const isHeard = names.some((name) => missed(name) < settings.patience)
   if (!isHeard) {
-    // Nobody asks the datanodes any more: that says nothing about them.
+    // If all datanodes are silent, nothing is pinging them anymore, so their silence does not indicate a failure.
     n.ticking = false
     ctx.announce?.({
       routine: true,

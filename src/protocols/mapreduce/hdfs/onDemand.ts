@@ -71,7 +71,10 @@ export function isMaintenancePending(world: World<MapReduceState>, cluster: Clus
   return !cluster.namenode.isOnDemand || needsMaintenance(world, cluster)
 }
 
-/** Two datanodes may reach the namenode but not each other. The namenode then orders the same copy forever. */
+/**
+ * Whether a network partition has blocked re-replication for too long. If two datanodes can reach the namenode but not
+ * each other, the namenode retries the same transfer forever.
+ */
 export function isRepairBlocked(world: World<MapReduceState>, waited_us: number, { config }: Scenario): boolean {
   if (world.networkPartition === undefined) return false
   const { heartbeat_s, timeout_s } = config as MapReduceConfig

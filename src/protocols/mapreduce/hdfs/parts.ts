@@ -1,7 +1,7 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { BlockPart, StoredBlock } from './state.ts'
 
-/** What fills a block where no record is. */
+/** The byte that fills the parts of a block that hold no record. */
 export const PADDING = '\0'
 
 interface Record {
@@ -11,8 +11,8 @@ interface Record {
 }
 
 /**
- * A block of `bytes` bytes that holds the records it had, as far as they fit whole, and the one that is added. Padding is
- * wherever no record is: a replica that has missed one has padding there.
+ * Returns a block of length `bytes` with the `added` record and all existing records that still fit completely. Gaps
+ * are filled with padding, so a replica that missed a record has padding in its place.
  */
 export function arranged(block: StoredBlock, bytes: number, added?: Record): StoredBlock {
   const { parts: before = [] } = block

@@ -1,16 +1,15 @@
 import { PADDING } from './parts.ts'
 
-/** A record that was appended to a file. */
 export interface Piece {
   readonly text: string
-  /** Where in the file it must be; null where nobody has been told. */
+  /** The acknowledged offset of the record in the file, or null if no offset is guaranteed. */
   readonly at: number | null
 }
 
 /**
- * Whether what was read from `from` on, up to `to` or the file's end, is records and padding, as appends leave them (GFS,
- * SOSP 2003, section 3.3): each record whole, as often as it was tried, and those that were confirmed in their places. The
- * first and the last one may be cut by the range.
+ * Whether `text`, read from offset `from` up to `to` or the end of the file, is a valid result of record appends (GFS,
+ * SOSP 2003, section 3.3). It must consist of padding and whole, possibly duplicated records, with each acknowledged
+ * record at its offset. The range may truncate the first and the last record.
  */
 export function isMadeOf(text: string, from: number, to: number, records: readonly Piece[]): boolean {
   const isInPlace = ({ text: record, at }: Piece) => {
@@ -27,7 +26,8 @@ export function isMadeOf(text: string, from: number, to: number, records: readon
       if (text.startsWith(rest)) ends.add(rest.length)
     }
   }
-  // Places up to which the text is made of whole pieces; a set yields what is added while it is gone through.
+  // `ends` holds the offsets up to which the text is valid. Iterating over a Set also visits the items added during the
+  // loop.
   for (const end of ends) {
     let next = end
     while (text[next] === PADDING) next++

@@ -1,30 +1,30 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { NamenodeState, PlacementReason, SurplusReason } from './state.ts'
 
-/** Where a replica goes, or which one goes, and by which rule. */
+/** A datanode chosen to receive or to delete a replica, and the rule that chose it. */
 export interface Place<Reason = PlacementReason> {
   readonly datanode: string
   readonly reason: Reason
 }
 
 export interface Wanted {
-  /** Who writes the block or, for a copy more, the datanode that sends it. */
+  /** The writer of the block or, for re-replication, the datanode that sends it. */
   readonly source: Address
-  /** Live datanodes that have the block already. */
+  /** The live datanodes that already have the block. */
   readonly has: readonly string[]
-  /** How many are to have it in the end. */
+  /** The desired total number of replicas. */
   readonly count: number
   readonly bytes: number
-  /** Datanodes that did not answer. */
+  /** The datanodes to avoid because they timed out. */
   readonly excluded: readonly string[]
 }
 
-/** A disk whose size is not given has room for this much. */
+/** The default disk capacity in bytes. */
 const TERABYTE = 1e12
 
 /**
- * The datanodes that get a block, in the order of its pipeline: Hadoop's `BlockPlacementPolicyDefault`. Where Hadoop
- * throws dice among those that suit, the datanodes take turns: blocks are spread evenly and every run spreads them alike.
+ * Chooses the datanodes for a block, in pipeline order, following Hadoop's `BlockPlacementPolicyDefault`. Where Hadoop
+ * chooses randomly among suitable datanodes, this uses round robin, so that placement is even and deterministic.
  */
 export function placesFor(n: NamenodeState, { source, has, count, bytes, excluded }: Wanted): Place[] {
   const names = Object.keys(n.datanodes)
@@ -46,7 +46,7 @@ export function placesFor(n: NamenodeState, { source, has, count, bytes, exclude
   return has.length === 0 ? chained(n, places) : places
 }
 
-/** The order of a pipeline: from each datanode on to the nearest one that is left. */
+/** Orders a pipeline so that each datanode is followed by the nearest remaining datanode. */
 function chained(n: NamenodeState, places: readonly Place[]): Place[] {
   const left = [...places]
   const chain = left.splice(0, 1)
@@ -58,7 +58,10 @@ function chained(n: NamenodeState, places: readonly Place[]): Place[] {
   return chain
 }
 
-/** The rule for one replica more. `free` are those that can take it, in turn; where none suits, the first takes it. */
+/**
+ * Chooses the datanode for one more replica. `free` lists the candidates in round-robin order. If none satisfies the
+ * rule, the first candidate is chosen.
+ */
 function nextPlace(
   n: NamenodeState,
   source: Address,
@@ -93,7 +96,7 @@ function nextPlace(
 
 export const diskOf = (n: NamenodeState, datanode: string) => n.datanodes[datanode]?.disk ?? TERABYTE
 
-/** Bytes that are free on a datanode's disk, as far as the namenode knows. */
+/** Returns the free bytes on a datanode's disk, according to the namenode's metadata. */
 export function freeOn(n: NamenodeState, datanode: string): number {
   let used = 0
   for (const blocks of Object.values(n.files)) {
@@ -102,12 +105,13 @@ export function freeOn(n: NamenodeState, datanode: string): number {
   return diskOf(n, datanode) - used
 }
 
-/** So many heartbeats late, a datanode loses its surplus copies first. */
+/** A datanode that has missed more heartbeats than this is the first to lose its surplus replicas. */
 const OVERDUE = 4
 
 /**
- * The replicas to delete, the first one first, until `wanted` are left (`chooseReplicasToDelete`): none that is alone in
- * its rack while there are only two racks; then whose heartbeat is overdue; then who has the least free space.
+ * Chooses replicas to delete, in order, until `wanted` remain (Hadoop's `chooseReplicasToDelete`). With only two racks,
+ * keeps a replica that is alone in its rack. Prefers datanodes with an overdue heartbeat, then those with the least
+ * free space.
  */
 export function surplusOf(
   n: Pick<NamenodeState, 'datanodes' | 'tick'>,

@@ -8,15 +8,15 @@ import { arranged } from './parts.ts'
 import type { Appending, BlockId, Ordered, Primary, StoredBlock } from './state.ts'
 import { asObject } from './words.ts'
 
-/** A datanode as far as appends are concerned. */
+/** The part of a datanode's state that record append uses. */
 type Datanode = Pick<WorkerState, 'blocks'> & Appending
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
-/** How long a primary may order the appends to a block (GFS, SOSP 2003, section 3.1). */
+/** The duration of a primary's lease on a block (GFS, SOSP 2003, section 3.1). */
 export const LEASE_s = 60
 
-/** Keeps a record in memory and forwards it along the replicas. Where it goes is decided later, by the primary. */
+/** Buffers a record in memory and forwards it to the next replica. The primary chooses its offset later. */
 export function buffer(d: Datanode, message: Received<'push'>, ctx: MapReduceContext): void {
   const { writer, data, route, at } = message
   const next = route[at + 1]
@@ -36,7 +36,10 @@ export function buffer(d: Datanode, message: Received<'push'>, ctx: MapReduceCon
   })
 }
 
-/** A user asks its primary to append what was pushed. Without a lease it asks the namenode first. */
+/**
+ * Handles a user's request to append a pushed record. If the datanode has no valid lease, it first requests one from
+ * the namenode.
+ */
 export function append(
   d: Datanode,
   message: Received<'append'>,
@@ -69,13 +72,16 @@ export function append(
     return answer(d, d.ordered[writer], null, ctx)
   }
   const lease = d.primaryOf?.[block]
-  // A newer stamp: replicas have left the block since the lease was granted.
+  // A newer stamp in the request means that the block has lost replicas since the lease was granted.
   if (lease?.stamp != null && lease.stamp >= stamp && Object.hasOwn(d.blocks, block))
     return order(d, writer, lease, settings, ctx)
   askLease(d, block, ctx)
 }
 
-/** The lease runs from now on, however long its grant is on the way: no two primaries believe in theirs. */
+/**
+ * Requests the lease on a block. The lease timer starts now instead of at the grant, so that a delayed grant cannot
+ * result in two primaries.
+ */
 function askLease(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
   const isOld = d.primaryOf?.[block] !== undefined
   dropLease(d, block, true, ctx)
@@ -94,7 +100,7 @@ function askLease(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
   })
 }
 
-/** The namenode has made this datanode the primary of a block. */
+/** Handles the namenode's grant, which makes this datanode the primary of a block. */
 export function leased(d: Datanode, message: Received<'lease'>, settings: Settings, ctx: MapReduceContext): void {
   const { block, asked, file, index, stamp, isFirst, secondaries } = message
   const lease = d.primaryOf?.[block]
@@ -123,7 +129,7 @@ export function leased(d: Datanode, message: Received<'lease'>, settings: Settin
   }
 }
 
-/** The primary picks the offset, appends the record to its own replica, and has the others do the same. */
+/** Chooses the offset, appends the record to the primary's replica, and instructs the secondaries to do the same. */
 function order(
   d: Datanode,
   writer: string,
@@ -165,7 +171,10 @@ interface Place {
   readonly isFull: boolean
 }
 
-/** Puts a record where its primary has decided, or pads the block to its end. False when it does not have the record. */
+/**
+ * Writes a record at the offset that the primary chose, or pads the block to its end. Returns false if the datanode
+ * does not have the record.
+ */
 function put(d: Datanode, block: BlockId, place: Place, { blockBytes }: Settings): boolean {
   const { writer, record, offset, isFull } = place
   const stored = d.blocks[block] as StoredBlock
@@ -180,7 +189,7 @@ function put(d: Datanode, block: BlockId, place: Place, { blockBytes }: Settings
   return isFull || data !== undefined || isThere === true
 }
 
-/** A replica does what its primary has decided. */
+/** Applies the primary's write to this secondary's replica. */
 export function apply(
   d: Datanode,
   message: Received<'apply'>,
@@ -189,12 +198,12 @@ export function apply(
   ctx: MapReduceContext,
 ): void {
   const { writer, file, index, block, stamp, base, offset, isFull } = message
-  // A block is new to a replica only where it begins.
+  // Create a missing replica only if the block was empty when the lease began.
   const stored = d.blocks[block] ?? (base === 0 ? { file, index, data: '', parts: [] } : undefined)
   const known = stored?.stamp ?? 0
   let ok = stored !== undefined && known <= stamp
   if (ok) {
-    // What an earlier primary had ordered, and nobody was told to be there, ends with its lease.
+    // On a new lease, discard the unacknowledged records that an earlier primary wrote beyond `base`.
     d.blocks[block] = { ...(stored as StoredBlock), stamp }
     if (known < stamp) d.blocks[block] = arranged(d.blocks[block], base)
     ok = put(d, block, message, settings)
@@ -213,7 +222,7 @@ export function apply(
   })
 }
 
-/** A replica has done its part, or cannot. */
+/** Handles a secondary's report that a write succeeded or failed. */
 export function applied(d: Datanode, message: Received<'applied'>, from: string, ctx: MapReduceContext): void {
   const ordered = d.ordered?.[message.writer]
   if (ordered?.waitsFor.includes(from) !== true) return
@@ -233,7 +242,7 @@ export function applied(d: Datanode, message: Received<'applied'>, from: string,
   })
 }
 
-/** A replica is silent: the user has to know, and to try again. */
+/** Reports a secondary's timeout to the user, who must retry the append. */
 export function notApplied(d: Datanode, writer: string, ctx: MapReduceContext): void {
   const ordered = d.ordered?.[writer]
   if (ordered === undefined) return
@@ -242,7 +251,7 @@ export function notApplied(d: Datanode, writer: string, ctx: MapReduceContext): 
   answer(d, ordered, silent, ctx)
 }
 
-/** The namenode wants the lease back. A primary that is appending keeps it. */
+/** Returns the lease on the namenode's request, unless an append is in progress. */
 export function giveBack(d: Datanode, { block }: Received<'revoke'>, ctx: MapReduceContext): void {
   const stamp = d.primaryOf?.[block]?.stamp ?? null
   if (stamp === null || Object.values(d.ordered ?? {}).some((ordered) => ordered.block === block)) {
@@ -267,7 +276,10 @@ export function leaseEnds(d: Datanode, block: BlockId, ctx: MapReduceContext): v
   dropLease(d, block, false, ctx)
 }
 
-/** Without a lease nothing can be promised: who waits for an append has to try again, or for a new lease. */
+/**
+ * Drops a lease and fails the block's pending appends. If the lease is being renewed, appends that have no offset yet
+ * keep waiting.
+ */
 function dropLease(d: Datanode, block: BlockId, isRenewed: boolean, ctx: MapReduceContext): void {
   const lease = d.primaryOf?.[block]
   if (d.primaryOf === undefined || lease === undefined) return
@@ -278,7 +290,10 @@ function dropLease(d: Datanode, block: BlockId, isRenewed: boolean, ctx: MapRedu
   }
 }
 
-/** Tells the user how it went: at least one replica has the record even where it failed (GFS, section 3.3). */
+/**
+ * Sends the user the result of an append. Even after a failure, some replicas may contain the record (GFS, section
+ * 3.3).
+ */
 function answer(
   d: Datanode,
   { writer, user, block, offset, isFull, waitsFor, timer }: Ordered,
@@ -305,7 +320,7 @@ function answer(
   delete d.ordered?.[writer]
 }
 
-/** A crash loses what was in memory, and the leases with it. */
+/** Discards the buffers, leases and pending appends, which a crash erases from memory. */
 export function forgetAppends(d: Datanode): void {
   delete d.buffers
   delete d.primaryOf

@@ -9,10 +9,10 @@ import { asObject, asSubject } from './words.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
-/** The blocks on the disk of the node that reads; the client has none. */
+/** The blocks on the reading node's disk. The client has none. */
 type Disk = Readonly<Record<BlockId, StoredBlock>>
 
-/** Begins to read the bytes `from` .. `to` of a file (H2). `reader` names the reading. */
+/** Starts reading the bytes `from` .. `to` of a file (H2). `reader` identifies this read. */
 export function startRead(
   reader: string,
   file: string,
@@ -40,7 +40,7 @@ export function startRead(
   return read
 }
 
-/** Reads on, up to `to`. */
+/** Continues a read up to the new end offset `to`. */
 export function readOn(read: FileRead, to: number, settings: Settings, ctx: MapReduceContext): void {
   read.to = to
   goOn(read, settings, ctx)
@@ -52,7 +52,7 @@ export function stopRead(read: FileRead, ctx: MapReduceContext): void {
   read.phase = 'failed'
 }
 
-/** The namenode says where the block is. A block on the own disk needs no network. */
+/** Handles the namenode's reply with a block's locations. A local replica is read without a message. */
 export function onLocated(
   read: FileRead,
   message: Received<'located'>,
@@ -65,7 +65,7 @@ export function onLocated(
   if (gone) return fail(read, { kind: 'noSuchFile', file: read.file }, ctx)
   const start = index * settings.blockBytes
   if (isOpen && block === null) read.isPartial = true
-  // The file may end before what is wanted does.
+  // The file may end before the requested range does.
   if (block === null || read.from + read.data.length >= start + bytes) return finish(read, ctx)
   read.block = block
   read.blockBytes = bytes
@@ -94,7 +94,7 @@ export function onLocated(
   ask(read, settings, ctx)
 }
 
-/** A datanode's answer. */
+/** Handles a datanode's reply to a read request. */
 export function onData(read: FileRead, message: Received<'data'>, settings: Settings, ctx: MapReduceContext): void {
   const { block, from, data } = message
   if (read.phase !== 'fetch' || block !== read.block || from !== rangeInBlock(read, settings)[0]) return
@@ -106,7 +106,7 @@ export function onData(read: FileRead, message: Received<'data'>, settings: Sett
   take(read, data, settings, ctx)
 }
 
-/** Nobody has answered: the namenode is asked again, a datanode is passed over. */
+/** Handles a timeout: retries a request to the namenode, or skips a silent datanode. */
 export function onNoRead(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
   read.timer = null
   const asked = read.phase === 'fetch' ? (read.locations[0] as string) : NAMENODE
@@ -119,7 +119,7 @@ function tryNext(read: FileRead, settings: Settings, ctx: MapReduceContext): voi
   const silent = read.locations.shift()
   ctx.explain?.({ line: 'read.next', value: `skip ${silent}` })
   if (read.locations.length > 0) return ask(read, settings, ctx)
-  // Where it is may have changed meanwhile.
+  // Ask the namenode again, because the block's locations may have changed.
   read.phase = 'locate'
   askAgain(read, settings, ctx)
 }
@@ -133,7 +133,7 @@ function askAgain(read: FileRead, settings: Settings, ctx: MapReduceContext): vo
 function take(read: FileRead, data: string, settings: Settings, ctx: MapReduceContext): void {
   const [from, to] = rangeInBlock(read, settings)
   read.data += data
-  // Only the datanodes know where a file ends that grows.
+  // A short reply marks the end of the file. Only datanodes know the current length of a file with appends.
   if (data.length < to - from) return finish(read, ctx)
   goOn(read, settings, ctx)
 }
@@ -147,7 +147,7 @@ function goOn(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
   ask(read, settings, ctx)
 }
 
-/** Sends the request of the phase, and waits for its answer. */
+/** Sends the request for the current phase, and starts its timeout. */
 function ask(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
   if (read.timer !== null) ctx.cancelTimer(read.timer)
   const { reader, file, index, block } = read
@@ -173,7 +173,7 @@ function ask(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
   })
 }
 
-/** The bytes of the block that are still wanted, counted within the block. */
+/** Returns the range that is still needed from the current block, relative to the block's start. */
 function rangeInBlock({ from, data, to, index, blockBytes }: FileRead, settings: Settings): [number, number] {
   const start = index * settings.blockBytes
   return [from + data.length - start, Math.min(to - start, blockBytes)]

@@ -1,20 +1,23 @@
 import type { BlockId, BlockInfo, NamenodeState } from './state.ts'
 
-/** The live datanodes that have a block. */
+/** Returns the live datanodes that have a block. */
 export const liveOf = (n: NamenodeState, { replicas }: Pick<BlockInfo, 'replicas'>) =>
   replicas.filter((datanode) => n.datanodes[datanode]?.alive)
 
-/** The datanode that has the lease of a block; undefined once it is over. */
+/** Returns the datanode that holds the lease on a block, or undefined if there is no valid lease. */
 export function holderOf(n: NamenodeState, block: BlockId): string | undefined {
   const lease = n.leases?.[block]
   return lease !== undefined && n.tick < lease.until ? lease.primary : undefined
 }
 
-/** What is known of a block, frozen: the namenode looks at all blocks with each heartbeat, and needs no draft of them. */
+/**
+ * Freezes a block's metadata. The namenode scans all blocks at every heartbeat, and frozen objects need no
+ * copy-on-write draft.
+ */
 export const known = (info: BlockInfo): BlockInfo =>
   Object.freeze({ ...info, replicas: Object.freeze([...info.replicas]) })
 
-/** Notes something about blocks of a file. Its list is replaced as a whole, never changed. */
+/** Updates the metadata of a file's blocks. The block list is replaced, never modified in place. */
 export function note(n: NamenodeState, file: string, news: (info: BlockInfo) => Partial<BlockInfo> | undefined): void {
   const infos = (n.files[file] ?? []).map((info) => {
     const change = news(info)
@@ -23,7 +26,7 @@ export function note(n: NamenodeState, file: string, news: (info: BlockInfo) => 
   n.files[file] = Object.freeze(infos)
 }
 
-/** Notes replicas that it did not know of. */
+/** Records that a datanode has replicas of these blocks. */
 export function addReplicas(n: NamenodeState, datanode: string, blocks: ReadonlySet<BlockId>): void {
   const isNew = ({ id, replicas }: BlockInfo) => blocks.has(id) && !replicas.includes(datanode)
   for (const [file, infos] of Object.entries(n.files)) {
@@ -32,7 +35,10 @@ export function addReplicas(n: NamenodeState, datanode: string, blocks: Readonly
   }
 }
 
-/** The stamps of blocks that were appended to, for an order about copies that are there now. */
+/**
+ * Returns the `stamps` field of a `discard` message, which limits the deletion to the current versions of blocks with
+ * appends.
+ */
 export function stampsOf(
   blocks: readonly BlockId[],
   stampOf: (block: BlockId) => number | undefined,

@@ -14,8 +14,8 @@ type Report = Required<Pick<Extract<HdfsMessage, { kind: 'heartbeat' }>, 'blocks
   Pick<Extract<HdfsMessage, { kind: 'heartbeat' }>, 'grown'>
 
 /**
- * The blocks on a datanode's disk, with its heartbeat. What no file has is garbage (GFS, SOSP 2003, section 4.4), and of
- * a block with too many copies some go. Returns whether there was any.
+ * Processes the block report in a datanode's heartbeat. Tells the datanode to delete blocks that belong to no file
+ * (GFS, SOSP 2003, section 4.4), and stale or surplus replicas. Returns whether there is anything to delete.
  */
 export function reported(
   n: NamenodeState,
@@ -81,7 +81,7 @@ export function reported(
   return true
 }
 
-/** Copies that the namenode does not count on any more: they have missed appends, or have moved elsewhere. */
+/** Returns the reported replicas that the namenode no longer counts, because they missed appends or were moved. */
 function staleIn(
   n: NamenodeState,
   from: string,
@@ -98,7 +98,10 @@ function staleIn(
   return Object.values(n.files).flatMap((infos) => infos.filter(isStale).map(({ id }) => id))
 }
 
-/** How long blocks are that were appended to, and which ones it does not have although it was to. */
+/**
+ * Updates the lengths of blocks with appends, and removes the replicas that the datanode should have but did not
+ * report.
+ */
 function noteOwn(
   n: NamenodeState,
   from: string,
@@ -106,7 +109,7 @@ function noteOwn(
   grown: NonNullable<Report['grown']>,
 ): void {
   const onDisk = new Set(blocks)
-  // Of a new block the replicas come with its first record.
+  // A new, leased block has no replicas until its first record is written, so they do not count as missing.
   const isMissing = ({ id, replicas }: BlockInfo) =>
     replicas.includes(from) && !onDisk.has(id) && holderOf(n, id) === undefined
   const lengthOf = ({ id, bytes, replicas }: BlockInfo) =>
@@ -117,7 +120,7 @@ function noteOwn(
       if (isMissing(info)) return { replicas: info.replicas.filter((datanode) => datanode !== from) }
       return lengthOf(info) === info.bytes ? undefined : { bytes: lengthOf(info) }
     })
-    // Nobody came to append anything to its last block.
+    // Drop an empty last block to which nothing was ever appended.
     const now = n.files[file] ?? []
     const last = now.at(-1) as BlockInfo
     if (isMissing(infos.at(-1) as BlockInfo) && last.bytes === 0 && liveOf(n, last).length === 0) {
@@ -126,7 +129,7 @@ function noteOwn(
   }
 }
 
-/** Whether live datanodes have still to report something that the namenode does not know. */
+/** Whether the disk of a live datanode differs from the namenode's metadata, so that a block report is still needed. */
 export function isUntold({ namenode: n, workers }: Pick<Cluster, 'namenode' | 'workers'>): boolean {
   const infos = new Map(Object.values(n.files).flatMap((blocks) => blocks.map((info) => [info.id, info])))
   const disks = new Map(workers.flatMap(({ name, state }) => (n.datanodes[name]?.alive ? [[name, state.blocks]] : [])))

@@ -1,58 +1,70 @@
 import type { Address, OperationId, TimerId } from '../../../engine/kernel/role.ts'
 import type { HdfsFailure } from './failures.ts'
 
-/** Names a block: `blk_1`, `blk_2`, … in the order in which the namenode gave them out. */
+/** `blk_1`, `blk_2`, … in the order in which the namenode allocated the blocks. */
 export type BlockId = string
 
-/** What the namenode keeps: names, blocks and places, never data (GFS, SOSP 2003, section 2.6). */
+/**
+ * The namenode's metadata: file names, blocks and replica locations. It never holds file data (GFS, SOSP 2003, section
+ * 2.6).
+ */
 export interface NamenodeState {
   role: 'namenode'
-  /** How many datanodes are to store each block. */
+  /** The replication factor: the number of datanodes that should store each block. */
   readonly replication: number
-  /** The blocks of each file that is complete, in order. */
+  /** The blocks of each complete file, in order. */
   files: Record<string, readonly BlockInfo[]>
-  /** Files that are being written, by writer: a user's `write 1`, a job's `client`, or the attempt of a reduce. */
+  /**
+   * The files that are being written, keyed by writer: a user's `write 1`, a job's `client`, or the id of a reduce
+   * attempt.
+   */
   open: Record<string, OpenFile>
   datanodes: Record<string, TrackedDatanode>
-  /** Its clock, in steps of `heartbeat_s`. It runs while heartbeats come. */
+  /** The namenode's clock, in units of `heartbeat_s`. It runs only while heartbeats arrive. */
   tick: number
   ticking: boolean
-  /** Number of the next block. */
+  /** The number for the next block id. */
   nextBlock: number
-  /** Whose turn it is to hold the first replica of a block. */
+  /** The round-robin index of the datanode that gets the first replica of the next block. */
   nextDatanode: number
-  /** Blocks that lack copies, in the order in which they are copied. Absent until maintenance has started. */
+  /** The under-replicated blocks, in re-replication order. Absent until maintenance has started. */
   lacking?: Lacking[]
   /** Whether maintenance was started on demand, in a scenario with a job. */
   isOnDemand?: true
   /** Write leases that ended before their files were complete, by writer. Absent until there is one. */
   revokedLeases?: Record<string, RevokedLease>
-  /** Who orders the appends to a block, as long as its lease runs. Absent until a user appends. */
+  /** The primary lease of each block. Absent until a user appends. */
   leases?: Record<BlockId, Lease>
-  /** The last run of the balancer. Absent until a user asks for one. */
+  /** The latest run of the balancer. Absent until a user starts the balancer. */
   balancing?: Balancing
 }
 
-/** The namenode's promise that for a while nobody else orders the appends to a block (GFS, section 3.1). */
+/**
+ * The namenode's record of a lease. While it lasts, only the primary may choose the order of appends to the block (GFS,
+ * section 3.1).
+ */
 export interface Lease {
-  /** The datanode that has it: the primary. */
+  /** The datanode that holds the lease. */
   readonly primary: string
-  /** The tick after which the namenode may give it to another datanode. */
+  /** The tick from which the namenode may grant the lease to another datanode. */
   readonly until: number
-  /** Stamp of the block when it was granted; 0 while nobody has asked for it. */
+  /** The block's stamp when the lease was granted, or 0 if the primary has not requested the lease yet. */
   readonly stamp: number
-  /** Whether nobody else ever had it, so that the block begins with it. */
+  /** Whether no other datanode has ever held a lease on this block. */
   readonly isFirst?: true
 }
 
-/** The balancer moves blocks until each datanode's disk is about as full as the cluster's (Hadoop's `Balancer`). */
+/**
+ * One run of the balancer, which moves blocks until each datanode's disk usage is close to the cluster's mean (Hadoop's
+ * `Balancer`).
+ */
 export interface Balancing {
   readonly operation: OperationId
   phase: 'running' | 'done'
-  /** Rounds so far, and how many of the last ones moved nothing. */
+  /** The number of rounds so far, and the number of consecutive recent rounds that moved nothing. */
   round: number
   idle: number
-  /** The moves of all rounds, in the order in which they were decided. */
+  /** The moves of all rounds, in the order in which they were planned. */
   moves: Move[]
   /** Null while the balancer runs. */
   outcome: BalancerOutcome | null
@@ -73,7 +85,7 @@ export type PlacementReason =
 /** The rule that chose a surplus replica for deletion. */
 export type SurplusReason = 'overdue' | 'leastFreeSpace' | 'tie'
 
-/** A block that goes from one datanode to another: it is copied first, then the source deletes its replica. */
+/** The move of a block between two datanodes. The block is copied first, and then the source deletes its replica. */
 export interface Move {
   readonly block: BlockId
   readonly file: string
@@ -89,22 +101,24 @@ export interface Move {
     readonly isSameRack: boolean
   }
   readonly round: number
-  /** `waiting`: its datanodes are busy with other moves. */
+  /** A move is `waiting` while its datanodes are busy with other moves. */
   phase: 'waiting' | 'copying' | 'done' | 'failed'
-  /** The tick at which it was ordered. */
+  /** The tick at which the move was requested. */
   tick: number
 }
 
-/** A block with fewer live copies than wanted. */
+/** A block with too few live replicas, or with all replicas in one rack. */
 export interface Lacking {
   readonly block: BlockId
   readonly file: string
   readonly index: number
   readonly live: number
   readonly wanted: number
-  /** Which queue of HDFS it is in: 0 goes first (one copy left), 4 cannot be copied (none left). */
+  /**
+   * The HDFS priority queue: 0 is the most urgent (one replica left), and 4 cannot be re-replicated (no replica left).
+   */
   readonly queue: number
-  /** The copy that is being made; null while it waits. */
+  /** The re-replication in progress, or null while the block is waiting. */
   readonly copy: {
     readonly from: string
     readonly to: string
@@ -116,15 +130,21 @@ export interface Lacking {
 export interface BlockInfo {
   readonly id: BlockId
   readonly bytes: number
-  /** Datanodes that store it, dead ones included: a datanode that comes back still has it. */
+  /**
+   * The datanodes that store the block. Dead datanodes are included, because they still have the block when they
+   * recover.
+   */
   readonly replicas: readonly string[]
-  /** Counts its leases and the replicas that it lost meanwhile; a replica with an older stamp is stale. Absent without appends. */
+  /**
+   * The generation stamp, which increases with each lease and each excluded replica. A replica with an older stamp is
+   * stale. Absent if the block has had no appends.
+   */
   readonly stamp?: number
 }
 
 export interface OpenFile {
   readonly file: string
-  /** Blocks given out so far, by index. */
+  /** The blocks allocated so far, by index. */
   blocks: BlockId[]
   /** The tick at which the writer is presumed dead. Absent for the temporary files of the MapReduce lab's job. */
   until?: number
@@ -144,10 +164,10 @@ export type RevokedLease = { readonly cause: 'expired'; readonly bytes: number }
 
 export interface TrackedDatanode {
   readonly rack: string
-  /** Bytes that fit on its disk; absent where everything does. */
+  /** The disk capacity in bytes. Absent if the scenario sets no limit. */
   readonly disk?: number
   alive: boolean
-  /** The tick at which its last heartbeat came. */
+  /** The tick of the datanode's last heartbeat. */
   heard: number
 }
 
@@ -155,41 +175,46 @@ export interface TrackedDatanode {
 export interface StoredBlock {
   readonly file: string
   readonly index: number
-  /** Bytes, one character each. */
+  /** The contents, with one character per byte. */
   readonly data: string
-  /** What was appended, from the first record to the end of the data; what is before them was written. Absent without appends. */
+  /**
+   * The appended records and padding, up to the end of `data`. Any bytes before them come from the original write.
+   * Absent if the block has had no appends.
+   */
   readonly parts?: readonly BlockPart[]
   readonly stamp?: number
 }
 
-/** Bytes of a block that hold a record, or padding. */
+/** A range of a block that holds one record, or padding. */
 export interface BlockPart {
-  /** Where they begin within the block. */
+  /** The start offset within the block. */
   readonly from: number
   readonly bytes: number
-  /** The operation that appended the record: twice the same is a duplicate. Null is padding. */
+  /**
+   * The operation that appended the record, or null for padding. Two segments with the same operation are duplicates.
+   */
   readonly record: OperationId | null
 }
 
-/** What a datanode keeps for appends. The fields are absent until there are some; a crash loses them. */
+/** A datanode's state for record append. The fields are absent until an append occurs, and are lost in a crash. */
 export interface Appending {
-  /** Records that were pushed to it and are on no disk yet, by writer. */
+  /** The pushed records that are not on disk yet, by writer. */
   buffers?: Record<string, string>
-  /** The blocks whose primary it is. */
+  /** The leases of the blocks for which this datanode is the primary. */
   primaryOf?: Record<BlockId, Primary>
-  /** Records that it appends as their primary, by writer, until every replica has them. */
+  /** The appends that this primary is performing, by writer. Each remains until every replica has the record. */
   ordered?: Record<string, Ordered>
 }
 
-/** A primary's lease, from the moment when it asked for it. */
+/** The primary's record of its lease, which exists from the moment of the request. */
 export interface Primary {
-  /** Goes off when the lease ends. */
+  /** Fires when the lease expires. */
   readonly timer: TimerId
-  /** Null until the namenode has granted it. */
+  /** The block's stamp, or null until the namenode has granted the lease. */
   stamp: number | null
   /** The other datanodes that have the block. */
   secondaries: string[]
-  /** Bytes that the block had when the lease began. */
+  /** The length of the block when the lease began. */
   base: number
 }
 
@@ -199,64 +224,70 @@ export interface Ordered {
   readonly user: Address
   readonly record: OperationId
   readonly block: BlockId
-  /** Where the record goes; null while the primary waits for its lease. */
+  /** The record's offset in the block, or null while the primary is waiting for its lease. */
   offset: number | null
-  /** Whether it did not fit, so that the block was padded. */
+  /** Whether the record did not fit and the block was padded instead. */
   isFull: boolean
-  /** Who has not answered yet. */
+  /** The secondaries that have not acknowledged yet. */
   waitsFor: string[]
   timer: TimerId | null
 }
 
-/** A block that a datanode forwarded, and whose acknowledgement it waits for. */
+/** A forwarded block for which a datanode is awaiting the acknowledgment. */
 export interface Relay {
   readonly writer: string
   /** The writer's address, then the datanodes of the pipeline. */
   readonly route: readonly Address[]
-  /** Where this datanode stands in the route. */
+  /** The index of this datanode in `route`. */
   readonly at: number
   readonly timer: TimerId
 }
 
-/** Who uses the file system: the client, or a worker. The fields are absent until a user asks for something. */
+/**
+ * The state of users' HDFS operations on a node (the client or a worker). The fields are absent until the first
+ * request.
+ */
 export interface User {
-  /** What users read, by reader: `read 1`, `read 2`, … */
+  /** The reads, keyed by `read 1`, `read 2`, … */
   reads?: Record<string, FileRead>
-  /** What users write, by writer: `write 1`, … */
+  /** The writes, keyed by `write 1`, … */
   writes?: Record<string, FileWrite>
-  /** What users delete, by operation, until the namenode has answered. */
+  /** The deletions that the namenode has not confirmed yet, keyed by `delete 1`, … */
   deletes?: Record<string, Deletion>
-  /** What users append, by writer: `append 1`, … */
+  /** The appends, keyed by `append 1`, … */
   appends?: Record<string, FileAppend>
 }
 
-/** A record that a node appends to a file, at least once (GFS, section 3.3). */
+/** The client-side state of a record append, which has at-least-once semantics (GFS, section 3.3). */
 export interface FileAppend {
   readonly writer: string
   readonly file: string
-  /** Its operation. */
+  /** The id of the append operation, which identifies the record. */
   readonly record: OperationId
   readonly data: string
-  /** Asks for the primary, pushes the data to every replica, has the primary append it; `wait`: for the end of a dead primary's lease. */
+  /**
+   * `locate`: finding the primary. `push`: sending the data to every replica. `append`: waiting for the primary to
+   * append it. `wait`: waiting for a dead primary's lease to expire.
+   */
   phase: 'locate' | 'push' | 'append' | 'wait' | 'done' | 'failed'
-  /** The block that is appended to: the file's last one, as the namenode says. */
+  /** The target block: the file's last block, according to the namenode. */
   block: BlockId | null
   index: number
   stamp: number
-  /** Whether the record did not fit into that block, so that it goes to the next one. */
+  /** Whether the record did not fit into `block` and must go to the next block. */
   isFull: boolean
-  /** The datanodes that have the block, the primary first. */
+  /** The datanodes that have the block, with the primary first. */
   replicas: string[]
-  /** Those that have the data. */
+  /** The replicas that have buffered the record. */
   pushed: string[]
-  /** Where the record is, within its block and in the file; null until that is known. */
+  /** The record's offset within its block (`from`) and within the file (`offset`). Null until the append succeeds. */
   from: number | null
   offset: number | null
-  /** The one that did not do its part last time. */
+  /** The datanode that caused the last attempt to fail, or null. */
   failed: string | null
   tries: number
   timer: TimerId | null
-  /** Why it failed. */
+  /** The reason why the append failed, or null. */
   why: HdfsFailure | null
 }
 
@@ -266,50 +297,53 @@ export interface Deletion {
   timer: TimerId
 }
 
-/** A file that a node writes block by block. */
+/** The client-side state of a file that is written block by block. */
 export interface FileWrite {
   readonly writer: string
   readonly file: string
   readonly data: string
-  /** Asks for a block, sends its data along the pipeline, and last says that the file is complete. */
+  /**
+   * `allocate`: requesting a block. `send`: sending its data down the pipeline. `complete`: asking the namenode to
+   * close the file.
+   */
   phase: 'allocate' | 'send' | 'complete' | 'done' | 'failed'
   /** Index of the block that is being written. */
   index: number
   block: BlockId | null
   pipeline: string[]
-  /** Datanodes that did not answer. */
+  /** The datanodes to avoid because they timed out. */
   excluded: string[]
-  /** Blocks that are stored. */
+  /** The blocks stored so far. */
   stored: BlockInfo[]
   tries: number
   timer: TimerId | null
-  /** Why it failed. */
+  /** The reason why the write failed, or null. */
   why: HdfsFailure | null
 }
 
-/** A range of a file that a node reads block by block. */
+/** The client-side state of a byte range that is read block by block. */
 export interface FileRead {
-  /** The attempt or the user's request that reads. */
+  /** The id of the map attempt or user request that performs the read. */
   readonly reader: string
   readonly file: string
-  /** The first byte that is wanted. */
+  /** The offset of the first byte to read. */
   readonly from: number
-  /** The byte after the last one that is wanted; a map moves it on to finish its last record. */
+  /** The offset after the last byte to read. A map task increases it to finish its last record. */
   to: number
-  /** Bytes that have come, from `from` on. */
+  /** The bytes received so far, starting at `from`. */
   data: string
-  /** Asks the namenode where a block is, asks a datanode for its bytes. */
+  /** `locate`: asking the namenode for a block's locations. `fetch`: asking a datanode for the block's bytes. */
   phase: 'locate' | 'fetch' | 'done' | 'failed'
-  /** Index of the block that is being read, and its name once that is known. */
+  /** The index of the block that is being read, and its id once that is known. */
   index: number
   block: BlockId | null
   blockBytes: number
-  /** Datanodes that hold the block and have not failed to answer; the first is asked. */
+  /** The datanodes that have the block and have not failed yet. The request goes to the first of them. */
   locations: string[]
   /** Whether the read stopped at the last acknowledged block of a file that is still being written. */
   isPartial?: true
   tries: number
   timer: TimerId | null
-  /** Why it failed. */
+  /** The reason why the read failed, or null. */
   why: HdfsFailure | null
 }

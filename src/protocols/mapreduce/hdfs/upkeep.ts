@@ -10,14 +10,17 @@ import { addReplicas, holderOf, liveOf } from './replicas.ts'
 import { isUntold } from './reports.ts'
 import type { BlockId, BlockInfo, Lacking, NamenodeState } from './state.ts'
 
-/** A datanode sends so many copies at once; of blocks with one copy left, so many (`dfs.namenode.replication.*`). */
+/**
+ * The maximum number of replicas that a datanode sends at once. The higher limit applies to blocks with only one
+ * replica left (`dfs.namenode.replication.*`).
+ */
 const STREAMS = 2
 const STREAMS_AT_MOST = 4
 
-/** Each round gives so many orders for each live datanode. */
+/** Each round starts at most this many transfers per live datanode. */
 const ORDERS = 2
 
-/** How many datanodes are to have each block. */
+/** Returns the number of datanodes that should store each block. */
 export const wantedIn = (n: NamenodeState) => Math.min(n.replication, Object.keys(n.datanodes).length)
 
 /** Whether the namenode re-creates lost replicas and expires leases. */
@@ -31,7 +34,8 @@ export function canAddReplica(n: NamenodeState, { replicas, bytes }: BlockInfo, 
 }
 
 /**
- * The queue of a block that lacks copies, as in Hadoop's `LowRedundancyBlocks`: what could be lost first goes first.
+ * Returns the priority queue of an under-replicated block, as in Hadoop's `LowRedundancyBlocks`. The blocks most at
+ * risk come first.
  */
 export function queueOf(live: number, wanted: number): number {
   if (live === 0) return 4
@@ -40,7 +44,10 @@ export function queueOf(live: number, wanted: number): number {
   return 3 * live < wanted ? 1 : 2
 }
 
-/** Finds what lacks copies, in the order of their queues. Copies that are on their way stay so, if they still can arrive. */
+/**
+ * Rebuilds the list of under-replicated blocks in priority order. Keeps the transfers in progress that can still
+ * succeed.
+ */
 export function findLacking(n: NamenodeState, settings: Settings): void {
   if (n.lacking === undefined) return
   const copies = new Map(n.lacking.map(({ block, copy }) => [block, copy]))
@@ -75,7 +82,10 @@ export function findLacking(n: NamenodeState, settings: Settings): void {
   if (n.lacking.length + found.length > 0) n.lacking = found.sort((a, b) => a.queue - b.queue)
 }
 
-/** Has copies made of what lacks some, one at a time for each block. Returns how many it ordered. */
+/**
+ * Starts re-replicating under-replicated blocks, with one transfer per block at a time. Returns the number of transfers
+ * started plus leases revoked.
+ */
 export function repair(n: NamenodeState, settings: Settings, ctx: MapReduceContext): number {
   findLacking(n, settings)
   if (n.lacking === undefined || n.lacking.length === 0) return 0
@@ -88,7 +98,7 @@ export function repair(n: NamenodeState, settings: Settings, ctx: MapReduceConte
     if (lack.copy !== null || lack.queue === 4 || orders === ORDERS * live) continue
     const primary = holderOf(n, lack.block)
     if (primary !== undefined) {
-      // A copy would miss what is appended meanwhile.
+      // Revoke the lease first, because a new replica would miss concurrent appends.
       if (n.datanodes[primary]?.alive) revoked.push({ block: lack.block, primary })
       continue
     }
@@ -104,7 +114,7 @@ export function repair(n: NamenodeState, settings: Settings, ctx: MapReduceConte
     n.lacking[i] = { ...lack, copy: { from, to, reason, tick: n.tick } }
     const stamp = info.stamp === undefined ? {} : { stamp: info.stamp }
     ctx.send(from, { kind: 'copy', block: lack.block, to, ...stamp })
-    // The first one says why; the others are in the list.
+    // Narrate only the first transfer in detail. The others appear in the list of under-replicated blocks.
     if (orders++ > 0) continue
     ctx.explain?.({ line: 'repair.copy', value: `${lack.block} to ${to}` })
     first = { lack, from, to }
@@ -131,7 +141,7 @@ export function repair(n: NamenodeState, settings: Settings, ctx: MapReduceConte
   return orders + revoked.length
 }
 
-/** A datanode has got a copy. */
+/** Handles a datanode's report that it has stored a new replica. */
 export function received(
   n: NamenodeState,
   { block, stamp = 0 }: Extract<HdfsMessage, { kind: 'received' }>,
@@ -167,7 +177,7 @@ export function received(
     })
 }
 
-/** Whether the namenode still has something to do for its blocks that only heartbeats bring about. */
+/** Whether the namenode has block maintenance left that needs further heartbeats. */
 export function isTidying({ namenode: n, workers }: Cluster): boolean {
   if (n.lacking === undefined || !n.ticking) return false
   const wanted = wantedIn(n)

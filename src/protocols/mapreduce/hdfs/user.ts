@@ -15,10 +15,10 @@ import { onAllocated, onCompleted, onNoWrite, onRefused, onStored, startWrite } 
 
 type Disk = Readonly<Record<BlockId, StoredBlock>>
 
-/** Each line of a file that a user writes is so long, and says where it begins. */
+/** The length of each line of sample text. Each line contains its own byte offset. */
 const LINE = 16
 
-/** The first bytes of what a user writes to a file: "log.txt 0000016", one line after the other. */
+/** Generates the contents of a user's file, as lines such as "log.txt 0000016". */
 export function textOf(file: string, bytes: number): string {
   const name = file.slice(0, 7).padEnd(7)
   const lines = Array.from(
@@ -28,10 +28,13 @@ export function textOf(file: string, bytes: number): string {
   return lines.join('').slice(0, bytes)
 }
 
-/** The bytes of a record that an operation appends: "rec 3   0000016", one line after the other. */
+/** Generates the record that an operation appends, as lines such as "rec 3   0000016". */
 export const recordOf = (operation: number, bytes: number) => textOf(`rec ${operation}`, bytes)
 
-/** What a user asks of the file system: where it is from the namenode, the data from datanodes (H2). */
+/**
+ * Starts a user's HDFS operation. Metadata requests go to the namenode, and file data goes directly to or from
+ * datanodes (H2).
+ */
 export function userAsks(u: User, command: UserCommand, settings: Settings, ctx: MapReduceContext): void {
   const operation = ctx.begin({ ...command } satisfies Described)
   const { file } = command
@@ -69,7 +72,7 @@ export function userAsks(u: User, command: UserCommand, settings: Settings, ctx:
   }
 }
 
-/** Lets what users asked for hear a message or a timer, and go on. False when it is about something else. */
+/** Passes a message or timer to the user operation that it belongs to. Returns false if it belongs to none. */
 export function userHears(
   u: User,
   event: MapReduceMessage | MapReduceTimer,
@@ -111,7 +114,7 @@ export function userHears(
   }
 }
 
-/** Nobody can be told any more what was asked before a crash. */
+/** Fails all user operations that were in progress when the node crashed. */
 export function forgetUsers(u: User, ctx: MapReduceContext): void {
   const why: HdfsFailure = Object.freeze({ kind: 'crashed', node: ctx.self })
   for (const read of Object.values(u.reads ?? {})) {
@@ -143,7 +146,7 @@ const failedReply = (failure: HdfsFailure | null) => ({ why: failure && formatHd
 
 const isOver = ({ phase }: FileRead | FileWrite | FileAppend) => phase === 'done' || phase === 'failed'
 
-/** `read 3` is what the third operation reads. */
+/** Extracts the operation id from a key such as `read 3`. */
 const operationOf = (user: string) => Number(user.slice(user.indexOf(' ') + 1))
 
 function reading(u: User, reader: string, ctx: MapReduceContext, hear: (read: FileRead) => void): boolean {

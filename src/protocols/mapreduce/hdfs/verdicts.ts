@@ -13,14 +13,17 @@ import { recordOf, textOf } from './user.ts'
 import { fileLengthsOf } from './writeOutcomes.ts'
 
 interface Lacking {
-  /** The workers that were down then, which is all that it depends on: a disk loses nothing. */
+  /**
+   * The workers that were down when the entry was computed. The result depends on nothing else, because disks never
+   * lose data.
+   */
   readonly down: string
   readonly where: readonly string[]
 }
 
 const lacking = new WeakMap<readonly BlockInfo[], Lacking>()
 
-/** Blocks of complete files that fewer live datanodes hold than they should. */
+/** Returns the blocks of complete files that have too few live replicas. */
 function underReplicated({ namenode, workers }: Cluster): readonly string[] {
   const isDown = new Set(workers.flatMap(({ name, isUp }) => (isUp ? [] : [name])))
   const down = [...isDown].join(' ')
@@ -41,7 +44,7 @@ function isRepairComing(world: World<MapReduceState>, cluster: Cluster): boolean
   return cluster.workers.some(({ isUp }) => !isUp) && needsMaintenance(world, cluster)
 }
 
-/** Whether every block has its copies. While the namenode makes up for lost ones, nobody can say. */
+/** Checks that every block is fully replicated. The verdict is undecided while re-replication is pending. */
 export function replicated(world: World<MapReduceState>, cluster: Cluster): Verdict {
   if (Object.keys(cluster.namenode.files).length === 0) return vacuous('no complete file yet')
   const where = underReplicated(cluster)
@@ -51,17 +54,20 @@ export function replicated(world: World<MapReduceState>, cluster: Cluster): Verd
   return holdsUnless(where)
 }
 
-/** Whether data is on its way to the namenode or from it. */
+/** Whether a message with file data is in flight to or from the namenode. */
 export function isDataAtNamenode(world: World<MapReduceState>): boolean {
   return world.messagesInFlight(NAMENODE).some((message) => dataIn(message as MapReduceMessage) > 0)
 }
 
 const sound = new WeakMap<object, boolean>()
 
-/** Files of which a user read something else than had been written. An answer does not change: it is compared once. */
+/**
+ * Returns the files for which a user's read returned something other than the written data. Results never change, so
+ * each read is checked only once.
+ */
 export function misread(world: World<MapReduceState>, cluster: Cluster): readonly string[] {
   const { client, workers } = cluster
-  // A job has thousands of operations, and mostly nobody reads.
+  // Return early if there are no reads, because a job has thousands of other operations.
   const users = [client, ...workers.map(({ state }) => state)]
   if (users.every(({ reads }) => reads === undefined || Object.keys(reads).length === 0)) return []
   return world.operations.flatMap((read) => {
@@ -92,7 +98,7 @@ function isWhatWasWritten(
       return fileLengthsOf(operation, asked.bytes, namenode).map((bytes) => textOf(file, bytes))
     }),
   ]
-  // What a job has written is judged by its count.
+  // A job's output files are checked by comparing them with the sequential result instead.
   if (written.length === 0) return true
   const wasDeleted = about.some(({ asked }) => asked.do === 'delete')
   const records = about.flatMap(({ operation, asked }): Piece[] => {
@@ -111,7 +117,10 @@ function isWhatWasWritten(
 
 const places = new WeakMap<readonly BlockPart[], ReadonlySet<string>>()
 
-/** Where records are within a block, as "record at byte". Its list is replaced as a whole, so it is read once. */
+/**
+ * Returns the positions of the records in a block, as "RECORD at OFFSET" strings. The result is cached, because the
+ * list is never modified in place.
+ */
 function placesIn(parts: readonly BlockPart[]): ReadonlySet<string> {
   const known = places.get(parts)
   if (known !== undefined) return known
@@ -120,14 +129,14 @@ function placesIn(parts: readonly BlockPart[]): ReadonlySet<string> {
   return found
 }
 
-/** Appends that were confirmed and are not at one and the same offset on every replica. */
+/** Checks that every acknowledged append is at the same offset on every replica. */
 export function notAppended({ operations }: World<MapReduceState>, { namenode, workers }: Cluster): Verdict {
   if (namenode.leases === undefined) return HOLDS
   const disks = new Map(workers.map(({ name, state }) => [name, state.blocks]))
   const infos = new Map(Object.values(namenode.files).flatMap((blocks) => blocks.map((info) => [info.id, info])))
   const lost = operations.flatMap(({ id, description, result }) => {
     const { block, from } = (result ?? {}) as { block?: string; from?: number }
-    // The blocks of a file that was deleted are garbage.
+    // Skip the blocks of deleted files.
     const info = infos.get(block ?? '')
     if ((description as Described).do !== 'append' || info === undefined) return []
     const has = (datanode: string) => placesIn(disks.get(datanode)?.[info.id]?.parts ?? []).has(`${id} at ${from}`)

@@ -13,7 +13,7 @@ import { asObject } from './words.ts'
 type Allocate = Extract<HdfsMessage, { kind: 'allocate' }>
 type LeasedFile = OpenFile & { lease: WriteLease }
 
-/** The name of the write that a user's operation performs. */
+/** Returns the writer id for a user's write operation. */
 export const userWriter = (operation: number): string => `write ${operation}`
 
 export const isUserWriter = (writer: string): boolean => writer.startsWith('write ')
@@ -67,7 +67,7 @@ export function notePipeline(lease: WriteLease, index: number, bytes: number, pi
   }
 }
 
-/** Notes which blocks of open files a datanode has reported. */
+/** Records which blocks of open files a datanode has reported. */
 export function noteOpenReplicas(n: NamenodeState, datanode: string, onDisk: ReadonlySet<BlockId>): void {
   for (const { blocks, lease } of Object.values(n.open)) {
     lease?.blocks.forEach(({ reportedBy }, index) => {

@@ -10,7 +10,7 @@ import { isUserWriter } from './writeLeases.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
-/** Begins to write a file. `writer` names the writing: the client, or the attempt of a reduce. */
+/** Starts writing a file. `writer` identifies the write: the client, a reduce attempt, or a user's operation. */
 export function startWrite(
   writer: string,
   file: string,
@@ -36,14 +36,14 @@ export function startWrite(
   return write
 }
 
-/** Stops a writing; what is stored of it stays behind, unseen. */
+/** Stops a write. The blocks already stored remain on the datanodes. */
 export function stopWrite(write: FileWrite, ctx: MapReduceContext): void {
   if (write.timer !== null) ctx.cancelTimer(write.timer)
   write.timer = null
   write.phase = 'failed'
 }
 
-/** The namenode has given a block and its datanodes. */
+/** Handles the namenode's reply with a new block and its pipeline. */
 export function onAllocated(
   write: FileWrite,
   message: Received<'allocated'>,
@@ -63,7 +63,7 @@ export function onAllocated(
   ask(write, settings, ctx)
 }
 
-/** The pipeline has stored the block, or a part of the pipeline has. */
+/** Handles the pipeline's acknowledgment, which may report a failed datanode. */
 export function onStored(
   write: FileWrite,
   message: Received<'stored'>,
@@ -86,7 +86,7 @@ export function onStored(
   ask(write, settings, ctx)
 }
 
-/** The namenode knows that the file is whole. */
+/** Handles the namenode's reply to the request to close the file. */
 export function onCompleted(write: FileWrite, message: Received<'completed'>, ctx: MapReduceContext): void {
   if (write.phase !== 'complete' || message.file !== write.file) return
   if (message.late) return fail(write, { kind: 'leaseExpired' }, ctx)
@@ -96,20 +96,22 @@ export function onCompleted(write: FileWrite, message: Received<'completed'>, ct
   write.phase = 'done'
 }
 
-/** The namenode refuses the write. The refusal of a duplicated request must not fail a file that is complete. */
+/**
+ * Handles the namenode's refusal of a write. The refusal of a duplicated request must not fail a file that is complete.
+ */
 export function onRefused(write: FileWrite, { why }: Received<'refused'>, ctx: MapReduceContext): void {
   if (write.phase === 'complete' && why.kind === 'fileExists') return
   fail(write, { ...why }, ctx)
 }
 
-/** Nobody has answered: asks again, then without the first datanode of the pipeline. */
+/** Handles a timeout: retries the request and, if that fails too, excludes the first datanode of the pipeline. */
 export function onNoWrite(write: FileWrite, settings: Settings, ctx: MapReduceContext): void {
   write.timer = null
   write.tries++
   const asked = write.phase === 'send' ? (write.pipeline[0] as string) : NAMENODE
   ctx.explain?.({ says: say`${asSubject(ctx.self)} times out waiting for ${asObject(asked)}` })
   if (settings.hdfsAlone && write.phase === 'send' && write.pipeline.length > 1) {
-    // The others go on; what is missing is made up for later.
+    // Continue with the remaining datanodes. The namenode replaces the missing replica later.
     write.pipeline.shift()
     return ask(write, settings, ctx)
   }
@@ -131,7 +133,7 @@ function fail(write: FileWrite, why: HdfsFailure, ctx: MapReduceContext): void {
   write.why = why
 }
 
-/** Sends the request of the phase, and waits for its answer. */
+/** Sends the request for the current phase, and starts its timeout. */
 function ask(write: FileWrite, settings: Settings, ctx: MapReduceContext): void {
   if (write.timer !== null) ctx.cancelTimer(write.timer)
   const { writer, file, index, block, pipeline } = write

@@ -12,7 +12,7 @@ import { hadoopScript, pipeScript } from './shellScripts.ts'
 /** The files of a job for Hadoop Streaming, by path. */
 export interface StreamingBundle {
   readonly texts: Readonly<Record<string, string>>
-  /** Byte strings. */
+  /** The input files, as byte strings. */
   readonly input: Readonly<Record<string, string>>
 }
 
@@ -42,7 +42,7 @@ export function streamingBundle(scenario: Scenario): StreamingBundle {
   }
 }
 
-/** The job's own functions, or the built-in word count written as such functions. */
+/** Returns the user-defined functions, or equivalent source code for the built-in word count. */
 function sourcesOf(config: MapReduceConfig): OwnJob {
   if (config.job !== 'wordcount') return config.job
   const how = mapOf(config)

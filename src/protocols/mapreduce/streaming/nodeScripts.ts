@@ -134,7 +134,7 @@ await forEachLine(${how === 'pairs' ? /\n/ : /\r\n|\r|\n/}, (line) => {
   )
 }
 
-/** @param name a job without a combine function combines with reduce. */
+/** @param name the function to combine with. A job without a combine function uses reduce. */
 export function combinerScript(name: Exclude<FunctionName, 'map'>): string {
   return script(
     `// Applies ${name}.js to the sorted output of one map task.`,

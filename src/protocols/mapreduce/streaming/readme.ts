@@ -1,7 +1,6 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../config.ts'
 
-/** The README of an exported job. */
 export function formatReadme({ title, config, without = [], instead = {} }: Scenario): string {
   const { combiner, reducers, partitioner } = config as MapReduceConfig
   const hasChangedLines = without.length + Object.keys(instead).length > 0

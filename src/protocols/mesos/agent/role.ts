@@ -23,8 +23,8 @@ import {
 } from '../state.ts'
 
 /**
- * An agent (the lecture's slave): it offers its resources through the master, starts executors for the
- * frameworks, runs their tasks and tells how those end (CS162 slides 58 to 60; NSDI 2011, section 3.1).
+ * A Mesos agent (called a slave in the lecture). It offers its resources through the master, starts executors for
+ * frameworks, runs their tasks, and reports the tasks' status (CS162 slides 58 to 60; NSDI 2011, section 3.1).
  */
 export const agentRole: Role<AgentState, MesosMessage, MesosTimer, MesosCommand> = {
   onCommand(a, command, ctx) {
@@ -69,14 +69,14 @@ export const agentRole: Role<AgentState, MesosMessage, MesosTimer, MesosCommand>
     if (task !== undefined) taskEnds(a, task, ctx)
   },
 
-  /** The machine is back; what ran on it is gone, and the master learns that from the new session. */
+  /** After a restart, the agent's tasks are gone. The master infers this from the new session number. */
   onRecover(a, ctx) {
     a.reporting = false
     beginSession(a, ctx)
   },
 }
 
-/** A new life of the agent: nothing runs on it, and it registers. */
+/** Starts a new session: drops all tasks and executors, then registers with the master. */
 function beginSession(a: AgentState, ctx: MesosContext, isRoutine = true): void {
   for (const task of a.tasks) {
     if (task.timer !== null) ctx.cancelTimer(task.timer)
@@ -112,7 +112,7 @@ function register(a: AgentState, ctx: MesosContext, isRoutine = true): void {
   })
 }
 
-/** Another master leads, or one that has lost its memory: it learns from the agents what runs. */
+/** Registers with a new or restarted leader, which learns the running tasks from the agents. */
 function follow(a: AgentState, master: string, epoch: number, ctx: MesosContext): void {
   if (epoch < a.epoch || (epoch === a.epoch && a.registered)) return
   a.master = master
@@ -139,7 +139,7 @@ function scheduleReport(a: AgentState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'report' }, a.report_us, 'background')
 }
 
-/** `agent.report()`: the agents tell the master continuously how they are (slide 60). */
+/** `agent.report()`: sends the agent's periodic status report to the master (slide 60). */
 function report(a: AgentState, ctx: MesosContext): void {
   scheduleReport(a, ctx)
   for (const update of a.updates) update.sent++
@@ -158,7 +158,10 @@ function report(a: AgentState, ctx: MesosContext): void {
   })
 }
 
-/** `agent.runTask(task)`: an executor of the framework runs it; the first task starts the executor (slide 49). */
+/**
+ * `agent.runTask(task)`: runs a task in its framework's executor. The framework's first task starts the executor (slide
+ * 49).
+ */
 function runTask(
   a: AgentState,
   { launch, session, info }: Extract<MesosMessage, { kind: 'runTask' }>,
@@ -205,7 +208,9 @@ function runTask(
   })
 }
 
-/** A task has done its work. Its resources are free here; the master learns it from the status update. */
+/**
+ * Finishes a task. Its resources are free on the agent immediately, and at the master when the status update arrives.
+ */
 function taskEnds(a: AgentState, task: RunningTask, ctx: MesosContext): void {
   const name = `${task.framework}’s ${taskWords(task)}`
   end(a, task, 'finished', ctx)
@@ -240,7 +245,7 @@ function acknowledged(a: AgentState, update: Update, session: number, ctx: Mesos
   })
 }
 
-/** The framework is gone: its executor and its tasks go, too. */
+/** Stops the executor of a removed framework and kills its tasks. */
 function shutdownFramework(a: AgentState, framework: string, ctx: MesosContext): void {
   const tasks = a.tasks.filter((one) => one.framework === framework)
   delete a.executors[framework]
@@ -253,7 +258,10 @@ function shutdownFramework(a: AgentState, framework: string, ctx: MesosContext):
   })
 }
 
-/** The master has given this agent up: what it still runs is nobody's. */
+/**
+ * Kills all tasks, because the master has dropped this agent and no longer tracks them. The agent then registers again
+ * or stops.
+ */
 function shutdown(
   a: AgentState,
   { session, stop }: Extract<MesosMessage, { kind: 'shutdownAgent' }>,

@@ -1,7 +1,7 @@
 import type { AllocatorName } from '../config.ts'
 import { amountOf, KINDS, type Kind, percent, type Resources } from '../resources.ts'
 
-/** What the allocation module compares: a framework, or a role. */
+/** A framework or a role, as compared by the allocation module. */
 export interface Candidate {
   readonly name: string
   readonly figure: number
@@ -9,33 +9,42 @@ export interface Candidate {
   readonly weight: number
 }
 
-/** How a framework stands with the allocation module, and the figure that it goes by: the smallest is next. */
+/**
+ * A framework's share of the cluster. `figure` is its sort key: the framework with the smallest key gets the next
+ * offer.
+ */
 export interface Standing {
   readonly framework: string
   readonly allocated: Resources
-  /** The largest of its shares of the whole, 0..1, and the kind of resource that it is a share of. */
+  /** The framework's largest share of any resource, from 0 to 1. `resource` is the kind of that resource. */
   readonly dominant: number
   readonly resource: Kind
   readonly figure: number
-  /** Among the frameworks of its role. */
+  /** The framework's weight among the frameworks of its role. */
   readonly weight: number
-  /** How many agents' resources it was offered so far. */
+  /** Number of allocations so far, counting one per agent per offer. */
   readonly allocations: number
-  /** The roles that it is in, from the one at the top down. They are compared before their frameworks are. */
+  /** The roles that contain the framework, starting at the top level. Roles are compared before their frameworks. */
   readonly roles: readonly Candidate[]
 }
 
-/** How a master decides whom to offer to (NSDI 2011, section 3.2.1: the allocation module is pluggable). */
+/**
+ * A policy that decides which framework gets the next offer (NSDI 2011, section 3.2.1: the allocation module is
+ * pluggable).
+ */
 export interface AllocationModule {
-  /** The words on screen. */
+  /** The name shown on the page. */
   readonly title: string
-  /** The line of the listing. */
+  /** The pseudocode line that describes this policy in the listing. */
   readonly line: string
-  /** What the figure is, as in "the smallest dominant share". */
+  /** The selection criterion for use in a sentence, such as "the lowest dominant share". */
   readonly criterion: string
-  /** `rank`: the place in the scenario's list, from 0. */
+  /**
+   * Returns the sort key; the smallest key gets the next offer. `rank` is the framework's 0-based index in the
+   * scenario's list.
+   */
   figure(allocated: Resources, weight: number, rank: number, total: Resources): number
-  /** The figure as it is said: "20%". */
+  /** Formats a sort key for display: "20%". */
   words(figure: number): string
 }
 
@@ -52,7 +61,7 @@ export const allocators: Readonly<Record<AllocatorName, AllocationModule>> = {
     figure: (allocated, weight, _rank, total) => comparable(dominantShare(allocated, total).dominant / weight),
     words: percent,
   },
-  /** Fair shares of one kind of resource, the CPUs; memory is not looked at. */
+  /** Fair sharing of CPUs only. Memory is ignored. */
   fair: {
     title: 'CPU share',
     line: 'f = lowest CPU share',
@@ -60,7 +69,7 @@ export const allocators: Readonly<Record<AllocatorName, AllocationModule>> = {
     figure: (allocated, weight, _rank, total) => comparable(shareOf(allocated, total, 'cpus') / weight),
     words: percent,
   },
-  /** A fixed order: that of the scenario's list. */
+  /** A fixed order, given by the scenario's list of frameworks. */
   priority: {
     title: 'strict priority',
     line: 'f = highest priority',
@@ -70,10 +79,12 @@ export const allocators: Readonly<Record<AllocatorName, AllocationModule>> = {
   },
 }
 
-/** Equal shares are equal figures, whatever the last bits of their divisions are: 4/18 and 2/9. */
+/** Rounds away floating-point error, so that equal shares such as 4/18 and 2/9 compare as equal. */
 const comparable = (figure: number) => Math.round(figure * 1e9) / 1e9
 
-/** The largest of the shares of `allocated` in `total`; of equal ones, the first kind. */
+/**
+ * Returns the largest share of any resource that `allocated` has in `total`. On a tie, the first resource kind wins.
+ */
 export function dominantShare(allocated: Resources, total: Resources): { dominant: number; resource: Kind } {
   let [resource, dominant]: [Kind, number] = [KINDS[0], shareOf(allocated, total, KINDS[0])]
   for (const kind of KINDS) {

@@ -1,6 +1,9 @@
 import { amountOf, KINDS, type Kind, kindsOf, type Resources } from '../resources.ts'
 
-/** What an operator promises to a role at the top, and the most that it may hold. Kinds that are not named are free. */
+/**
+ * The resources guaranteed to a top-level role, and the maximum that it may hold. Omitted kinds are neither guaranteed
+ * nor limited.
+ */
 export interface Quota {
   readonly guarantee: Partial<Resources>
   readonly limit: Partial<Resources>
@@ -10,17 +13,17 @@ const NO_QUOTA: Quota = { guarantee: {}, limit: {} }
 
 export const quotaOf = (quotas: Readonly<Record<string, Quota>>, role: string): Quota => quotas[role] ?? NO_QUOTA
 
-/** What is missing of a guarantee, in each kind. */
+/** Returns how much of each resource a role still needs to reach its guarantee. */
 export function unmet({ guarantee }: Quota, consumed: Resources): Record<Kind, number> {
   return each((kind) => Math.max(0, (guarantee[kind] ?? 0) - amountOf(consumed, kind)))
 }
 
-/** How much more a role may hold, in each kind. */
+/** Returns how much more of each resource a role may hold before it reaches its limit. */
 export function leftOfLimit({ limit }: Quota, consumed: Resources): Resources {
   return each((kind) => Math.max(0, (limit[kind] ?? Number.POSITIVE_INFINITY) - amountOf(consumed, kind)))
 }
 
-/** In each kind that the first one has, the smallest of the amounts. */
+/** Returns the smallest amount among the arguments, for each resource kind that `first` has. */
 export function least(first: Resources, ...others: readonly Resources[]): Resources {
   const smallest = (kind: Kind) => Math.min(...[first, ...others].map((one) => amountOf(one, kind)))
   return Object.fromEntries(kindsOf(first).map((kind) => [kind, smallest(kind)])) as unknown as Resources

@@ -4,42 +4,43 @@ import { each, least, leftOfLimit, type Quota, quotaOf, unmet } from './quota.ts
 import type { Precedence, Sorter } from './sorter.ts'
 
 /**
- * A framework that is offered nothing in its turn: it wants no offers, has declined what is free, may have no more by its
- * quota, or must leave what is free to a role whose quota is not met.
+ * A framework that was skipped in an allocation round. `suppressed`: it wants no offers. `filtered`: it has declined
+ * the free resources. `quota`: its role has reached its limit. `kept`: the free resources are reserved for another
+ * role's guarantee.
  */
 export interface PassedOver {
   readonly framework: string
   readonly because: 'suppressed' | 'filtered' | 'quota' | 'kept'
 }
 
-/** What one framework receives in a round, and how it came to be its turn on the first of the agents. */
+/** The resources that one framework receives in a round, and why it was picked for the first of those agents. */
 export interface Grant {
   readonly framework: string
   readonly parts: Part[]
-  /** All frameworks as they stood then, the first in turn first. */
+  /** The shares of all frameworks when this framework was first picked, in allocation order. */
   readonly standings: readonly Standing[]
-  /** Who came before it in turn and got nothing. */
+  /** The frameworks that ranked higher but were skipped. */
   readonly passed: readonly PassedOver[]
-  /** Why it comes before the next one in turn; undefined when there is none. */
+  /** Why this framework ranks above the next one. Undefined if there is no next framework. */
   readonly precedence: Precedence | undefined
 }
 
 export interface Round {
-  /** Whom to ask first; charged as the round goes on. */
+  /** Orders the frameworks. The round updates it after every allocation. */
   readonly sorter: Sorter
-  /** Agents with something free, in the order in which they are given out. */
+  /** The agents with free resources, in the order in which they are allocated. */
   readonly agents: readonly Part[]
-  /** What is free in the whole cluster, of other agents too. */
+  /** The free resources of the whole cluster, including agents that are not in `agents`. */
   readonly free: Resources
   readonly quotas: Readonly<Record<string, Quota>>
-  /** Why a framework is not offered so much of an agent; undefined: it is. */
+  /** Returns why a framework must not be offered these resources, or undefined if it may be. */
   readonly refuses: (framework: string, part: Part) => 'suppressed' | 'filtered' | undefined
 }
 
 /**
- * One allocation as Mesos has it (`__generateOffers`): agent by agent, the first in turn gets all that is free there
- * and is charged for it before the next agent is looked at. Roles with an unmet guarantee come first; then
- * everybody, as far as limits allow and as long as what is still promised to others stays free.
+ * Runs one allocation round as Mesos does (`__generateOffers`). For each agent, the highest-ranked framework gets all
+ * free resources, and its share is updated before the next agent is considered. Roles with an unmet guarantee go first.
+ * Then all roles get resources, up to their limits, as long as enough stays free for the guarantees of other roles.
  */
 export function allocationRound(round: Round): Grant[] {
   const grants = new Map<string, Grant>()
@@ -60,13 +61,14 @@ function giveGuarantees(
 ): void {
   const { sorter, quotas } = round
   for (const part of left) {
-    // As they stand before this agent is given out.
+    // The order is computed once, before this agent's resources are allocated.
     for (const [role, members] of sorter.turnByRole()) {
       const quota = quotaOf(quotas, role.name)
       for (const framework of members) {
         const missing = unmet(quota, role.allocated)
         if (!KINDS.some((kind) => missing[kind] > 0) || !usable(part)) break
-        // What is missing; of other kinds and beyond it what the limit allows and nobody else is promised.
+        // The role gets its unmet guarantee, the resource kinds for which it has no guarantee, and any surplus that is
+        // not reserved for other roles, all up to its limit.
         const spare = minus(state.free, promised(round))
         const beyond = each((kind) => {
           const wanted = quota.guarantee[kind] === undefined ? amountOf(part, kind) : missing[kind]
@@ -80,12 +82,16 @@ function giveGuarantees(
   }
 }
 
-/** What is free of an agent goes to the first in turn that takes it; a cut offer leaves something for the next. */
+/**
+ * Allocates an agent's free resources to the highest-ranked eligible framework. If a quota reduces the offer, the next
+ * framework gets the rest.
+ */
 function giveInTurn(round: Round, part: Mutable, state: { free: Resources }, grants: Map<string, Grant>): void {
   if (!usable(part)) return
   const { sorter, quotas } = round
   const hasQuotas = Object.keys(quotas).length > 0
-  // Without quotas the first one takes all: nobody is asked after a charge has changed the order.
+  // Without quotas, the order need not be copied: the first eligible framework takes everything, so the loop ends as
+  // soon as the order changes.
   for (const framework of hasQuotas ? [...sorter.order()] : sorter.order()) {
     let amount: Resources = part
     if (hasQuotas) {
@@ -93,14 +99,14 @@ function giveInTurn(round: Round, part: Mutable, state: { free: Resources }, gra
       const spare = each((kind) => Math.max(0, amountOf(state.free, kind) - amountOf(promised(round), kind)))
       amount = least(part, spare, leftOfLimit(quotaOf(quotas, role.name), role.allocated))
     }
-    // A refusal holds for what would be offered, which a quota may have cut.
+    // Filters are checked against the amount that would be offered, which a quota may have reduced.
     if (round.refuses(framework, { agent: part.agent, ...amount }) !== undefined) continue
     give(round, framework, part, amount, state, grants)
     if (!usable(part)) return
   }
 }
 
-/** What must stay free for roles whose guarantee is not met, also for those without a framework. */
+/** Returns the resources that must stay free for unmet guarantees, including those of roles that have no framework. */
 function promised({ sorter, quotas }: Round): Resources {
   const held = new Map(sorter.holders.map(({ name, allocated }) => [name, allocated]))
   return Object.entries(quotas)

@@ -1,24 +1,24 @@
 import { NOTHING, plus, type Resources } from '../resources.ts'
 import { type AllocationModule, type Candidate, dominantShare, type Standing } from './modules.ts'
 
-/** What the allocation module knows of a framework that wants resources. */
+/** The sorter's input for one framework. */
 export interface Claim {
   readonly framework: string
-  /** Its role; `a/b` is a role within the role `a`. */
+  /** The framework's role. `a/b` is a role nested in the role `a`. */
   readonly role: string
-  /** The role at the top that it counts to: quotas are given to those, whatever the order goes by. */
+  /** The top-level role whose quota applies to the framework, even if the allocation order ignores roles. */
   readonly topRole: string
-  /** Among the frameworks of its role. */
+  /** The framework's weight among the frameworks of its role. */
   readonly weight: number
-  /** What its tasks hold and what it is offered, on all agents. */
+  /** Total resources of the framework's tasks and open offers on all agents. */
   readonly allocated: Resources
-  /** How many allocations it has received so far. */
+  /** Number of allocations that the framework has received so far. */
   readonly allocations: number
-  /** Its place in the scenario's list, from 0. */
+  /** The framework's 0-based index in the scenario's list. */
   readonly rank: number
 }
 
-/** A role, or a framework in one: what it holds with all that is below it, and its place among its siblings. */
+/** A node of the sorter's tree: a role or a framework. Its totals include all its descendants. */
 export interface Client {
   readonly name: string
   readonly parent: Client | undefined
@@ -26,21 +26,21 @@ export interface Client {
   readonly rank: number
   allocated: Resources
   allocations: number
-  /** What the allocation module goes by: the smallest is next. */
+  /** The sort key. The sibling with the smallest key gets the next offer. */
   figure: number
-  /** In their order. */
+  /** Sorted in allocation order. */
   readonly children: Client[]
-  /** Whether it is a framework, and no role. */
+  /** True for a framework, false for a role. */
   readonly isFramework: boolean
 }
 
-/** A role at the top with what its frameworks hold. */
+/** A top-level role and the total resources of its frameworks. */
 export interface Holder {
   readonly name: string
   allocated: Resources
 }
 
-/** Why one client comes before another: the figures differ, or the first tie-break that does decides. */
+/** Why one client ranks above another: `by` names the first criterion in which they differ. */
 export interface Precedence {
   readonly by: 'figure' | 'allocations' | 'name'
   readonly first: Client
@@ -48,19 +48,18 @@ export interface Precedence {
 }
 
 /**
- * The order in which roles, and the frameworks within a role, are offered resources. The siblings of each level are
- * kept sorted, so a charge costs what finding its new place costs, and not another look at everybody.
+ * Maintains the order in which roles, and the frameworks within each role, are offered resources. Siblings are kept
+ * sorted, so an allocation needs only a binary search on each level instead of a full sort.
  */
 export class Sorter {
   readonly #module: AllocationModule
   readonly #total: Resources
   readonly #root: Client
   readonly #frameworks = new Map<string, Client>()
-  /** The roles at the top. */
   readonly holders: readonly Holder[]
-  /** By the names of their frameworks. */
+  /** The top-level role of each framework, by framework name. */
   readonly #holderOf = new Map<string, Holder>()
-  /** How often two siblings were compared so far: what the order costs. */
+  /** Number of sibling comparisons so far, as a measure of the sorting cost. */
   comparisons = 0
 
   constructor(
@@ -81,7 +80,7 @@ export class Sorter {
       holder.allocated = plus(holder.allocated, claim.allocated)
       this.#holderOf.set(claim.framework, holder)
       const role = roles.get(claim.role) as Client
-      // Frameworks directly in a role that has others below it are a leaf beside those.
+      // If a role has subroles, its own frameworks go into a virtual subrole "." that competes with the other subroles.
       const hasRoles = role.children.some(({ isFramework }) => !isFramework)
       const parent = hasRoles ? this.#role(`${claim.role}/.`, roles, () => 1) : role
       const own = client(claim.framework, parent, claim.weight, claim.rank, true)
@@ -96,7 +95,7 @@ export class Sorter {
     this.#sort(this.#root)
   }
 
-  /** The roles at the top, each with its frameworks, the first in turn first. */
+  /** Returns the top-level roles with their frameworks, both in allocation order. */
   turnByRole(): Map<Holder, string[]> {
     const turn = new Map<Holder, string[]>()
     for (const framework of this.order()) {
@@ -106,12 +105,14 @@ export class Sorter {
     return turn
   }
 
-  /** The role at the top that a framework counts to. */
   holderOf(framework: string): Holder {
     return this.#holderOf.get(framework) as Holder
   }
 
-  /** All frameworks, or those of one role, the first in turn first. Charge only when done with it, or copy it before. */
+  /**
+   * Yields all frameworks, or those under `from`, in allocation order. Do not call `charge` while iterating; copy the
+   * result first.
+   */
   *order(from: Client = this.#root): Generator<string> {
     for (const child of from.children) {
       if (child.isFramework) yield child.name
@@ -119,7 +120,7 @@ export class Sorter {
     }
   }
 
-  /** A framework receives resources: it and its roles move back in the order. */
+  /** Adds resources to a framework and its roles, which moves them back in the allocation order. */
   charge(framework: string, resources: Resources): void {
     const holder = this.holderOf(framework)
     holder.allocated = plus(holder.allocated, resources)
@@ -134,7 +135,7 @@ export class Sorter {
     }
   }
 
-  /** How all frameworks stand now, the first in turn first. */
+  /** Returns the current shares of all frameworks, in allocation order. */
   standings(from: Client = this.#root, roles: readonly Candidate[] = []): Standing[] {
     return from.children.flatMap((child) => {
       const { name, allocated, figure, weight, allocations } = child
@@ -144,7 +145,10 @@ export class Sorter {
     })
   }
 
-  /** Why one framework comes before another: compares them, or the roles in which they differ. */
+  /**
+   * Returns why `first` ranks above `second`. If they belong to different roles, compares the highest roles that
+   * differ.
+   */
   precedence(first: string, second: string): Precedence {
     const [a, b] = [this.#lineOf(first), this.#lineOf(second)]
     const level = a.findIndex((one, i) => one !== b[i])
@@ -153,7 +157,7 @@ export class Sorter {
     return { by, first: { ...x }, second: { ...y } }
   }
 
-  /** From the role at the top down to the framework. */
+  /** Returns the path from the root of the tree down to the framework. */
   #lineOf(framework: string): Client[] {
     const line: Client[] = []
     for (let own = this.#frameworks.get(framework); own !== undefined; own = own.parent) line.unshift(own)
@@ -183,13 +187,13 @@ export class Sorter {
     from.children.sort((a, b) => this.#compare(a, b))
   }
 
-  /** The smaller figure; of equals, who has received fewer allocations; then the name, as Mesos' sorter has it. */
+  /** Orders by sort key, then by number of allocations, then by name, like the Mesos sorter. */
   #compare(a: Client, b: Client): number {
     this.comparisons++
     return a.figure - b.figure || a.allocations - b.allocations || (a.name < b.name ? -1 : 1)
   }
 
-  /** Moves a client whose figure has changed to its new place. */
+  /** Moves a client whose sort key has changed to its new position. */
   #reinsert(siblings: Client[], moved: Client): void {
     if (siblings.length === 1) return
     siblings.splice(siblings.indexOf(moved), 1)

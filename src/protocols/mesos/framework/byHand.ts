@@ -8,7 +8,7 @@ import { reply } from './answers.ts'
 import { explainLaunches, launch } from './queue.ts'
 import { forgetOffers } from './thinking.ts'
 
-/** The user takes the scheduler's place: tasks for the open offers; what is left is declined. */
+/** Launches the tasks that the user chose on the open offers, and declines the remaining resources. */
 export function answerByHand(
   f: FrameworkState,
   { launches, refuse_us }: Extract<MesosCommand, { do: 'accept' }>,
@@ -29,7 +29,10 @@ export function answerByHand(
   })
 }
 
-/** Whether the task can be launched: it waits, or it is a new one with amounts of its own. */
+/**
+ * Creates or updates the task for a manual launch. Returns false unless the task is waiting, or is new and has resource
+ * amounts.
+ */
 function takesOn(f: FrameworkState, { task: name, duration_us, ...given }: ManualLaunch): boolean {
   const known = f.tasks[name]
   const needs = demandOf(given, known)
@@ -43,13 +46,16 @@ function takesOn(f: FrameworkState, { task: name, duration_us, ...given }: Manua
   return true
 }
 
-/** The offer that holds a part of the agent; the first one where none does, and the master will object. */
+/**
+ * Returns the ID of the offer that includes the agent. Falls back to the first offer; the master will then reject the
+ * launch.
+ */
 function offerOf(f: FrameworkState, agent: string): number {
   const found = f.offers.find(({ parts }) => parts.some((part) => part.agent === agent)) ?? f.offers[0]
   return (found as { id: number }).id
 }
 
-/** Refuses all open offers, or what they hold of some agents. */
+/** Declines all open offers, or only their resources on the given agents. */
 export function declineByHand(
   f: FrameworkState,
   { agents, refuse_us }: Extract<MesosCommand, { do: 'decline' }>,

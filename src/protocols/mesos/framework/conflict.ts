@@ -3,7 +3,10 @@ import { type MesosContext, type MesosMessage, shortList } from '../messages.ts'
 import type { FrameworkState, Task } from '../state.ts'
 import { askAgain } from './queue.ts'
 
-/** Shared state: another framework was faster. These tasks never ran, so the attempt does not count. */
+/**
+ * Shared state only: requeues tasks whose resources another framework took first. The tasks never ran, so the attempt
+ * does not count.
+ */
 export function conflicted(
   f: FrameworkState,
   { offer, tasks }: Extract<MesosMessage, { kind: 'conflict' }>,

@@ -7,8 +7,8 @@ import { handOver } from './queue.ts'
 import { forgetOffers } from './thinking.ts'
 
 /**
- * The master asks whether the framework is there, and which offers it has no answer to. An offer that never came is
- * answered now, an answer that was lost is sent again.
+ * Answers the master's heartbeat, which lists the unanswered offers. The framework handles any offer that it never
+ * received and resends any reply that was lost.
  */
 export function heartbeat(
   f: FrameworkState,
@@ -16,7 +16,7 @@ export function heartbeat(
   ctx: MesosContext,
 ): void {
   const isOpen = (id: number) => offers.some(({ offer }) => offer === id)
-  // An offer may have overtaken a heartbeat that does not know it yet.
+  // A newer offer may have overtaken this heartbeat, in which case the heartbeat does not list it.
   const mayBeOpen = (id: number) => id > latest || isOpen(id)
   forgetOffers(f, ({ id }) => !mayBeOpen(id), ctx)
   f.answers = f.answers.filter((answer) => answer.offers.some(mayBeOpen))
@@ -56,7 +56,7 @@ const copyOffer = ({ offer, parts, tasks, again }: Offered): Offered => ({
   parts: parts.map((part) => ({ ...part })),
 })
 
-/** The tasks that it takes to be running or about to. */
+/** Returns the tasks that the framework considers staging or running. */
 export function believedOf(f: FrameworkState, framework: string): Believed[] {
   return Object.entries(f.tasks).flatMap(([task, { state, attempt, agent, offer }]) =>
     state === 'staging' || state === 'running'

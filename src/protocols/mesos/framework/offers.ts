@@ -9,7 +9,9 @@ import { explainLaunches, isIdle, launch, suppress } from './queue.ts'
 import { planned, think, thinkingTime } from './thinking.ts'
 import { noteWaits } from './waits.ts'
 
-/** `f.resourceOffer(offer)`: the second level of scheduling. */
+/**
+ * `f.resourceOffer(offer)`: the framework chooses tasks for an offer. This is the second level of two-level scheduling.
+ */
 export function resourceOffer(f: FrameworkState, offered: Offered, ctx: MesosContext): void {
   const { offer, parts, tasks } = offered
   if (f.seen.includes(offer)) {
@@ -42,7 +44,7 @@ export function resourceOffer(f: FrameworkState, offered: Offered, ctx: MesosCon
   if (f.offers.length === 1) think(f, ctx)
 }
 
-/** It has thought long enough about the first offer that it holds, and turns to the next. */
+/** Answers the oldest offer after its decision time has elapsed, then starts deciding on the next offer. */
 export function thoughtOver(f: FrameworkState, offer: number, ctx: MesosContext): void {
   const held = f.offers.find(({ id }) => id === offer) as ReceivedOffer
   const parts = held.parts.map((part) => ({ ...part }))
@@ -68,7 +70,7 @@ function answer(f: FrameworkState, { offer, parts, again }: Offered, ctx: MesosC
   if (isIdle(f)) suppress(f, ctx)
 }
 
-/** A global scheduler has decided: what still waits is launched where it says. */
+/** Launches the tasks that the global scheduler has assigned, if they are still waiting. */
 function launchAsTold(f: FrameworkState, offer: number, tasks: readonly Placement[], ctx: MesosContext): void {
   const launches = tasks.filter(({ task }) => f.tasks[task]?.state === 'waiting')
   const sent = launches.map(({ task, agent }) => launch(f, task, agent, offer, ctx))

@@ -1,37 +1,38 @@
 import { fits, minus, type Part, type Resources } from '../resources.ts'
 import type { FrameworkState, Task } from '../state.ts'
 
-/** What a scheduler makes of an offer. */
+/** The tasks that a scheduler chooses for an offer. */
 export interface Plan {
   readonly launches: readonly {
     readonly task: string
     readonly agent: string
-    /** Whether the agent holds its input. */
+    /** Whether the agent stores the task's input. */
     readonly isLocal: boolean
   }[]
-  /** Tasks that fit, but wait for an agent that they prefer (delay scheduling; CS162 slide 61). */
+  /** Tasks that fit the offer but are waiting for a preferred agent (delay scheduling; CS162 slide 61). */
   readonly waiting: readonly string[]
-  /** Whether it stops because it launches no more for one offer, though more may fit. */
+  /** Whether planning stopped at the `tasksPerOffer` limit, although more tasks may fit. */
   readonly atLimit: boolean
 }
 
-/** The job that a task waits with: all tasks without a job are one. */
+/** Returns the name of a task's job. All tasks without a job are treated as one job named "". */
 export const jobOf = ({ job }: Pick<Task, 'job'>): string => job ?? ''
 
-/** Whether a job has waited long enough to run anywhere. */
+/** Returns whether a job has waited long enough to run on any agent. */
 const hasWaited = ({ waits }: Pick<FrameworkState, 'waits'>, job: string): boolean => waits[job]?.timer === null
 
-/** What the planning reads of a framework. */
+/** The part of a framework's state that `planLaunches` reads. */
 export type Planner = Pick<FrameworkState, 'policy' | 'tasksPerOffer' | 'queue' | 'tasks' | 'waits'>
 
 /**
- * Picks tasks that fit the offer, job after job, as Zaharia et al. do for a node with a free slot (EuroSys 2010,
+ * Picks tasks that fit the offer, one job at a time, as Zaharia et al. do for a node n with a free slot (EuroSys 2010,
  * algorithms 1 and 2):
  *
- *     if j has an unlaunched task t with data on n: launch t on n
- *     else if j has an unlaunched task t: greedy launches it on n; delay does so only where j has waited
+ * - If job j has an unlaunched task t with data on n, launch t on n.
+ * - Otherwise, the greedy policy launches any unlaunched task of j on n. The delay policy does so only after j has
+ * waited.
  *
- * Tasks that any agent suits take the agents in turn, so that they spread.
+ * Tasks that can run anywhere are spread over the agents round-robin.
  */
 export function plan(planner: Planner, parts: readonly Part[]): Plan {
   const { policy, tasksPerOffer, tasks } = planner
@@ -63,7 +64,7 @@ export function plan(planner: Planner, parts: readonly Part[]): Plan {
   return { launches, waiting, atLimit: false }
 }
 
-/** The waiting tasks by job, first come first. */
+/** Groups the waiting tasks by job, in queue order. */
 function jobsIn({ queue, tasks }: Planner): Map<string, string[]> {
   const jobs = new Map<string, string[]>()
   for (const name of queue) {
@@ -75,11 +76,11 @@ function jobsIn({ queue, tasks }: Planner): Map<string, string[]> {
   return jobs
 }
 
-/** What is left of an offer while tasks are placed. */
+/** The resources that remain of an offer while tasks are being placed. */
 class Room {
   readonly #agents: readonly string[]
   readonly #left: Map<string, Resources>
-  /** Whose turn it is to get a task that any agent suits. */
+  /** Index of the agent at which the next round-robin search starts. */
   #turn = 0
 
   constructor(parts: readonly Part[]) {
@@ -87,7 +88,10 @@ class Room {
     this.#left = new Map(parts.map((part) => [part.agent, part]))
   }
 
-  /** Places a task; undefined where no such agent has room. */
+  /**
+   * Reserves resources for a task and returns the chosen agent. Returns undefined if the task fits on no eligible
+   * agent.
+   */
   take(task: Task, which: 'preferred' | 'any'): string | undefined {
     const agent = which === 'preferred' ? task.prefers.find((one) => this.#fits(task, one)) : this.#next(task)
     if (agent === undefined) return undefined

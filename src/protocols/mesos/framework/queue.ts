@@ -4,7 +4,7 @@ import { milestones } from '../milestones.ts'
 import { amounts } from '../resources.ts'
 import { type FrameworkState, type Launch, MAX_ATTEMPTS, type Task } from '../state.ts'
 
-/** Marks a waiting task as launched and says how it is to run. */
+/** Marks a waiting task as staging, removes it from the queue, and returns its launch request. */
 export function launch(f: FrameworkState, name: string, agent: string, offer: number, ctx: MesosContext): Launch {
   const task = f.tasks[name] as Task
   task.state = 'staging'
@@ -16,7 +16,7 @@ export function launch(f: FrameworkState, name: string, agent: string, offer: nu
   return { framework: String(ctx.self), task: name, job, attempt, agent, ...amounts(task), duration_us }
 }
 
-/** `isLast`: it says next that it wants no more offers. */
+/** Narrates the launches. `willSuppress` means that the framework suppresses offers later in the same step. */
 export function explainLaunches(
   launches: readonly { readonly task: string; readonly agent: string }[],
   isLast: boolean,
@@ -46,7 +46,10 @@ function sendsWords(what: string, isLast: boolean, scheduler: FrameworkState['sc
   return scheduler === 'sharedState' ? say`tries to commit ${what} to the shared state` : say`launches ${what}`
 }
 
-/** Puts a task that did not get to its end back at the head of the queue; false when it has failed too often. */
+/**
+ * Puts a lost task back at the front of the queue. Returns false, and marks the task as failed, if it has used all its
+ * attempts.
+ */
 export function requeue(f: FrameworkState, name: string): boolean {
   const task = f.tasks[name] as Task
   task.state = task.attempt < MAX_ATTEMPTS ? 'waiting' : 'failed'
@@ -54,10 +57,13 @@ export function requeue(f: FrameworkState, name: string): boolean {
   return task.state === 'waiting'
 }
 
-/** Whether it has no use for offers and says so. Early schedulers did not, and went on refusing. */
+/**
+ * Returns whether the queue is empty and the framework is configured to suppress offers. Early Mesos schedulers did not
+ * suppress offers and kept declining them instead.
+ */
 export const isIdle = ({ queue, suppresses }: FrameworkState): boolean => queue.length === 0 && suppresses
 
-/** A framework without tasks that wait asks for no more offers, so that others get them at once. */
+/** Asks the master to stop sending offers, so that other frameworks get the resources immediately. */
 export function suppress(f: FrameworkState, ctx: MesosContext): void {
   if (f.suppressed) return
   f.suppressed = true
@@ -69,7 +75,7 @@ export function suppress(f: FrameworkState, ctx: MesosContext): void {
   ctx.explain?.({ line: 'offer.suppress', sends })
 }
 
-/** Tells a global scheduler all tasks that wait. */
+/** Sends all waiting tasks to the global scheduler. Does nothing in other architectures. */
 export function handOver(f: FrameworkState, ctx: MesosContext): void {
   if (f.scheduler !== 'global') return
   const tasks = f.queue.map((name) => {
@@ -79,7 +85,7 @@ export function handOver(f: FrameworkState, ctx: MesosContext): void {
   ctx.send(f.master, { kind: 'handOver', tasks })
 }
 
-/** Asks for offers again, when something waits for them. */
+/** Called when tasks have been queued. Resumes offers if the framework has suppressed them. */
 export function wantOffers(f: FrameworkState, ctx: MesosContext): void {
   handOver(f, ctx)
   if (!f.suppressed) return
@@ -88,7 +94,7 @@ export function wantOffers(f: FrameworkState, ctx: MesosContext): void {
   ctx.explain?.({ line: 'submit.revive', sends: askWords(f) })
 }
 
-/** Asks for offers again, and says why. The master forgets what the framework declined. */
+/** Requests offers again and narrates the reason. The master then clears the framework's filters. */
 export function askAgain(f: FrameworkState, says: Sentence, ctx: MesosContext): void {
   handOver(f, ctx)
   f.suppressed = false

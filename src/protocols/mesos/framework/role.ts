@@ -16,8 +16,8 @@ import { patienceEnds } from './waits.ts'
 const RETRY_us = fromSeconds(1)
 
 /**
- * The scheduler of a framework: it answers the master's offers with tasks (CS162 slides 57 to 61). Mesos
- * leaves the decision what to run where to the frameworks: that is the second level of two.
+ * Creates the role of a framework's scheduler, which answers the master's offers with tasks (CS162 slides 57 to 61). In
+ * two-level scheduling, the frameworks decide which task runs on which agent.
  */
 export const frameworkRole = ({ requeues }: Lines): Role<FrameworkState, MesosMessage, MesosTimer, MesosCommand> => ({
   onCommand(f, command, ctx) {
@@ -79,7 +79,9 @@ export const frameworkRole = ({ requeues }: Lines): Role<FrameworkState, MesosMe
     if (timer.kind === 'thought') thoughtOver(f, timer.offer, ctx)
   },
 
-  /** The scheduler is back. Its tasks went on meanwhile (Mesos keeps them for a failover); its offers are void. */
+  /**
+   * After a scheduler restart, its tasks are still running (Mesos keeps them for failover), but its offers are invalid.
+   */
   onRecover(f, ctx) {
     f.offers = []
     f.answers = []
@@ -109,7 +111,7 @@ function register(f: FrameworkState, failover: boolean, ctx: MesosContext): void
   })
 }
 
-/** The master did not answer for long, and is asked once more. */
+/** Starts a new series of registration attempts, because the master has not answered the earlier ones. */
 function registerAgain(f: FrameworkState, ctx: MesosContext): void {
   if (f.retry !== null) ctx.cancelTimer(f.retry)
   f.tries = 0
@@ -118,7 +120,7 @@ function registerAgain(f: FrameworkState, ctx: MesosContext): void {
   register(f, false, ctx)
 }
 
-/** Another master leads. It knows neither offers nor answers of the one before. */
+/** Registers with a new leader. Offers and replies are discarded, because the new leader has no record of them. */
 function follow(f: FrameworkState, master: string, epoch: number, ctx: MesosContext): void {
   if (epoch < f.epoch || (epoch === f.epoch && f.registered)) return
   f.master = master
@@ -143,7 +145,7 @@ function registered(f: FrameworkState, scheduler: FrameworkState['scheduler'], c
   })
 }
 
-/** The framework answers offers otherwise from now on. What it has refused already stays refused for as long as it said. */
+/** Changes how the framework answers future offers. Existing filters keep their original duration. */
 function configure(
   f: FrameworkState,
   { refuse_us, suppresses }: Extract<MesosCommand, { do: 'configure' }>,
@@ -173,7 +175,7 @@ function submit(f: FrameworkState, tasks: readonly TaskSpec[], ctx: MesosContext
   if (names.length > 0) wantOffers(f, ctx)
 }
 
-/** The master takes an offer back. What was launched on it and not confirmed goes back to the queue. */
+/** Discards an offer that the master has rescinded, and requeues the tasks that are still staging on that offer. */
 function rescinded(f: FrameworkState, offer: number, ctx: MesosContext): void {
   forgetOffers(f, ({ id }) => id === offer, ctx)
   const launched = Object.keys(f.tasks).filter((name) => {

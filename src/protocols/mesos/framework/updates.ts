@@ -6,7 +6,7 @@ import { requeue, wantOffers } from './queue.ts'
 
 type StatusUpdate = Extract<MesosMessage, { kind: 'statusUpdate' }>
 
-/** `f.statusUpdate(task)`: what the framework learns of a task that it launched. */
+/** `f.statusUpdate(task)`: updates the framework's record of a task that it launched. */
 export function updated(f: FrameworkState, message: StatusUpdate, requeues: boolean, ctx: MesosContext): void {
   const { update, agent, session } = message
   const task = f.tasks[update.task]
@@ -18,12 +18,13 @@ export function updated(f: FrameworkState, message: StatusUpdate, requeues: bool
       routine: true,
     })
   }
-  // Who ran the task repeats its end until it is acknowledged (Mesos: reliable status updates).
+  // The agent repeats a terminal update until it is acknowledged (reliable status updates in Mesos). Other updates need
+  // no acknowledgment.
   if (update.state === 'running' || session === null) return
   ctx.send(f.master, { kind: 'acknowledge', session, agent, update })
 }
 
-/** Whether the update says more than the framework knows. */
+/** Returns whether the update changes the state that the framework has recorded for the task. */
 function changes(task: Task, state: StatusUpdate['update']['state']): boolean {
   if (state === 'running') return task.state === 'staging'
   if (state === 'finished') return task.state !== 'finished'

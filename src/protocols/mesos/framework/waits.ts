@@ -4,14 +4,14 @@ import type { FrameworkState, Task } from '../state.ts'
 import { jobOf, type Plan } from './placement.ts'
 import { askAgain } from './queue.ts'
 
-// Delay scheduling (Zaharia et al., EuroSys 2010): a job that is offered only agents without its input is skipped, and
-// waits so long and no longer. Then it takes any agent, until it finds one with its input again.
+// Delay scheduling (Zaharia et al., EuroSys 2010): a job is skipped, for a limited time, while it is offered only
+// agents that do not store its input. After that time, it accepts any agent until it launches a local task again.
 
-/** Whether a task of the framework waits for an agent that has its input. */
+/** Returns whether a task of the framework is waiting for an agent that stores its input. */
 export const waitsForInput = ({ queue, tasks, waits }: FrameworkState): boolean =>
   queue.some((name) => (waits[jobOf(tasks[name] as Task)]?.timer ?? null) !== null)
 
-/** A job that got a task to its input waits anew when it is skipped next; one that is skipped begins to wait. */
+/** Resets the wait of each job that launched a local task, and starts the wait of each job that was skipped. */
 export function noteWaits(f: FrameworkState, { launches, waiting }: Plan, ctx: MesosContext): void {
   const jobsOf = (names: readonly string[]) => new Set(names.map((name) => jobOf(f.tasks[name] as Task)))
   for (const job of jobsOf(launches.filter(({ isLocal }) => isLocal).map(({ task }) => task))) {
@@ -24,7 +24,7 @@ export function noteWaits(f: FrameworkState, { launches, waiting }: Plan, ctx: M
   }
 }
 
-/** The wait of a job is over. */
+/** Lets a job run on any agent, because its maximum wait for data locality has elapsed. */
 export function patienceEnds(f: FrameworkState, job: string, ctx: MesosContext): void {
   const late = f.queue.filter((name) => jobOf(f.tasks[name] as Task) === job)
   if (late.length === 0) {

@@ -13,14 +13,19 @@ import { callFollowers, emptyEntry } from './leadership.ts'
 
 type From<K extends MesosMessage['kind']> = Extract<MesosMessage, { kind: K }>
 
-/** Reports that may be missing before an agent is given up: every 15 s, so 75 s (master/constants.hpp). */
+/**
+ * Number of missed reports after which the master marks an agent dead. At one report every 15 s, that is 75 s, as in
+ * Apache Mesos.
+ */
 export const MISSING_REPORTS = 5
 /** Agents have so long to come back to a new master (Apache Mesos docs, "High Availability"). */
 const RETURN_us = fromSeconds(600)
-/** Clusters larger than this join without a stop at every machine. */
+/**
+ * Once the cluster has more agents than this, agent registrations are routine steps, at which playback does not stop.
+ */
 const SMALL = 6
 
-/** A machine joins, for the first time or after a crash. */
+/** Registers an agent that joins for the first time, after a crash, or after a leader change. */
 export function registerAgent(
   m: MasterState,
   agent: string,
@@ -30,7 +35,7 @@ export function registerAgent(
 ): void {
   const known = m.agents[agent]
   const { session, total } = message
-  // A session that was given up stays so: what runs in it may still hold resources.
+  // A dropped session can never become active again, because its tasks may still be using resources.
   const isGivenUp = known !== undefined && known.state !== 'active' && known.state !== 'recovering'
   const isStale = known !== undefined && (session < known.session || (session === known.session && isGivenUp))
   if (isStale || known?.state === 'removed') return turnAway(m, agent, session, ctx)
@@ -72,7 +77,7 @@ export function registerAgent(
   allocate(m, ctx, agent)
 }
 
-/** Somebody who does not count any more: it is to join anew, or to stop when the operator removed it. */
+/** Tells a dropped agent to register again, or to stop if the operator removed it. */
 function turnAway(m: MasterState, agent: string, session: number, ctx: MesosContext): void {
   const stop = m.agents[agent]?.state === 'removed'
   ctx.send(agent, { kind: 'shutdownAgent', session, stop })
@@ -82,7 +87,10 @@ function turnAway(m: MasterState, agent: string, session: number, ctx: MesosCont
   })
 }
 
-/** An agent's report (slide 60): it is alive, and this is what it runs. The master makes its book agree. */
+/**
+ * Handles an agent's periodic report (slide 60): marks the agent alive and reconciles the allocation state with the
+ * reported tasks.
+ */
 export function reported(
   m: MasterState,
   agent: string,
@@ -126,14 +134,17 @@ export function reported(
   })
 }
 
-/** Has an agent run a task. */
+/** Tells an agent to run a task. */
 export function sendLaunch(m: MasterState, launch: Launch, ctx: MesosContext): void {
   const { session } = m.agents[launch.agent] as AgentEntry
   const info = infoOf(m.frameworks[launch.framework] as FrameworkEntry)
   ctx.send(launch.agent, { kind: 'runTask', session, launch, info })
 }
 
-/** A launch that two reports in a row do not know is sent again: the message was lost. Whether there was one. */
+/**
+ * Resends each launch that two consecutive reports did not list, assuming that the message was lost. Returns whether
+ * any launch was resent.
+ */
 function repeatLaunches(m: MasterState, agent: string, message: From<'report'>, ctx: MesosContext): boolean {
   let hasRepeated = false
   for (const task of (m.agents[agent] as AgentEntry).tasks) {
@@ -158,8 +169,8 @@ function repeatLaunches(m: MasterState, agent: string, message: From<'report'>, 
 }
 
 /**
- * `master.statusUpdate(task)`: what a task that has ended held is free again. One that comes in a report is
- * a repetition: worth a stop, because the first one was lost or its acknowledgement was.
+ * `master.statusUpdate(task)`: frees the resources of a task that has ended and forwards the update. An update repeated
+ * in a report is not a routine step, because it shows that the original or its acknowledgment was lost.
  */
 export function statusUpdate(
   m: MasterState,
@@ -181,7 +192,8 @@ export function statusUpdate(
   const booked = entry.tasks.find((one) => sameAttempt(one, update))
   const { framework, task, state } = update
   const isGone = isRemoved(m, framework)
-  // For a framework that is gone for good the master acknowledges by itself; one that is to come back is told then.
+  // The master itself acknowledges updates for a removed framework. A framework that has yet to re-register gets the
+  // update when the agent repeats it.
   const passesOn = isGone
     ? say`acknowledges the update to agent ${node(agent)}`
     : say`forwards the status update to ${node(framework)}`
@@ -210,7 +222,7 @@ export function statusUpdate(
   somethingChanged(m, ctx)
 }
 
-/** The master looks who has not reported. */
+/** The master's periodic failure detection: marks silent agents dead and sends heartbeats to the frameworks. */
 export function watch(m: MasterState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'watch', epoch: m.epoch }, m.report_us, 'background')
   const silent: string[] = []
@@ -242,7 +254,7 @@ export function watch(m: MasterState, ctx: MesosContext): void {
   }
 }
 
-/** Takes an agent out of the book: offers of it are void, its tasks are lost. */
+/** Marks an agent as lost or removed, rescinds the offers that include it, and reports its tasks as lost. */
 export function dropAgent(m: MasterState, agent: string, state: 'lost' | 'removed', ctx: MesosContext): void {
   const entry = m.agents[agent] as AgentEntry
   for (const offer of m.offers.filter(({ parts }) => parts.some((part) => part.agent === agent))) rescind(m, offer, ctx)
@@ -265,7 +277,7 @@ export function dropAgent(m: MasterState, agent: string, state: 'lost' | 'remove
   somethingChanged(m, ctx)
 }
 
-/** The operator takes a machine out for good. */
+/** Removes an agent permanently, at the operator's request. */
 export function removeAgent(m: MasterState, agent: string, ctx: MesosContext): void {
   const entry = m.agents[agent]
   if (entry === undefined || entry.state === 'removed') {

@@ -21,11 +21,11 @@ import { activeAgents, candidates, clusterTotal, takeBack } from './book.ts'
 import { hasFilters, openOffer, whyRefused } from './offering.ts'
 
 /**
- * `master.allocate()`: agent by agent, the allocation module says who is next, and the master offers it everything
- * that is free there (CS162 slide 60). Whoever declined that for now is passed over, and the next in turn gets it.
+ * `master.allocate()`: for each agent, the allocation module picks a framework, and the master offers it all of the
+ * agent's free resources (CS162 slide 60). A framework that has recently declined those resources is skipped.
  *
- * @param only The agent that has just come: of it alone something is new.
- * @returns Whether there was something to offer to somebody.
+ * @param only Restricts the round to an agent that has just registered.
+ * @returns Whether any offer was made.
  */
 export function allocate(m: MasterState, ctx: MesosContext, only?: string): boolean {
   if (m.scheduler !== undefined) return allocateOtherwise(m, m.scheduler, ctx)
@@ -50,8 +50,9 @@ export function allocate(m: MasterState, ctx: MesosContext, only?: string): bool
 }
 
 /**
- * How many agents must come back to a new master before it offers anything: with a part of them it would give too much
- * to roles with a quota. Mesos waits for 80 % of them, or until the others are given up (`recover` in hierarchical.cpp).
+ * Returns how many more agents must re-register before a new master makes offers. With only part of the cluster, the
+ * master would give too much to roles with a quota. Apache Mesos waits until 80% of the agents are back or the others
+ * are marked dead (`recover` in its hierarchical allocator).
  */
 function missingAgents(m: MasterState): number {
   if (Object.keys(m.registry.quotas).length === 0) return 0
@@ -60,7 +61,7 @@ function missingAgents(m: MasterState): number {
   return Math.max(0, Math.floor(known.length * 0.8) - back)
 }
 
-/** That it waits for them; undefined where it does not. */
+/** Returns a sentence that says the master is waiting for agents to re-register, or undefined if it is not waiting. */
 export function holdWords(m: MasterState, ctx: MesosContext): Sentence | undefined {
   const missing = missingAgents(m)
   const agents = missing === 1 ? '1 more agent has' : `${missing} more agents have`
@@ -69,7 +70,10 @@ export function holdWords(m: MasterState, ctx: MesosContext): Sentence | undefin
     : say`${theMaster(ctx.self)} makes no offers until ${change(`${agents} re-registered`)}, so that it does not violate a quota`
 }
 
-/** The same, when nothing but the allocation is to be told. Who asked for it is told in any case. */
+/**
+ * Runs an allocation round as a step of its own, and explains why if no offer is made. That step is routine unless the
+ * user requested the round.
+ */
 export function allocateNow(m: MasterState, ctx: MesosContext, isAsked = false): void {
   if (allocate(m, ctx)) return
   ctx.announce?.({
@@ -92,7 +96,7 @@ function whyNothing(m: MasterState, ctx: MesosContext): Sentence {
     : say`${theMaster(ctx.self)} has no free resources to offer, because ${shortList(holders)} ${holders.length === 1 ? 'has not answered its offer' : 'have not answered their offers'}`
 }
 
-/** So that nobody always gets the same machines: Mesos gives the agents out in a random order, too. */
+/** Shuffles the agents, as Mesos does, so that a framework does not always get the same machines. */
 function shuffled<T>(agents: readonly T[], ctx: MesosContext): T[] {
   const all = [...agents]
   for (let i = all.length - 1; i > 0; i--) {
@@ -102,14 +106,17 @@ function shuffled<T>(agents: readonly T[], ctx: MesosContext): T[] {
   return all
 }
 
-/** Who is to be asked first. An open offer counts as allocated where resources are given out. */
+/**
+ * Builds a sorter for the active frameworks. When resources are being allocated, open offers count toward a framework's
+ * share.
+ */
 function sorterOf(m: MasterState, counting: 'tasksAndOffers' | 'tasks'): Sorter {
   const active = Object.entries(m.frameworks).filter(([, { state }]) => state === 'active')
   const claims = active.map(([framework, entry]): Claim => {
     const { allocated, offered, allocations, weight, group } = entry
     return {
       framework,
-      // A strict priority is one list, whatever the roles are.
+      // Strict priority uses one flat list and ignores roles.
       role: m.allocator === 'priority' ? '*' : group,
       topRole: group.split('/')[0] as string,
       weight,
@@ -121,7 +128,7 @@ function sorterOf(m: MasterState, counting: 'tasksAndOffers' | 'tasks'): Sorter 
   return new Sorter(allocators[m.allocator], claims, (role) => weightOf(m, role), clusterTotal(m))
 }
 
-/** A role's weight: what the operator gave, else the largest of its frameworks'. */
+/** Returns the weight that the operator set for a role, or else the largest weight among the role's frameworks. */
 function weightOf(m: MasterState, role: string): number {
   const given = m.registry.weights[role]
   if (given !== undefined) return given
@@ -129,12 +136,14 @@ function weightOf(m: MasterState, role: string): number {
   return members.length === 0 ? 1 : Math.max(...members.map(({ weight }) => weight))
 }
 
-/** All frameworks in the order of the allocation module, by what their tasks hold. */
+/** Returns the shares of all active frameworks in allocation order, counting tasks but not open offers. */
 export function turnOf(m: MasterState): Standing[] {
   return sorterOf(m, 'tasks').standings()
 }
 
-/** @param isFirst The first offer of its round says why it is this framework's turn. */
+/**
+ * @param isFirst Whether this is the first offer of the round. Only that offer explains why its framework was picked.
+ */
 function makeOffer(m: MasterState, grant: Grant, isFirst: boolean, ctx: MesosContext): void {
   const { framework, parts, standings, passed, precedence } = grant
   const id = openOffer(m, framework, parts, ctx)
@@ -150,7 +159,7 @@ function makeOffer(m: MasterState, grant: Grant, isFirst: boolean, ctx: MesosCon
   explainOffer(m, grant, isFirst, ctx)
 }
 
-/** Why the picked framework comes before the next one, as the ledger keeps it. */
+/** Converts the sorter's comparison into the plain data that the ledger stores. */
 function reasonOf({ by, first, second }: Precedence): Reason {
   const of = ({ name, figure, allocations, weight }: Precedence['first']) => ({
     name,
@@ -187,7 +196,7 @@ function explainOffer(
   })
 }
 
-/** Why this framework and not the next one: ", which has the lowest dominant share (0% vs. Hadoop’s 20%)". */
+/** Explains why a framework ranks above the next one: ", which has the lowest dominant share (0% vs. Hadoop’s 20%)". */
 function whyNext(module: AllocationModule, precedence: Precedence | undefined): string {
   if (precedence === undefined) return ', the only framework'
   const { by, first, second } = precedence
@@ -198,7 +207,7 @@ function whyNext(module: AllocationModule, precedence: Precedence | undefined): 
   return by === 'allocations' ? `${tie} but has had fewer offers` : `${tie} but comes first alphabetically`
 }
 
-/** Why those before it in turn get nothing: ", because MPI wants no offers". */
+/** Explains why higher-ranked frameworks were skipped: ", because MPI does not want offers". */
 function whyOthersNot(passed: readonly PassedOver[]): string {
   const of = (because: PassedOver['because']) =>
     passed.filter((one) => one.because === because).map(({ framework }) => framework)
@@ -215,7 +224,10 @@ function whyOthersNot(passed: readonly PassedOver[]): string {
   return `, because ${reasons.join(' and ')}`
 }
 
-/** The regular allocation: at equal intervals since the master leads, whoever wants offers when. */
+/**
+ * Runs the periodic allocation round. Rounds occur at fixed intervals from the time the master became the leader,
+ * regardless of when frameworks ask for offers.
+ */
 export function allocateRegularly(m: MasterState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'allocate', epoch: m.epoch }, m.interval_us, 'background')
   if (candidates(m).length > 0) return allocateNow(m, ctx)
@@ -225,18 +237,18 @@ export function allocateRegularly(m: MasterState, ctx: MesosContext): void {
   })
 }
 
-/** Resources or wishes have changed: the next allocation may bear fruit again. */
+/** Called when resources or demand have changed, so the next allocation round may succeed again. */
 export function somethingChanged(m: MasterState, ctx: MesosContext): void {
   m.fruitless = 0
   allocateAtOnce(m, ctx)
 }
 
-/** Other architectures do not wait for a regular allocation: what is free is placed at once. */
+/** Schedules an immediate allocation round, unless the architecture is Mesos, which waits for its periodic round. */
 export function allocateAtOnce(m: MasterState, ctx: MesosContext): void {
   if (m.scheduler !== undefined) ctx.setTimer({ kind: 'allocateNow' }, 0, 'background')
 }
 
-/** An offer is answered or void. Its resources have been dealt with. */
+/** Closes an offer that was answered or withdrawn. The caller must already have allocated or freed its resources. */
 export function closeOffer(
   m: MasterState,
   offer: OpenOffer,
@@ -250,20 +262,20 @@ export function closeOffer(
   m.offers = m.offers.filter(({ id }) => id !== offer.id)
 }
 
-/** The master takes an offer back, whatever the framework makes of it. */
+/** Frees an offer's resources and closes the offer, without notifying the framework. */
 export function withdraw(m: MasterState, offer: OpenOffer, ctx: MesosContext): void {
   for (const part of offer.parts) takeBack(m, offer.framework, part)
   closeOffer(m, offer, 'rescinded', ctx)
 }
 
-/** Takes an offer back that can be made no longer, and says so to the framework. */
+/** Withdraws an offer that is no longer valid and notifies the framework. */
 export function rescind(m: MasterState, offer: OpenOffer, ctx: MesosContext): void {
   withdraw(m, offer, ctx)
   ctx.send(offer.framework, { kind: 'rescind', offer: offer.id, again: false })
   ctx.explain?.({ sends: say`withdraws its offer to ${node(offer.framework)}` })
 }
 
-/** Does not offer these resources to the framework again for a while. Each refusal has a filter of its own. */
+/** Stops offering these resources to the framework for `refuse_us`. Each decline creates its own filter. */
 export function addFilter(
   m: MasterState,
   framework: string,
@@ -278,12 +290,12 @@ export function addFilter(
     entry.filters[agent] ??= []
     entry.filters[agent].push({ id, ...amounts(part) })
   }
-  // At least until the next allocation, so that another framework gets a turn (Mesos does the same).
+  // As in Mesos, a filter lasts at least until the next allocation round, so that another framework gets a turn.
   const lasts_us = Math.max(refuse_us, m.interval_us)
   ctx.setTimer({ kind: 'filterEnds', framework, filter: id }, lasts_us, 'background')
 }
 
-/** Its end triggers nothing: the next allocation counts the framework in again. */
+/** Removes an expired filter. This triggers no allocation; the next round considers the framework again. */
 export function filterEnds(m: MasterState, framework: string, filter: number, ctx: MesosContext): void {
   const filters = m.frameworks[framework]?.filters ?? {}
   const agents = Object.keys(filters).filter((agent) => filters[agent]?.some(({ id }) => id === filter))

@@ -14,7 +14,10 @@ import { hearWish } from './frameworks.ts'
 
 type Answer<K extends 'accept' | 'decline'> = Extract<MesosMessage, { kind: K }>
 
-/** `master.accept(f, tasks)`: the tasks get what they need; the rest is declined (NSDI 2011, section 3.1). */
+/**
+ * `master.accept(f, tasks)`: allocates resources to the tasks and treats the rest of the offer as declined (NSDI 2011,
+ * section 3.1).
+ */
 export function accept(
   m: MasterState,
   framework: string,
@@ -65,7 +68,9 @@ function outcomeOf(launched: readonly Launch[], conflicts: readonly Launch[]) {
   return conflicts.length > 0 ? 'conflict' : 'declined'
 }
 
-/** What else there is to say of an allocation: how shares stand now, or what was not used. */
+/**
+ * Returns an optional clause for the narration of an allocation, about the resulting shares or the unused resources.
+ */
 function aside(m: MasterState, framework: string, launched: readonly Launch[], rest: readonly Part[]): string {
   if (m.scheduler !== undefined) return ''
   return (
@@ -79,7 +84,7 @@ function openOffers(m: MasterState, framework: string, ids: readonly number[]): 
   return m.offers.filter((offer) => offer.framework === framework && ids.includes(offer.id))
 }
 
-/** What the offers hold together, by agent. */
+/** Returns the total resources of the offers, by agent. */
 function poolOf(offers: readonly OpenOffer[]): Map<string, Part> {
   const pool = new Map<string, Part>()
   for (const { agent, ...part } of offers.flatMap(({ parts }) => parts)) {
@@ -89,7 +94,10 @@ function poolOf(offers: readonly OpenOffer[]): Map<string, Part> {
   return pool
 }
 
-/** Books a task and sends it to its agent; false when the offers do not hold what it takes. */
+/**
+ * Records a task's allocation and sends the task to its agent. Returns false if the task does not fit the available
+ * resources.
+ */
 function launchOn(m: MasterState, pool: Map<string, Part>, launch: Launch, books: boolean, ctx: MesosContext): boolean {
   const part = pool.get(launch.agent)
   if (part === undefined || !fits(launch, part) || (!isLocking(m) && !isStillFree(m, launch))) return false
@@ -113,7 +121,7 @@ function launchOn(m: MasterState, pool: Map<string, Part>, launch: Launch, books
   return true
 }
 
-/** The offer was taken back before the answer came: its tasks do not run. A second copy changes nothing. */
+/** Rejects the launches of an accept that arrived after its offer was withdrawn. A duplicate accept is ignored. */
 function tooLate(m: MasterState, framework: string, { offers, launches }: Answer<'accept'>, ctx: MesosContext): void {
   if (!isActive(m, framework) || offers.every((id) => m.accepted.includes(id))) {
     ctx.announce?.({
@@ -131,7 +139,7 @@ function tooLate(m: MasterState, framework: string, { offers, launches }: Answer
   refuseLaunches(m, launches, ctx)
 }
 
-/** Launches that cannot be made are lost tasks for their framework. */
+/** Reports rejected launches to their framework as lost tasks. */
 function refuseLaunches(m: MasterState, launches: readonly Launch[], ctx: MesosContext): void {
   for (const { framework, task, attempt, agent } of launches) {
     const update = { framework, task, attempt, state: 'lost' } as const
@@ -144,7 +152,10 @@ function refuseLaunches(m: MasterState, launches: readonly Launch[], ctx: MesosC
   })
 }
 
-/** `master.decline(f, offer)`: the resources are free for others; the framework does not get them for a while. */
+/**
+ * `master.decline(f, offer)`: frees the resources for other frameworks, and stops offering them to this framework for a
+ * while.
+ */
 export function decline(
   m: MasterState,
   framework: string,
@@ -187,14 +198,15 @@ export function decline(
   })
 }
 
-/** The framework has not answered in time (NSDI 2011, section 3.2.3: Mesos rescinds the offer). */
+/** Rescinds an offer that the framework has not answered in time (NSDI 2011, section 3.2.3). */
 export function offerTimesOut(m: MasterState, id: number, ctx: MesosContext): void {
   const offer = m.offers.find((one) => one.id === id)
   if (offer === undefined) return
   const { framework } = offer
   const parts = offer.parts.map((part) => ({ ...part }))
   withdraw(m, offer, ctx)
-  // Who does not answer is passed over once: else it would get the same offer for ever, and nobody else any.
+  // Skip the unresponsive framework for one round. Otherwise it would get the same offer forever, and the other
+  // frameworks would starve.
   if (isActive(m, framework)) addFilter(m, framework, parts, m.interval_us, ctx)
   m.fruitless++
   ctx.send(framework, { kind: 'rescind', offer: id, again: offer.again })
@@ -220,11 +232,11 @@ export function suppressed(m: MasterState, framework: string, wishes: number, ct
   })
 }
 
-/** The framework wants offers again: what it declined before is forgotten. */
+/** Resumes offers to a framework and clears its filters. */
 export function revived(m: MasterState, framework: string, wishes: number, ctx: MesosContext): void {
   const entry = m.frameworks[framework]
   if (entry?.state !== 'active' || wishes <= entry.wishes) return knowsWish(framework, ctx)
-  // One that was cut off for long is there again, and is asked by the next heartbeat.
+  // The message shows that the framework is reachable again, for example after a long network partition.
   entry.silent = 0
   hearWish(entry, { suppressed: false, wishes })
   ctx.explain?.({

@@ -1,14 +1,15 @@
 import { amounts, minus, type Part, plus, type Resources, sum } from '../resources.ts'
 import { type AgentEntry, type BookedTask, type FrameworkEntry, type MasterState, sameAttempt } from '../state.ts'
 
-// The master's book: for each agent, total = allocated + offered + free. All changes to it are made here.
+// The master's allocation state: for each agent, total = allocated + offered + free. The functions here move resources
+// between those three amounts.
 
-/** The agents that take part, in the order of registration. */
+/** Returns the active agents, in the order of registration. */
 export function activeAgents(m: MasterState): [string, AgentEntry][] {
   return Object.entries(m.agents).filter(([, { state }]) => state === 'active')
 }
 
-/** What the agents that take part have together. */
+/** Returns the total capacity of the active agents. */
 export function clusterTotal(m: MasterState): Resources {
   return sum(activeAgents(m).map(([, { total }]) => total))
 }
@@ -22,7 +23,7 @@ export function isRemoved(m: MasterState, framework: string): boolean {
   return state === 'removed' || state === 'stopped'
 }
 
-/** Frameworks that take offers. */
+/** Returns the frameworks that are active, connected and not suppressing offers. */
 export function candidates(m: MasterState): string[] {
   return Object.keys(m.frameworks).filter((name) => {
     const framework = m.frameworks[name]
@@ -30,10 +31,10 @@ export function candidates(m: MasterState): string[] {
   })
 }
 
-/** Where state is shared, what a framework is shown stays free until it commits. */
+/** False only with shared state, where the resources shown to a framework stay free until it commits. */
 export const isLocking = (m: MasterState): boolean => m.scheduler?.kind !== 'sharedState'
 
-/** free → offered. */
+/** Moves resources from free to offered. */
 export function offerPart(m: MasterState, framework: string, { agent, ...part }: Part): void {
   if (!isLocking(m)) return
   const entry = m.agents[agent] as AgentEntry
@@ -43,7 +44,7 @@ export function offerPart(m: MasterState, framework: string, { agent, ...part }:
   entry.offered = plus(entry.offered, part)
 }
 
-/** offered → free. */
+/** Moves resources from offered to free. */
 export function takeBack(m: MasterState, framework: string, { agent, ...part }: Part): void {
   if (!isLocking(m)) return
   const entry = m.agents[agent]
@@ -54,13 +55,13 @@ export function takeBack(m: MasterState, framework: string, { agent, ...part }: 
   entry.free = plus(entry.free, part)
 }
 
-/** offered → allocated. */
+/** Moves a task's resources from offered to allocated. */
 export function book(m: MasterState, agent: string, task: BookedTask): void {
   takeBack(m, task.framework, { agent, ...amounts(task) })
   rebook(m, agent, task)
 }
 
-/** free → allocated: an agent says that it runs the task. */
+/** Moves a task's resources from free to allocated. Also used for the tasks that a re-registering agent reports. */
 export function rebook(m: MasterState, agent: string, task: BookedTask): void {
   const entry = m.agents[agent] as AgentEntry
   entry.free = minus(entry.free, task)
@@ -71,7 +72,7 @@ export function rebook(m: MasterState, agent: string, task: BookedTask): void {
   if (framework !== undefined) framework.allocated = plus(framework.allocated, task)
 }
 
-/** allocated → free: the task has ended. */
+/** Moves the resources of a task that has ended from allocated to free. */
 export function unbook(m: MasterState, agent: string, task: BookedTask): void {
   const entry = m.agents[agent] as AgentEntry
   entry.tasks = entry.tasks.filter((one) => !sameAttempt(one, task))

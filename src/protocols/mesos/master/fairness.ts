@@ -5,8 +5,8 @@ import { turnOf } from './allocation.ts'
 import { activeAgents, clusterTotal } from './book.ts'
 
 /**
- * What dominant resource fairness is after, once it is reached: ", whose dominant share (67%, memory) now equals
- * B’s (CPU)". Undefined unless exactly one other framework has the same dominant share.
+ * Returns a clause saying that DRF has equalized two shares: ", whose dominant share (67%, memory) now equals B’s
+ * (CPU)". Returns undefined unless exactly one other framework has the same dominant share.
  */
 export function equalShares(m: MasterState, framework: string): string | undefined {
   const turn = turnOf(m)
@@ -19,9 +19,9 @@ export function equalShares(m: MasterState, framework: string): string | undefin
 }
 
 /**
- * Dominant resource fairness chooses who is offered next; a framework that takes an offer whole may end with far more
- * than the others: ", more than its fair share …". Undefined where the others can
- * still reach as much.
+ * Returns the clause ", more than its fair share …". DRF only chooses which framework gets the next offer, so a
+ * framework that accepts a whole offer may end up with far more than the others. Returns undefined if the other
+ * frameworks can still reach the same share.
  */
 export function takenWhole(m: MasterState, framework: string, launched: readonly Launch[]): string | undefined {
   if (m.allocator !== 'drf' || launched.length < 2) return undefined

@@ -9,10 +9,10 @@ import { activeAgents, isRemoved } from './book.ts'
 
 type From<K extends MesosMessage['kind']> = Extract<MesosMessage, { kind: K }>
 
-/** Heartbeats without an answer after which a framework counts as gone. */
+/** Number of unanswered heartbeats after which the master marks a framework as disconnected. */
 export const MISSING_HEARTBEATS = 3
 
-/** A framework that was removed has stopped, or it could not be told and goes on. */
+/** Handles a message from a removed framework: records that the framework has stopped, or tells it again to stop. */
 export function turnFrameworkAway(m: MasterState, framework: string, { kind }: MesosMessage, ctx: MesosContext): void {
   if (kind === 'stopped') {
     m.registry.frameworks[framework] = 'stopped'
@@ -29,7 +29,10 @@ export function turnFrameworkAway(m: MasterState, framework: string, { kind }: M
   })
 }
 
-/** A scheduler comes, for the first time, after a crash, or to a new master. It is offered at once what is free. */
+/**
+ * Registers a framework that joins for the first time, after a crash, or after a leader change. An allocation round
+ * follows immediately.
+ */
 export function registerFramework(
   m: MasterState,
   framework: string,
@@ -85,7 +88,10 @@ const newEntry = (info: FrameworkInfo): FrameworkEntry => ({
   filters: {},
 })
 
-/** An agent has an executor of a framework that this master does not know: it has as long to come as it may be away. */
+/**
+ * Adds an entry for an unknown framework whose executor an agent has reported. The framework must re-register within
+ * its failover timeout.
+ */
 export function awaitFramework(m: MasterState, framework: string, info: FrameworkInfo, ctx: MesosContext): void {
   if (m.frameworks[framework] !== undefined || isRemoved(m, framework)) return
   const entry: FrameworkEntry = { ...newEntry(info), state: 'recovering', connected: false }
@@ -93,21 +99,21 @@ export function awaitFramework(m: MasterState, framework: string, info: Framewor
   startClock(framework, entry, ctx)
 }
 
-/** Its tasks go on without it for as long as it asked for. */
+/** Starts the framework's failover timeout, during which its tasks keep running. */
 function startClock(framework: string, entry: FrameworkEntry, ctx: MesosContext): void {
   if (entry.failover_us !== null)
     entry.failover = ctx.setTimer({ kind: 'failoverEnds', framework }, entry.failover_us, 'background')
 }
 
-/** The framework is back, or removed. */
+/** Cancels the failover timeout, for example because the framework has reconnected or was removed. */
 export function stopClock(entry: FrameworkEntry, ctx: MesosContext): void {
   if (entry.failover !== null) ctx.cancelTimer(entry.failover)
   entry.failover = null
 }
 
 /**
- * What a framework says of offers. One message may overtake another, or say again what was lost. Whether it asks for
- * offers anew: what it declined before is forgotten.
+ * Applies a framework's suppress or revive request, unless its sequence number shows that it is outdated or repeated.
+ * Returns true for a new revive request, which also clears the framework's filters.
  */
 export function hearWish(
   entry: FrameworkEntry,
@@ -120,7 +126,7 @@ export function hearWish(
   return !suppressed
 }
 
-/** Asks every framework whether it is there, and for the answers that are missing. Counts who is silent. */
+/** Sends each active framework a heartbeat that lists its unanswered offers, and counts the unanswered heartbeats. */
 export function askFrameworks(m: MasterState, ctx: MesosContext): void {
   for (const [framework, state] of Object.entries(m.registry.frameworks))
     if (state === 'removed') ctx.send(framework, { kind: 'teardown', epoch: m.epoch, again: true })
@@ -142,7 +148,10 @@ export function askFrameworks(m: MasterState, ctx: MesosContext): void {
   }
 }
 
-/** The scheduler is gone: what it was offered is free for others; its tasks go on for as long as it asked for. */
+/**
+ * Marks a framework as disconnected and withdraws its offers. Its tasks keep running until its failover timeout
+ * expires.
+ */
 function disconnect(m: MasterState, framework: string, entry: FrameworkEntry, ctx: MesosContext): void {
   entry.connected = false
   startClock(framework, entry, ctx)
@@ -157,13 +166,16 @@ function disconnect(m: MasterState, framework: string, entry: FrameworkEntry, ct
   somethingChanged(m, ctx)
 }
 
-/** The time that a framework's tasks go on without it is over. */
+/** Removes a framework that has not reconnected within its failover timeout. */
 export function failoverEnds(m: MasterState, framework: string, ctx: MesosContext): void {
   const seconds = ((m.frameworks[framework] as FrameworkEntry).failover_us as number) / 1e6
   removeFramework(m, framework, say`because the framework did not reconnect within ${seconds} s`, ctx)
 }
 
-/** A framework lives, and says what it wants and what it believes to run: lost wishes and lost tasks come to light. */
+/**
+ * Handles a heartbeat reply. It repeats whether the framework wants offers and which tasks it expects to be running, so
+ * the master can detect lost requests and lost tasks.
+ */
 export function isAlive(m: MasterState, framework: string, message: From<'alive'>, ctx: MesosContext): void {
   const entry = m.frameworks[framework]
   if (entry?.state !== 'active') {
@@ -179,7 +191,8 @@ export function isAlive(m: MasterState, framework: string, message: From<'alive'
   if (message.instructed) somethingChanged(m, ctx)
   const unknown = message.tasks.filter((task) => !isAccountedFor(m, task))
   const names = unknown.map(({ task, attempt }) => `${task} ${attempt}`)
-  // What is on its way to the master or back is no loss: only who is missing twice is.
+  // A launch or a status update may still be in flight, so a task counts as lost only if it is unknown in two
+  // consecutive replies.
   const lost = unknown.filter((_, i) => entry.doubts.includes(names[i] as string))
   entry.doubts = names
   for (const { agent, task, attempt } of lost) {
@@ -215,20 +228,23 @@ export function isAlive(m: MasterState, framework: string, message: From<'alive'
     })
 }
 
-/** Whether the task runs, or may: its launch is on its way, or its agent is not back yet. */
+/**
+ * Returns whether the task is or may be running: the master has recorded it, its launch is in flight, or its agent has
+ * not re-registered yet.
+ */
 export function isAccountedFor(m: MasterState, task: Believed): boolean {
   if (m.offers.some(({ id }) => id === task.offer)) return true
   const agent = m.agents[task.agent]
   return agent?.state === 'recovering' || agent?.tasks.some((booked) => sameAttempt(booked, task)) === true
 }
 
-/** Whether the task runs and its framework does not know it. */
+/** Returns whether the task is running but its framework has not received that status update. */
 export function hasNotHeard(m: MasterState, task: Believed): boolean {
   const booked = m.agents[task.agent]?.tasks.find((one) => sameAttempt(one, task))
   return !task.runs && booked?.state === 'running'
 }
 
-/** A framework ends: its scheduler stops, its tasks are killed. */
+/** Removes a framework: tells its scheduler to stop and tells the agents to kill its tasks. */
 export function removeFramework(m: MasterState, framework: string, why: Sentence, ctx: MesosContext): void {
   const entry = m.frameworks[framework]
   if (entry === undefined || entry.state === 'removed') {

@@ -10,16 +10,17 @@ import { closeOffer, holdWords } from './allocation.ts'
 import { isRemoved } from './book.ts'
 import { stopClock } from './frameworks.ts'
 
-// Masters elect a leader through ZooKeeper, which also tells agents and frameworks whom to follow (NSDI 2011, section
-// 3.6). Its part is played by messages among the masters: the first that misses the leader for a session takes over.
+// In Mesos, the masters elect a leader through ZooKeeper, which also announces the leader to agents and frameworks
+// (NSDI 2011, section 3.6). Here, heartbeats between the masters replace ZooKeeper: the first standby whose session
+// times out takes over.
 
-/** Time between two signs of life of the leader. */
+/** Time between two heartbeats of the leader. */
 const SIGN_us = fromSeconds(2.5)
-/** A ZooKeeper session: a master that misses so many signs is taken for gone. */
+/** Length of a ZooKeeper session: after this many missed heartbeats, the leader is considered dead. */
 const SESSION = 4
 export const SESSION_us = SESSION * SIGN_us
 
-/** The cluster starts, with this master as its leader. */
+/** Starts this master as the leader at the beginning of a run. */
 export function beginAsLeader(m: MasterState, ctx: MesosContext): void {
   startTimers(m, ctx)
   if (m.masters.length > 1) ctx.setTimer({ kind: 'session' }, SIGN_us, 'background')
@@ -29,7 +30,10 @@ export function beginAsLeader(m: MasterState, ctx: MesosContext): void {
   })
 }
 
-/** A master starts or is back after a crash: alone it leads at once, among others it stands by. */
+/**
+ * Starts or restarts a master. A single master becomes the leader immediately; one of several masters becomes a
+ * standby.
+ */
 export function begin(m: MasterState, ctx: MesosContext): void {
   if (m.masters.length === 1) return lead(m, ctx)
   m.leading = false
@@ -42,12 +46,12 @@ export function begin(m: MasterState, ctx: MesosContext): void {
 }
 
 /**
- * From now on this master leads. Of the cluster it knows what the registry says: agents, weights, quotas. What runs
- * and who holds what it learns as agents and frameworks register again; offers and filters are gone.
+ * Makes this master the leader. The registry provides the agents, weights and quotas. The master learns the running
+ * tasks and allocations as agents and frameworks re-register. Earlier offers and filters are discarded.
  */
 export function lead(m: MasterState, ctx: MesosContext): void {
   m.leading = true
-  // Two masters that cannot hear each other never count to the same number.
+  // Each master uses its own set of epoch numbers, so two partitioned masters never choose the same epoch.
   do m.epoch++
   while ((m.epoch - 1) % m.masters.length !== m.masters.indexOf(String(ctx.self)))
   for (const offer of m.offers) closeOffer(m, offer, 'rescinded', ctx)
@@ -76,7 +80,10 @@ export function lead(m: MasterState, ctx: MesosContext): void {
   if (hold !== undefined) ctx.explain?.({ says: hold })
 }
 
-/** Asks all who have not registered with this leader to do so: ZooKeeper tells them until they know. */
+/**
+ * Asks every node that has not registered with this leader to register. It is repeated until they do, to model
+ * ZooKeeper's reliable notification.
+ */
 export function callFollowers(m: MasterState, ctx: MesosContext): void {
   m.calls++
   const { agents, frameworks } = m.registry
@@ -89,13 +96,15 @@ export function callFollowers(m: MasterState, ctx: MesosContext): void {
   }
 }
 
-/** The timers of the master that leads. */
+/** Starts the leader's failure detection and allocation timers. */
 function startTimers(m: MasterState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'watch', epoch: m.epoch }, m.report_us, 'background')
   ctx.setTimer({ kind: 'allocate', epoch: m.epoch }, m.interval_us, 'background')
 }
 
-/** The leader gives a sign of life, with the registry; the others count those that are missing. */
+/**
+ * The leader sends the registry to the standbys as its heartbeat. A standby counts missed heartbeats and may take over.
+ */
 export function session(m: MasterState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'session' }, SIGN_us, 'background')
   if (m.leading) {
@@ -109,7 +118,7 @@ export function session(m: MasterState, ctx: MesosContext): void {
     return
   }
   m.missed++
-  // One after the other, so that the next in line leads before the one after it misses it.
+  // The timeouts are staggered, so that the next master in line takes over before the following one times out.
   const place = m.masters.indexOf(String(ctx.self)) || m.masters.length
   if (m.missed >= SESSION * place && m.epoch < MAX_LEADERS) return lead(m, ctx)
   ctx.announce?.({
@@ -118,7 +127,7 @@ export function session(m: MasterState, ctx: MesosContext): void {
   })
 }
 
-/** A sign of the leader. One that led before and was thought to be gone stands back. */
+/** Handles a leader's heartbeat. An old leader that was presumed dead steps down when it sees a newer epoch. */
 export function hearLeader(
   m: MasterState,
   from: string,
@@ -150,7 +159,7 @@ export function hearLeader(
   )
 }
 
-/** A book entry of an agent of which nothing more is known. */
+/** Returns an agent entry without resources or tasks. */
 export function emptyEntry(session: number, operation: AgentEntry['operation']): Omit<AgentEntry, 'state'> {
   return {
     total: NOTHING,

@@ -4,10 +4,10 @@ import type { FrameworkEntry, MasterState, Placement } from '../state.ts'
 import { activeAgents, candidates, offerPart } from './book.ts'
 
 /**
- * Offers parts of agents to a framework. They are its own until it answers, except where state is shared.
+ * Offers resources to a framework. They stay locked until the framework answers, except with shared state.
  *
- * @param tasks What is to run there, where that is decided already.
- * @returns the number of the offer.
+ * @param tasks The tasks to launch, if a global scheduler has already chosen them.
+ * @returns The ID of the offer.
  */
 export function openOffer(
   m: MasterState,
@@ -35,15 +35,18 @@ export function openOffer(
 }
 
 /**
- * Whether offers have come back unused, or none could be made, so often that a run need not wait for the next. Who comes
- * first in turn and declines at once may keep others from ever being asked: there is no end to wait for.
+ * Returns whether so many offers or rounds have launched nothing that the run need not wait for another. A top-ranked
+ * framework that always declines can starve the others forever, so the run would otherwise never end.
  */
 export function isInVain(m: MasterState): boolean {
   const takers = candidates(m).length
   return takers > 0 && m.fruitless >= 3 * takers
 }
 
-/** Mesos filters what is no more than what was refused; an agent that has more to give now is offered. */
+/**
+ * Returns why a framework must not be offered these resources, or undefined if it may be. As in Mesos, a filter blocks
+ * only amounts up to the declined amount, so an agent with more free resources is offered again.
+ */
 export function whyRefused(m: MasterState, framework: string, part: Part): 'suppressed' | 'filtered' | undefined {
   const entry = m.frameworks[framework]
   if (entry === undefined || entry.suppressed || !entry.connected) return 'suppressed'
@@ -53,7 +56,7 @@ export function whyRefused(m: MasterState, framework: string, part: Part): 'supp
 export const hasFilters = (m: MasterState): boolean =>
   candidates(m).some((name) => Object.keys(m.frameworks[name]?.filters ?? {}).length > 0)
 
-/** What is free of each agent and this framework has not declined. */
+/** Returns the free resources of each agent, except those that this framework has declined. */
 export function freeFor(m: MasterState, framework: string): Part[] {
   return activeAgents(m).flatMap(([agent, { free }]) => {
     const part = { agent, ...free }

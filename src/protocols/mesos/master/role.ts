@@ -14,8 +14,9 @@ import { failoverEnds, isAlive, registerFramework, removeFramework, turnFramewor
 import { begin, beginAsLeader, hearLeader, session } from './leadership.ts'
 
 /**
- * The Mesos master: it keeps the book of who has what, and offers what is free to the frameworks, one at a
- * time (CS162 slides 58 and 60; Hindman et al., NSDI 2011, section 3). What runs where, the frameworks decide.
+ * Creates the role of the Mesos master. It tracks all allocations and offers each free resource to one framework at a
+ * time (CS162 slides 58 and 60; Hindman et al., NSDI 2011, section 3). The frameworks decide which task runs on which
+ * agent.
  */
 export const masterRole = (lines: Lines): Role<MasterState, MesosMessage, MesosTimer, MesosCommand> => ({
   onCommand(m, command, ctx) {
@@ -106,7 +107,10 @@ export const masterRole = (lines: Lines): Role<MasterState, MesosMessage, MesosT
     }
   },
 
-  /** Alone it leads again, without its memory; where others stand by, one of them may lead by now. */
+  /**
+   * A single master becomes the leader again, with only its registry. One of several masters becomes a standby, because
+   * another master may have taken over.
+   */
   onRecover: begin,
 })
 

@@ -8,10 +8,10 @@ import { offerOwnAgents } from './partition.ts'
 import { showState } from './sharedState.ts'
 import type { SchedulerState } from './state.ts'
 
-/** `master.allocate()` in another architecture than that of Mesos. Whether there was something for somebody. */
+/** `master.allocate()` for the architectures other than Mesos. Returns whether any offer was made. */
 export function allocateOtherwise(m: MasterState, scheduler: SchedulerState, ctx: MesosContext): boolean {
   const hasGiven = give(m, scheduler, ctx)
-  // Who is still thinking, or has declined for a while, will want more without a change.
+  // While a framework is still deciding or has an active filter, more offers can follow without any other change.
   const isQuiet = m.offers.length === 0 && !hasFilters(m)
   if (!hasGiven && isQuiet && activeAgents(m).some(([, { free }]) => usable(free))) m.fruitless++
   return hasGiven
@@ -28,10 +28,10 @@ function give(m: MasterState, scheduler: SchedulerState, ctx: MesosContext): boo
   }
 }
 
-/** Whether the framework may be given what is free of the agent now, without a change. */
+/** Returns whether the architecture currently allows offering the agent's free resources to the framework. */
 export function mayTake(m: MasterState, framework: string, agent: string): boolean {
   if (m.scheduler?.kind === 'static') return m.scheduler.owners[agent] === framework
-  // It decides on the copy that it has before it is shown another.
+  // A framework must finish deciding on its current copy of the cluster state before it gets another copy.
   if (m.scheduler?.kind === 'sharedState') return !m.offers.some((copy) => copy.framework === framework)
   return true
 }

@@ -10,7 +10,10 @@ import type { GlobalScheduler, HandedOver } from './state.ts'
 
 export const keyOf = (framework: string, task: string) => `${framework}/${task}`
 
-/** The tasks that wait and are decided, as the plan has them; what it did not foresee comes after, the longest first. */
+/**
+ * Returns the waiting tasks whose decision time has elapsed, in the order of the plan. Tasks that are not in the plan
+ * come last, longest first.
+ */
 function inTurn({ order, waiting }: GlobalScheduler): HandedOver[] {
   const places = new Map(order.map((key, i) => [key, i]))
   const placeOf = ({ framework, name }: HandedOver) => places.get(keyOf(framework, name)) ?? order.length
@@ -18,7 +21,7 @@ function inTurn({ order, waiting }: GlobalScheduler): HandedOver[] {
   return waiting.filter(({ decided }) => decided).sort((a, b) => placeOf(a) - placeOf(b) || length(b) - length(a))
 }
 
-/** The global scheduler fills what is free with the next tasks of its plan; their frameworks only launch them. */
+/** Assigns the next tasks of the global scheduler's plan to free resources. The frameworks only launch them. */
 export function assignTasks(m: MasterState, scheduler: GlobalScheduler, ctx: MesosContext): boolean {
   const free = new Map<string, Resources>(activeAgents(m).map(([agent, entry]) => [agent, entry.free]))
   const there = new Set(candidates(m))
@@ -50,7 +53,7 @@ export function assignTasks(m: MasterState, scheduler: GlobalScheduler, ctx: Mes
   return assigned.size > 0
 }
 
-/** One part for each agent. */
+/** Merges the resources into one entry per agent. */
 function together(parts: readonly Part[]): Part[] {
   const agents = [...new Set(parts.map(({ agent }) => agent))]
   return agents.map((agent) => ({ agent, ...sum(parts.filter((part) => part.agent === agent)) }))

@@ -8,9 +8,11 @@ import { theMaster } from '../subjects.ts'
 import { keyOf } from './assign.ts'
 import type { GlobalScheduler } from './state.ts'
 
-// A monolithic scheduler (Schwarzkopf et al., EuroSys 2013, section 3.1): one queue of jobs, one after the other.
+// A monolithic scheduler (Schwarzkopf et al., EuroSys 2013, section 3.1): it has one queue and plans one job at a time.
 
-/** A framework says all that it has to run. Said again, it changes nothing. */
+/**
+ * Replaces a framework's entries in the global queue with its current waiting tasks. A repeated message has no effect.
+ */
 export function handedOver(
   m: MasterState,
   scheduler: GlobalScheduler,
@@ -51,13 +53,13 @@ export function handedOver(
   somethingChanged(m, ctx)
 }
 
-/** What the framework has been told to launch and has not answered. */
+/** Returns the tasks that the framework has been told to launch in offers that it has not answered yet. */
 function assignedTo(m: MasterState, framework: string): Set<string> {
   const offers = m.offers.filter((offer) => offer.framework === framework)
   return new Set(offers.flatMap(({ tasks = [] }) => tasks.map(({ task }) => task)))
 }
 
-/** Whether nothing that waits with a framework is unknown to the scheduler. */
+/** Returns whether the global scheduler has received every task in the framework's queue. */
 export function knowsTasksOf(
   m: MasterState,
   { waiting }: GlobalScheduler,
@@ -69,7 +71,7 @@ export function knowsTasksOf(
   return queue.every((name) => known.has(name))
 }
 
-/** The scheduler thinks about one job at a time; the others wait for it. */
+/** Starts the decision timer for the next job, unless the scheduler is still busy with another job. */
 function thinkOfNext(scheduler: GlobalScheduler, ctx: MesosContext): void {
   const next = scheduler.waiting.find(({ decided }) => !decided)
   if (scheduler.busy || next === undefined || scheduler.thinking === undefined) return

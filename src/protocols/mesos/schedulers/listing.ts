@@ -2,14 +2,14 @@ import type { ListingLine, Procedure } from '../../../engine/run/protocol.ts'
 import { allocators } from '../allocator/modules.ts'
 import type { MesosConfig } from '../config.ts'
 
-/** Who decides where a task runs, line by line: what differs between the architectures. */
+/** Returns the procedures of the listing that differ between the scheduler architectures. */
 export function schedulingListing(config: MesosConfig): readonly Procedure[] {
   const think = thinks(config) ? [line('offer.think', 'plan the jobs (takes time)')] : []
   switch (config.scheduler) {
     case 'mesos':
       return [
         procedure('allocate', 'master.allocate()', [
-          // The allocation module's own.
+          // The text of this line depends on the allocation module.
           line('allocate.pick', allocators[config.allocator].line),
           line('allocate.offer', 'offer = all free resources'),
           line('allocate.send', 'send offer to f'),
@@ -89,7 +89,7 @@ const accept = procedure('accept', 'master.accept(f, tasks)', [
   line('accept.rest', 'decline(f, unused resources)'),
 ])
 
-/** Whether any scheduler takes time to decide. */
+/** Returns whether any scheduler takes time to decide. */
 function thinks(config: MesosConfig): boolean {
   return [config, ...config.frameworks].some(({ decision_s = 0, per_task_s = 0 }) => decision_s + per_task_s > 0)
 }

@@ -8,13 +8,16 @@ import type { MasterState } from '../state.ts'
 import { theMaster } from '../subjects.ts'
 import type { StaticPartition } from './state.ts'
 
-/** Equal parts for all frameworks: agents that stand beside each other belong together. */
+/** Splits the agents evenly among the frameworks, giving each framework a contiguous range. */
 export function partitioned(agents: readonly string[], frameworks: readonly string[]): StaticPartition['owners'] {
   const ownerOf = (place: number) => frameworks[Math.floor((place * frameworks.length) / agents.length)]
   return Object.fromEntries(agents.flatMap((agent, i) => (ownerOf(i) ? [[agent, ownerOf(i) as string]] : [])))
 }
 
-/** Whom an agent belongs to. One that has come later belongs to the framework that had the fewest then. */
+/**
+ * Returns the framework that owns an agent. An agent that joined later is assigned to the framework with the fewest
+ * agents.
+ */
 function ownerOf(m: MasterState, { owners }: StaticPartition, agent: string): string | undefined {
   const known = owners[agent]
   if (known !== undefined) return known
@@ -27,7 +30,7 @@ function ownerOf(m: MasterState, { owners }: StaticPartition, agent: string): st
   return owner
 }
 
-/** Each framework gets what is free of its own agents. Those of others may stand idle. */
+/** Offers each framework the free resources of its own agents, even if the agents of other frameworks are idle. */
 export function offerOwnAgents(m: MasterState, partition: StaticPartition, ctx: MesosContext): boolean {
   let hasOffered = false
   for (const framework of candidates(m)) {

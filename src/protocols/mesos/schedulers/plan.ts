@@ -6,22 +6,25 @@ import { amounts, fits, minus, plus, type Resources } from '../resources.ts'
 import { agentSpecs, type TaskSpec, taskSpecs } from '../specs.ts'
 import { keyOf } from './assign.ts'
 
-/** A task that is known beforehand, with the time at which it comes. */
+/** A task that the global scheduler knows in advance, with its arrival time. */
 export interface Foreseen extends Resources {
   readonly key: string
   readonly arrives_us: Microseconds
   readonly duration_us: Microseconds
 }
 
-/** Tries to make a plan shorter; each costs a run through the plan. */
+/** Maximum number of attempts to improve a plan. Each attempt simulates the whole plan. */
 const TRIES = 400
-/** Steps of comparing tasks with agents that a plan may cost. Larger ones are not searched for. */
+/** Maximum number of task-agent comparisons for the search. Larger workloads get fewer attempts or none. */
 const MOST_WORK = 4_000_000
 
-/** A run, its forks and its masters ask for the same plan again. */
+/** Cached per scenario, because a run, its forks and all its masters need the same plan. */
 const plans = new WeakMap<Scenario, readonly string[]>()
 
-/** The plan for all that a scenario brings, now or at a time that it says (CS162 slides 54 to 56). */
+/**
+ * Returns the start order for all tasks of a scenario, including tasks that its actions submit later (CS162 slides 54
+ * to 56).
+ */
 export function planFor(scenario: Scenario): readonly string[] {
   const known = plans.get(scenario)
   if (known !== undefined) return known
@@ -50,14 +53,14 @@ function foreseen({ config, actions }: Scenario): Foreseen[] {
 }
 
 function foresee(framework: string, { name, duration_us, ...task }: TaskSpec, arrives_us: number): Foreseen {
-  // One without end takes its place for good.
+  // A task without a duration holds its resources forever.
   const length_us = duration_us ?? Number.MAX_SAFE_INTEGER / 4
   return { key: keyOf(framework, name), ...amounts(task), arrives_us, duration_us: length_us }
 }
 
 /**
- * The order in which to start the tasks so that the last one ends early: the longest first, then made better by moving
- * single tasks. To find the very best order would take for ever; this one is never worse than the longest first.
+ * Returns a start order with a short makespan. It begins with the longest task first and improves that order by moving
+ * single tasks. Finding the optimum would take too long, but the result is never worse than longest first.
  */
 export function shortestOrder(tasks: readonly Foreseen[], agents: readonly Resources[]): string[] {
   let best = [...tasks].sort((a, b) => b.duration_us - a.duration_us)
@@ -84,7 +87,10 @@ export interface PlanLength {
   readonly waits_us: Microseconds
 }
 
-/** How long it takes when at each moment the first task that is there and fits somewhere is started. */
+/**
+ * Returns the makespan and the total waiting time of an order. Tasks start in that order as soon as they have arrived
+ * and fit on an agent.
+ */
 export function lengthOf(order: readonly Foreseen[], agents: readonly Resources[]): PlanLength {
   const free: Resources[] = agents.map(amounts)
   const running: { end_us: Microseconds; agent: number; task: Foreseen }[] = []

@@ -7,13 +7,20 @@ import { fits, sum, words } from '../resources.ts'
 import type { Launch, MasterState } from '../state.ts'
 import { theMaster } from '../subjects.ts'
 
-/** The id of a milestone names only the first frameworks. Stored key steps contain the id, so this never changes. */
+/**
+ * The ID of a milestone names only this many frameworks. Stored key steps contain the ID, so this number must never
+ * change.
+ */
 const FRAMEWORKS_IN_MILESTONE = 3
 
-// Omega (Schwarzkopf et al., EuroSys 2013, section 3.4): a scheduler copies the state of the cell, thinks, places tasks
-// on its copy and commits. The master takes what still fits, task by task; the rest is a conflict and is tried again.
+// Omega (Schwarzkopf et al., EuroSys 2013, section 3.4): a scheduler copies the cell state, places tasks on its copy,
+// and commits. The master accepts each task that still fits. The other tasks are conflicts, which the scheduler
+// retries.
 
-/** Every framework that wants resources and does not think already gets a copy of all that is free. Nothing is locked. */
+/**
+ * Sends a copy of all free resources to every framework that wants resources and is not already deciding. Nothing is
+ * locked.
+ */
 export function showState(m: MasterState, ctx: MesosContext): boolean {
   const shown: string[] = []
   for (const framework of candidates(m)) {
@@ -34,13 +41,13 @@ export function showState(m: MasterState, ctx: MesosContext): boolean {
   return true
 }
 
-/** Whether the agent has room for the task now, whatever its scheduler saw. */
+/** Returns whether the task fits the agent's current free resources, which may differ from the scheduler's copy. */
 export function isStillFree(m: MasterState, launch: Launch): boolean {
   const agent = m.agents[launch.agent]
   return agent?.state === 'active' && fits(launch, agent.free)
 }
 
-/** The framework learns which of its tasks came too late. */
+/** Tells a framework which of its tasks were rejected because their resources were no longer free. */
 export function tellConflicts(framework: string, offer: number, refused: readonly Launch[], ctx: MesosContext): void {
   if (refused.length === 0) return
   ctx.send(framework, { kind: 'conflict', offer, tasks: refused.map(({ task }) => task) })

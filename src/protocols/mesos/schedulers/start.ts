@@ -5,7 +5,7 @@ import { partitioned } from './partition.ts'
 import { planFor } from './plan.ts'
 import type { SchedulerState } from './state.ts'
 
-/** What a master begins with in another architecture than that of Mesos. */
+/** Returns the initial state of the scenario's scheduler architecture, or undefined for Mesos. */
 export function schedulerOf(scenario: Scenario): SchedulerState | undefined {
   const config = scenario.config as MesosConfig
   switch (config.scheduler) {
@@ -31,7 +31,9 @@ export function schedulerOf(scenario: Scenario): SchedulerState | undefined {
   }
 }
 
-/** A master that begins to lead has nothing that others told the one before. */
+/**
+ * Clears the global scheduler's queue, because a new leader does not have the tasks that were sent to the previous one.
+ */
 export function forget(scheduler: SchedulerState | undefined): void {
   if (scheduler?.kind !== 'global') return
   scheduler.waiting = []

@@ -1,47 +1,54 @@
 import type { Microseconds } from '../../../engine/kernel/time.ts'
 import type { Resources } from '../resources.ts'
 
-// One workload, four architectures (Schwarzkopf et al., EuroSys 2013, section 3). Agents, tasks and results are the
-// same in all of them; what differs is what a scheduler is shown, and whether it has that for itself.
+// Four scheduler architectures run the same workload (Schwarzkopf et al., EuroSys 2013, section 3). They share the
+// model of agents, tasks and results. They differ in which resources a scheduler sees and whether those resources are
+// locked for it.
 
-/** How long a scheduler thinks before it places the tasks of a job: a constant, and more for each task. */
+/** How long a scheduler needs to place the tasks of a job: a constant time plus a time per task. */
 export interface Thinking {
   readonly decision_us: Microseconds
   readonly perTask_us: Microseconds
-  /** Jobs that it has planned on agents of its own, for good; undefined where others change what it has planned on. */
+  /**
+   * The jobs that are already planned, with static partitioning. Undefined in architectures where other frameworks can
+   * invalidate a plan.
+   */
   planned: string[] | undefined
 }
 
-/** Each framework has agents of its own (CS162 slides 48 to 51). */
+/** Static partitioning: each framework has its own agents (CS162 slides 48 to 51). */
 export interface StaticPartition {
   readonly kind: 'static'
-  /** Whom each agent belongs to. */
+  /** The framework that owns each agent. */
   owners: Record<string, string>
 }
 
-/** A task that a framework has handed over. */
+/** A task that a framework has submitted to the global scheduler. */
 export interface HandedOver extends Resources {
   readonly framework: string
   readonly name: string
   readonly job: string | null
   readonly duration_us: Microseconds | null
   readonly prefers: readonly string[]
-  /** Whether the scheduler has thought about it. */
+  /** Whether the scheduler's decision time for this task has elapsed. */
   decided: boolean
 }
 
-/** One scheduler decides for all (CS162 slides 54 to 56). */
+/** Global scheduling: one scheduler places the tasks of all frameworks (CS162 slides 54 to 56). */
 export interface GlobalScheduler {
   readonly kind: 'global'
-  /** The plan: tasks in the order in which they are to start, as `framework/task`. */
+  /** The plan: the tasks in start order, each as `framework/task`. */
   readonly order: readonly string[]
   readonly thinking: Thinking | undefined
   waiting: HandedOver[]
-  /** Whether it thinks about a job now; others wait until it is done. */
+  /** Whether the scheduler is deciding on a job. Other jobs wait until it has finished. */
   busy: boolean
 }
 
-/** Every framework sees all that is free and commits what it decides; what others took meanwhile is a conflict. */
+/**
+ * Shared state: every framework sees all free resources and commits its placements. A conflict occurs if another
+ * framework took the resources first.
+ */
 export interface SharedState {
   readonly kind: 'sharedState'
 }

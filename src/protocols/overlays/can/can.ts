@@ -13,7 +13,10 @@ import type { CanState, Holding, Neighbour } from './state.ts'
 import { anyOverlap, halvesFor, pointOf, sameZones, type Zone } from './zones.ts'
 import { ZoneTree } from './zoneTree.ts'
 
-/** CAN (Ratnasamy et al. 2001): a key is a point, and belongs to the node in whose zone it lies. */
+/**
+ * CAN (Ratnasamy et al. 2001): a key is a point in a coordinate space and belongs to the node whose zone contains that
+ * point.
+ */
 export const can: Overlay<CanState> = {
   title: 'CAN',
   listing: canListing,
@@ -73,7 +76,7 @@ export const can: Overlay<CanState> = {
   },
 }
 
-/** The zones that joins in this order leave. */
+/** Computes the zones and neighbors that result when the nodes join in the given order. */
 function* computed(ids: readonly Id[], rules: Rules): Generator<readonly [Id, CanState]> {
   const tree = ZoneTree.of([], rules.dimensions)
   const holdings = new Map<Id, Holding>()

@@ -17,7 +17,10 @@ export const canForwarder: Forwarder<CanState> = {
   deliver: (n, query, ctx) => (query.errand.do === 'join' ? split(n, query, ctx) : serve(n, query, ctx)),
 }
 
-/** A join has reached its point. A node that holds several zones gives that one away whole. */
+/**
+ * Handles a join that has reached its point by giving the new node half of the zone. A node with several zones gives
+ * away the whole zone instead.
+ */
 function split(n: CanState, { origin, request }: Query, ctx: PeerContext): void {
   const point = pointOf(origin, n.rules)
   const whole = n.zones.find((one) => holds(one, point)) as Zone
@@ -65,7 +68,10 @@ export function zoneGiven(
   if (runs(n.rules, 'join.announce')) sendUpdate(n, [...neighbourIds(n), from], 'join.announce', ctx)
 }
 
-/** Sends on the keys that lie outside its zones; with `into`, only those that lie there. */
+/**
+ * Transfers the keys that lie outside the node's zones to their owners. If `into` is given, transfers only the keys in
+ * those zones.
+ */
 export function handOnKeys(n: CanState, ctx: PeerContext, into?: readonly Zone[]): void {
   const isForeign = (one: Id) => {
     const point = pointOf(one, n.rules)

@@ -16,7 +16,7 @@ export const viewOf = ({ zones, version = 0, neighbours }: CanState): View => ({
   neighbours: neighbours.map(({ id, zones }) => ({ id, zones })),
 })
 
-/** Of some nodes, those become the neighbours whose zones touch its own. */
+/** Sets the node's neighbors to the candidates whose zones touch its own. */
 export function setNeighbours(n: CanState, candidates: readonly Neighbour[]): void {
   n.neighbours = Object.freeze(candidates.filter(({ zones }) => anyTouch(zones, n.zones)).sort((a, b) => a.id - b.id))
 }
@@ -41,7 +41,7 @@ export function sendUpdate(
   ctx.explain?.({ line, sends: say`sends an ${call('update')} to ${nodesInWords(others)}` })
 }
 
-/** Forgets dead neighbours whose place is among some zones that have a live holder now. */
+/** Removes the dead neighbors whose zones overlap `zones`, which now have a live owner. */
 export function forgetReplaced(n: CanState, dead: readonly Id[], zones: readonly Zone[]): void {
   if (dead.length > 0)
     setNeighbours(
@@ -50,7 +50,7 @@ export function forgetReplaced(n: CanState, dead: readonly Id[], zones: readonly
     )
 }
 
-/** A node hears from another what that one holds. Returns whether that was news. */
+/** Records another node's zones and resolves any overlap with this node's zones. Returns whether anything changed. */
 export function hear(n: CanState, from: Id, view: View, ctx: PeerContext): boolean {
   const known = n.neighbours.find(({ id }) => id === from)
   const latest = known !== undefined && known.version > view.version ? known : { id: from, ...view }
@@ -81,8 +81,9 @@ export function hear(n: CanState, from: Id, view: View, ctx: PeerContext): boole
 }
 
 /**
- * Two nodes hold the same place where one was taken for dead. The smaller zone stays whole. Of equal ones, a node that has
- * others gives its own up; where neither has, they share it. So nobody is left without a zone.
+ * Returns the zones that `own` keeps. Two nodes can own the same area after one of them was wrongly marked dead. The
+ * smaller zone stays intact. If the zones are equal, a node that has other zones gives up this zone; if neither has
+ * others, they split it. So no node is left without a zone.
  */
 function zonesKept(own: Holding, other: Holding): readonly Zone[] {
   return other.zones.reduce(
@@ -97,7 +98,10 @@ function zonesKept(own: Holding, other: Holding): readonly Zone[] {
   )
 }
 
-/** `n.update(from x)`. Where zones have changed on both sides at once, the two set each other right. */
+/**
+ * Handles an update from another node. If both nodes changed their zones concurrently, they correct each other's
+ * information.
+ */
 export function updated(
   n: CanState,
   { view, dead = NONE, corrects }: Message<'update'>,

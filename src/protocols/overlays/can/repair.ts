@@ -13,9 +13,11 @@ import { anyOverlap, anyTouch, merged, volumeOf, zoneText } from './zones.ts'
 import { ZoneTree } from './zoneTree.ts'
 
 /**
- * Repair (Ratnasamy et al. 2001, section 2.3). A node that finds a hole beside it searches in expanding rings for the live
- * nodes around the hole, and each zone in it goes to its neighbour with the least volume. The paper finds that neighbour by
- * timers in proportion to volume; here the node that has searched knows all volumes, and names it.
+ * Starts a repair (Ratnasamy et al. 2001, section 2.3). A node that finds an unowned area next to it runs an expanding
+ * ring search for the live nodes around that area. Each unowned zone goes to its neighbor with the smallest volume.
+ *
+ * The paper selects that neighbor with timers proportional to volume. Here the searching node knows all volumes and
+ * selects the neighbor directly.
  */
 export function beginSurvey(n: CanState, besides: readonly Id[], ctx: PeerContext, turns = 0): void {
   const hearsay = n.neighbours.flatMap(({ neighbours }) => neighbours)
@@ -101,13 +103,17 @@ const holdingsKnown = (n: CanState, ctx: PeerContext): Holding[] => [
   ...surveyOf(n).alive,
 ]
 
-/** When a ring has answered: the next one, of those who are said to be where nobody has answered for. */
+/**
+ * Once all probes of a ring have been answered or timed out, probes the next ring: the reported nodes that border this
+ * node or lie in the unowned area.
+ */
 function widen(n: CanState, ctx: PeerContext): void {
   if (waitsFor(n, 'probe')) return
   const { asked, besides, hasRival, turns } = surveyOf(n)
   const hole = ZoneTree.of(holdingsKnown(n, ctx), n.rules.dimensions).holeBeside(n.zones)
   if (hole.length > 0 && hasRival) {
-    // Two that fill one hole would give its zones away twice. Each wait is longer: a large hole takes its time.
+    // Two nodes that repair the same area would assign its zones twice, so this node waits. Each wait is longer,
+    // because repairing a large area takes time.
     expect(n, idOf(ctx), { for: 'turn' }, ctx, 4 * (turns + 1) ** 2)
     return ctx.explain?.({
       line: 'repair.wait',
@@ -128,7 +134,7 @@ function widen(n: CanState, ctx: PeerContext): void {
   else fill(n, ctx)
 }
 
-/** Gives the vacant zones away, one after the other, from the edge of the hole inwards. */
+/** Assigns the vacant zones one at a time, from the edge of the unowned area inward. */
 function fill(n: CanState, ctx: PeerContext): void {
   const { vacant, dead } = surveyOf(n)
   const [zone, ...later] = vacant

@@ -9,8 +9,9 @@ import type { CanState } from './state.ts'
 import { anyHolds, distanceTo, pointOf, pointText } from './zones.ts'
 
 /**
- * Greedy forwarding (Ratnasamy et al. 2001, section 2.1): to the neighbour nearest to the point. Around silent neighbours a
- * query takes the nearest that it has not been at, though that be farther. Null at a dead end, and beside a silent holder.
+ * Greedy forwarding (Ratnasamy et al. 2001, section 2.1): returns the neighbor closest to the key's point. To get
+ * around dead neighbors, a query goes to the closest neighbor that it has not visited, even if that neighbor is farther
+ * from the point. Returns null at a dead end, or if the point's owner is a dead neighbor.
  */
 export function canHop(n: CanState, self: Id, key: Id, dead: readonly Id[], before: readonly Id[]): Hop | null {
   const point = pointOf(key, n.rules)

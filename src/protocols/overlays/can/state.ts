@@ -2,16 +2,19 @@ import type { Id } from '../../dht/identifiers.ts'
 import type { Peer } from '../peer.ts'
 import type { Zone } from './zones.ts'
 
-/** A node with its zones: one, and more where it has taken over. */
+/** A node with its zones. A node has more than one zone only after a takeover. */
 export interface Holding {
   readonly id: Id
   readonly zones: readonly Zone[]
 }
 
-/** What a node tells of itself. Its neighbours' zones are how these find each other when it is gone. */
+/**
+ * The information that a node sends about itself. It includes the zones of the node's neighbors, so that they can find
+ * each other if the node fails.
+ */
 export interface View {
   readonly zones: readonly Zone[]
-  /** Counts the changes of its zones: a view that was overtaken on its way is ignored. */
+  /** Incremented whenever the node's zones change. Receivers use it to ignore a view that arrives out of order. */
   readonly version: number
   readonly neighbours: readonly Holding[]
 }
@@ -20,25 +23,31 @@ export type Neighbour = Holding & View
 
 export interface CanState extends Peer {
   zones: readonly Zone[]
-  /** Ascending. */
+  /** Sorted by ID. */
   neighbours: readonly Neighbour[]
   version?: number
   upkeep?: Survey
 }
 
-/** What a node that repairs has found out so far. */
+/** The progress of a node's repair. */
 export interface Survey {
   readonly asked: readonly Id[]
   readonly alive: readonly Holding[]
   readonly dead: readonly Id[]
-  /** What others say of nodes that were not asked. */
+  /** The nodes that other nodes reported and that have not been probed yet. */
   readonly hearsay: readonly Holding[]
-  /** Strangers that it was told to ask. Nothing says where their overlay meets this one, so all of it is searched. */
+  /**
+   * Extra nodes that the user asked this node to contact. It is unknown where their overlay borders this one, so the
+   * repair searches all of it.
+   */
   readonly besides: readonly Id[]
-  /** Whether a node with a smaller identifier repairs nearby, and how often this one has waited for such a node. */
+  /**
+   * Whether a node with a smaller ID is repairing nearby. `turns` counts how often this node has waited for such a
+   * node.
+   */
   readonly hasRival: boolean
   readonly turns: number
-  /** Zones without a live node that are still to be given away. */
+  /** The zones without a live owner that have not been assigned yet. */
   readonly vacant: readonly Zone[]
 }
 

@@ -2,10 +2,12 @@ import { ascending, type Id } from '../../dht/identifiers.ts'
 import type { Holding } from './state.ts'
 import { halves, holds, type Point, touches, type Zone, zoneOf } from './zones.ts'
 
-/** The halvings that lead to some nodes' zones: what lies at a place or beside a zone is found without a look at all. */
+/**
+ * A binary tree of zone splits. It finds the zone at a point, or the zones next to a zone, without scanning all nodes.
+ */
 export class ZoneTree {
   readonly zone: Zone
-  /** Who holds exactly this zone. */
+  /** The nodes that own exactly this zone. */
   readonly holders: Id[] = []
   #halves: readonly ZoneTree[] = []
 
@@ -19,7 +21,7 @@ export class ZoneTree {
     return root
   }
 
-  /** The part that is this zone; it is made where there is none. */
+  /** Returns the subtree for a zone, creating it if necessary. */
   partAt(zone: Zone): ZoneTree {
     const half = zone.code[this.zone.code.length]
     if (half === undefined) return this
@@ -27,14 +29,17 @@ export class ZoneTree {
     return (this.#halves[Number(half)] as ZoneTree).partAt(zone)
   }
 
-  /** The smallest zone with this point that somebody holds. */
+  /** Returns the smallest owned zone that contains the point. */
   heldAt(point: Point): ZoneTree | undefined {
     return (
       this.#halves.find(({ zone }) => holds(zone, point))?.heldAt(point) ?? (this.holders.length > 0 ? this : undefined)
     )
   }
 
-  /** The parts that touch or overlap some zones: those that are held, and the vacant ones, which have no holders. */
+  /**
+   * Returns the subtrees that touch or overlap the given zones. Includes owned zones and vacant zones, whose `holders`
+   * list is empty.
+   */
   beside(zones: readonly Zone[], isWithinHeld = false, found: ZoneTree[] = []): ZoneTree[] {
     if (!zones.some((zone) => touches(this.zone, zone))) return found
     const isHeld = this.holders.length > 0
@@ -43,12 +48,12 @@ export class ZoneTree {
     return found
   }
 
-  /** The nodes whose zones touch those of one, ascending. */
+  /** Returns the nodes whose zones touch the given node's zones, sorted by ID. */
   neighboursOf({ id, zones }: Holding): Id[] {
     return ascending(new Set(this.beside(zones).flatMap(({ holders }) => holders))).filter((other) => other !== id)
   }
 
-  /** The vacant zones beside some zones, then those beside them, and so on. */
+  /** Returns the vacant zones next to the given zones, then the vacant zones next to those, and so on. */
   holeBeside(zones: readonly Zone[]): Zone[] {
     const hole = new Set<Zone>()
     const spread = (from: readonly Zone[]) => {

@@ -1,18 +1,21 @@
 import type { Id } from '../../dht/identifiers.ts'
 import type { Rules } from '../rules.ts'
 
-/** Every coordinate runs from 0 to this, and then begins again: the space is a torus. */
+/** Every coordinate runs from 0 to this value and then wraps around, so the space is a torus. */
 export const SIDE = 64
 export const AXES = ['x', 'y', 'z', 'w'] as const
 
 export type Point = readonly number[]
 
-/** A part of the space that comes of halving it, along one axis after the other. */
+/** A box that results from repeatedly halving the coordinate space, cycling through the axes. */
 export interface Zone {
-  /** The halves that lead to it: 0 the lower, 1 the upper. Empty for the whole space. */
+  /**
+   * The sequence of splits that produces the zone: 0 for the lower half, 1 for the upper half. Empty for the whole
+   * space.
+   */
   readonly code: string
   readonly low: Point
-  /** Not a part of it. */
+  /** The upper corner, exclusive. */
   readonly high: Point
 }
 
@@ -28,8 +31,8 @@ export function zoneOf(code: string, dimensions: number): Zone {
 }
 
 /**
- * The point of a key, or of a node that joins. An identifier is a hash already: its bits go to the axes in turn, and name
- * a cell. The point lies inside that, off the lines that would halve it.
+ * Maps a key or the ID of a joining node to a point. An ID is already a hash, so its bits are assigned to the axes in
+ * turn, which selects a cell. The point lies off-center in that cell, away from the lines that would halve it.
  */
 export function pointOf(id: Id, { bits, dimensions }: Pick<Rules, 'bits' | 'dimensions'>): Point {
   const { low, high } = zoneOf(id.toString(2).padStart(bits, '0'), dimensions)
@@ -41,7 +44,7 @@ export const halves = ({ code, low }: Zone): [Zone, Zone] => [
   zoneOf(`${code}1`, low.length),
 ]
 
-/** The half with the point, then the other. */
+/** Splits a zone and returns the half that contains the point, followed by the other half. */
 export function halvesFor(zone: Zone, point: Point): [Zone, Zone] {
   const [lower, upper] = halves(zone)
   return holds(lower, point) ? [lower, upper] : [upper, lower]
@@ -52,13 +55,13 @@ export const holds = ({ low, high }: Zone, point: Point): boolean =>
 
 export const anyHolds = (zones: readonly Zone[], point: Point): boolean => zones.some((zone) => holds(zone, point))
 
-/** As a part of the whole space. */
+/** Returns the total volume of the zones as a fraction of the whole space. */
 export const volumeOf = (zones: readonly Zone[]): number => zones.reduce((sum, { code }) => sum + 2 ** -code.length, 0)
 
-/** Zones overlap only where one lies within the other. */
+/** Two zones overlap only if one contains the other, so comparing their codes is enough. */
 export const overlaps = (a: Zone, b: Zone): boolean => a.code.startsWith(b.code) || b.code.startsWith(a.code)
 
-/** Whether two zones abut along one axis and overlap along all others, or overlap altogether. */
+/** Whether two zones abut along one axis and overlap along all others, or overlap along every axis. */
 export function touches(a: Zone, b: Zone): boolean {
   let abutting = 0
   for (let axis = 0; axis < a.low.length; axis++) {
@@ -80,7 +83,7 @@ export const anyOverlap = (some: readonly Zone[], others: readonly Zone[]): bool
 export const sameZones = (some: readonly Zone[], others: readonly Zone[]): boolean =>
   some.length === others.length && some.every(({ code }, i) => code === others[i]?.code)
 
-/** To the nearest point of any of the zones, around the torus. */
+/** Returns the distance on the torus from a point to the nearest of the zones. */
 export function distanceTo(zones: readonly Zone[], point: Point): number {
   let least = Number.POSITIVE_INFINITY
   for (const { low, high } of zones) {
@@ -95,7 +98,7 @@ export function distanceTo(zones: readonly Zone[], point: Point): number {
   return Math.sqrt(least)
 }
 
-/** Some zones and one more; two halves of a zone become that zone again. */
+/** Adds a zone to a list. Two halves of the same zone are merged back into that zone. */
 export function merged(zones: readonly Zone[], zone: Zone): Zone[] {
   const parent = zone.code.slice(0, -1)
   const sibling = zones.find(({ code }) => code.slice(0, -1) === parent)
@@ -107,7 +110,7 @@ export function merged(zones: readonly Zone[], zone: Zone): Zone[] {
       )
 }
 
-/** What is left of a zone without another. */
+/** Returns the zones that remain after removing `part` from `zone`. */
 export function carved(zone: Zone, part: Zone): Zone[] {
   if (!overlaps(zone, part)) return [zone]
   return zone.code.length >= part.code.length ? [] : halves(zone).flatMap((half) => carved(half, part))
@@ -117,6 +120,6 @@ const rounded = (value: number): number => Number(value.toFixed(2))
 
 export const pointText = (point: Point): string => `(${point.map(rounded).join(', ')})`
 
-/** "x 16–32, y 32–48". */
+/** Formats a zone as "x 16–32, y 32–48". */
 export const zoneText = ({ low, high }: Zone): string =>
   low.map((from, axis) => `${AXES[axis]} ${rounded(from)}–${rounded(high[axis] as number)}`).join(', ')

@@ -6,47 +6,50 @@ import { type Rules, runs } from '../rules.ts'
 
 export interface KademliaState extends Peer {
   /**
-   * Bucket i: nodes at a distance from 2^i to below 2^(i+1), the least recently seen first. It holds at most k nodes,
-   * unless it is in the nearest subtree (see `nearestSubtreeHeight`).
+   * Bucket i holds the contacts at an XOR distance from 2^i up to, but excluding, 2^(i+1), least recently seen first.
+   * It holds at most k contacts, unless it is in the nearest subtree (see `nearestSubtreeHeight`).
    */
   buckets: readonly (readonly Id[])[]
-  /** The replacement cache: by bucket, the last node that found it full. */
+  /** The replacement cache: for each bucket, the most recent contact that did not fit. */
   spares: Readonly<Record<number, Id>>
   underWay?: readonly Search[]
-  /** The lookups that are left of a join or a repair. */
+  /** The remaining lookups of a join or a repair. */
   upkeep?: readonly Chore[]
 }
 
-/** A lookup that a node makes for the overlay's sake. */
+/** A lookup that a node runs to maintain the overlay. */
 export type Chore =
   | { readonly do: 'findSelf' }
   | { readonly do: 'refresh'; readonly range: IdRange }
   | { readonly do: 'republish'; readonly key: Id }
 
-/** An iterative lookup, at the node that makes it. */
+/** The state of an iterative lookup, kept by the node that started it. */
 export interface Search {
   readonly number: number
   readonly errand: Errand
   readonly chore?: Chore
-  /** All nodes that it has heard of, the nearest to the key first. */
+  /** All nodes discovered so far, closest to the key first. */
   readonly candidates: readonly Candidate[]
-  /** Once the nearest are found and the value is sent: those that have it. */
+  /** The nodes that have stored the value. Set once the closest nodes are found and the value has been sent to them. */
   readonly stored?: readonly Id[]
 }
 
 export interface Candidate {
   readonly id: Id
-  /** Who named it first; the searching node itself for those of its buckets. */
+  /**
+   * The node that first reported this candidate. For a candidate from the searching node's own buckets, that node
+   * itself.
+   */
   readonly via: Id
   readonly status: 'heard' | 'asked' | 'answered' | 'silent'
 }
 
 export const xor = (a: Id, b: Id): number => (a ^ b) >>> 0
 
-/** The highest bit in which two identifiers differ. */
+/** Returns the index of the highest bit in which two IDs differ. */
 export const bucketOf = (self: Id, other: Id): number => 31 - Math.clz32(self ^ other)
 
-/** The identifiers that bucket i of a node stands for. */
+/** Returns the range of IDs that a node's bucket i covers. */
 export function bucketRange(self: Id, i: number): IdRange {
   const size = 2 ** i
   return { low: xor(self - (self % size), size), size }
@@ -73,20 +76,24 @@ export function relaxedBucketCount({ buckets, rules }: KademliaState): number {
 export const nearestOf = (ids: readonly Id[], key: Id, count: number): Id[] =>
   ids.toSorted((a, b) => xor(a, key) - xor(b, key)).slice(0, count)
 
-/** The k contacts nearest to a key, the nearest first. */
+/** Returns the k contacts closest to a key, closest first. */
 export function nearestKnown({ buckets, rules }: KademliaState, self: Id, key: Id, except: readonly Id[] = NONE): Id[] {
   const found: Id[] = []
   const take = (i: number, differs: number) => {
     if (found.length >= rules.k || (((self ^ key) >>> i) & 1) !== differs) return
     for (const id of buckets[i] ?? NONE) if (!except.includes(id)) found.push(id)
   }
-  // A bucket is nearer than the node itself where the key differs from the node in its bit: the higher, the nearer.
+  // If the key differs from the node's ID in bit i, bucket i is closer to the key than the node is. Among those
+  // buckets, a higher index is closer.
   for (let i = rules.bits - 1; i >= 0; i--) take(i, 1)
   for (let i = 0; i < rules.bits; i++) take(i, 0)
   return nearestOf(found, key, rules.k)
 }
 
-/** The way of a lookup that asks one node at a time and follows the best of each answer. */
+/**
+ * Returns the next hop of a simplified lookup that queries one node at a time and follows the closest contact in each
+ * reply.
+ */
 export function kademliaHop(n: KademliaState, self: Id, key: Id, dead: readonly Id[]): Hop {
   const [next = self] = nearestKnown(n, self, key, dead)
   return xor(next, key) < xor(self, key) ? { next, owner: false } : { next: self, owner: true }
@@ -95,8 +102,9 @@ export function kademliaHop(n: KademliaState, self: Id, key: Id, dead: readonly 
 const mayGrow = (n: KademliaState, i: number): boolean => i < relaxedBucketCount(n) && runs(n.rules, 'seen.relax')
 
 /**
- * A node has sent something. Old contacts stay for as long as they answer: a newcomer to a full bucket waits as its spare
- * (Maymounkov and Mazières 2002, sections 2.2 and 4.1). Returns whether the bucket has gained it.
+ * Updates the buckets when a message arrives from `other`. Old contacts stay as long as they respond, so a new contact
+ * for a full bucket goes into the replacement cache (Maymounkov and Mazières 2002, sections 2.2 and 4.1). Returns
+ * whether the contact was added to the bucket.
  */
 export function seen(n: KademliaState, self: Id, other: Id): boolean {
   const i = bucketOf(self, other)
@@ -121,7 +129,9 @@ function trimBuckets(n: KademliaState): void {
     n.buckets = Object.freeze(n.buckets.map((bucket, i) => (isOverfull(bucket, i) ? bucket.slice(0, k) : bucket)))
 }
 
-/** A contact is silent: the spare takes its place. */
+/**
+ * Removes an unresponsive contact and replaces it with the bucket's entry in the replacement cache, if there is one.
+ */
 export function evict(n: KademliaState, self: Id, silent: Id): void {
   const i = bucketOf(self, silent)
   const { [i]: spare, ...others } = n.spares

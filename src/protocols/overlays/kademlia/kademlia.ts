@@ -20,7 +20,7 @@ import { kademliaReceives, kademliaTimedOut } from './node.ts'
 import { beginSearch } from './search.ts'
 import { kademliaJoins, kademliaRepairs } from './upkeep.ts'
 
-/** Kademlia (Maymounkov and Mazières 2002): a key belongs to the k nodes with the least XOR to it. */
+/** Kademlia (Maymounkov and Mazières 2002): a key belongs to the k nodes with the smallest XOR distance to it. */
 export const kademlia: Overlay<KademliaState> = {
   title: 'Kademlia',
   listing: kademliaListing,
@@ -60,7 +60,7 @@ export const kademlia: Overlay<KademliaState> = {
     return {
       ownerOf(key) {
         if (sorted.length === 0) return undefined
-        // Bit by bit from the top: as the key has it, unless no node does.
+        // Go from the highest bit down. Keep the key's bit, unless no node has that prefix.
         let nearest = key
         for (let size = 2 ** (bits - 1); size >= 1; size /= 2) {
           if (countIn(sorted, { low: nearest - (nearest % size), size }) === 0) nearest = xor(nearest, size)
@@ -95,7 +95,7 @@ export function hasBucketOutOfRange(n: KademliaState, self: Id): boolean {
   })
 }
 
-/** The other nodes in the nearest subtree of a node, by bucket. */
+/** Returns the other nodes in a node's nearest subtree, grouped by bucket. */
 function nearestSubtreeOf(self: Id, sorted: readonly Id[], rules: Rules): Id[][] {
   const height = nearestSubtreeHeight(rules, (i) => countIn(sorted, bucketRange(self, i)))
   return Array.from({ length: height }, (_, i) => nodesIn(sorted, bucketRange(self, i)))

@@ -9,7 +9,7 @@ import { bucketOf, evict, type KademliaState, nearestKnown, nearestOf, type Sear
 import { findAnswered, findTimedOut, isUpkeep, searchOf, storeEnded } from './search.ts'
 import { afterSearch, doChores, ping } from './upkeep.ts'
 
-/** Whatever a node hears, it notes the sender in a bucket. */
+/** Handles a message. Every message also records its sender in a k-bucket. */
 export function kademliaReceives(n: KademliaState, message: OverlayMessage, from: Id, ctx: PeerContext): void {
   const { keys, spares, buckets } = n
   n.isMember = true
@@ -37,7 +37,7 @@ function explainNewContact(n: KademliaState, contact: Id, before: KademliaState[
   if (dropped.length > 0) ctx.explain?.({ line: 'seen.trim', value: `drops ${nodesInShort(dropped)}` })
 }
 
-/** Returns whether the step is worth a stop even where nothing has changed. */
+/** Returns whether playback should stop at this step even if no state changed. */
 function handle(n: KademliaState, message: OverlayMessage, from: Id, ctx: PeerContext): boolean {
   switch (message.kind) {
     case 'find_node':
@@ -136,14 +136,17 @@ function answered(
   return !isUpkeep(search) || n.upkeep !== upkeep
 }
 
-/** The search that a request was made for, as long as the answer is of use to it. */
+/** Returns the lookup that a request belongs to, or undefined if the lookup no longer needs the reply. */
 function awaiting(n: KademliaState, waiting: Waiting | undefined): Search | undefined {
   if (waiting?.for !== 'find' && waiting?.for !== 'store') return undefined
   const search = searchOf(n, waiting.search)
   return waiting.for === 'find' && search?.stored !== undefined ? undefined : search
 }
 
-/** A new contact gets the keys of whose k nearest it is one, from the nearest of the others (section 2.5). */
+/**
+ * Sends a new contact each key for which it is among the k closest nodes. Only the closest of the other nodes sends the
+ * key (section 2.5).
+ */
 function shareKeys(n: KademliaState, newcomer: Id, ctx: PeerContext): void {
   const self = idOf(ctx)
   const shared = storedKeys(n).filter((one) => {
@@ -162,7 +165,8 @@ export function kademliaTimedOut(n: KademliaState, waiting: Waiting, ctx: PeerCo
   const { to } = waiting
   const i = bucketOf(idOf(ctx), to)
   const spare = n.spares[i]
-  // Without a spare, a lookup leaves the contact: it may be the node itself that is cut off (section 4.1).
+  // A lookup timeout evicts a contact only if there is a replacement, because this node itself may be the one that is
+  // disconnected (section 4.1).
   const givesUp = spare !== undefined || waiting.for === 'probe' || !n.isMember
   const evicts = givesUp && n.buckets[i]?.includes(to) === true && runs(n.rules, 'repair.forget')
   if (evicts) evict(n, idOf(ctx), to)

@@ -8,11 +8,11 @@ import { type Errand, expect, type Item, NONE, release, store } from '../peer.ts
 import { me, nodesInShort, nodesInWords } from '../words.ts'
 import { type Candidate, type Chore, type KademliaState, nearestKnown, nearestOf, type Search, xor } from './buckets.ts'
 
-/** The k nearest nodes of a search that may be alive. */
+/** Returns the k closest candidates of a lookup that have not timed out. */
 export const bestOf = ({ candidates }: Search, k: number): Candidate[] =>
   candidates.filter(({ status }) => status !== 'silent').slice(0, k)
 
-/** Whether a search is upkeep that nobody needs to watch. */
+/** Whether a lookup is background maintenance, which the user does not need to watch. */
 export const isUpkeep = ({ errand }: Search): boolean => errand.do === 'refresh' || errand.do === 'republish'
 
 export const searchOf = (n: KademliaState, number: number): Search | undefined =>
@@ -20,7 +20,10 @@ export const searchOf = (n: KademliaState, number: number): Search | undefined =
 
 const idsOf = (candidates: readonly Candidate[]): Id[] => candidates.map(({ id }) => id)
 
-/** `n.lookup(key)` begins. This and the other steps of a search return it once it has ended. */
+/**
+ * Starts `n.lookup(key)`. This function and the other lookup steps return the lookup if it has finished, and otherwise
+ * undefined.
+ */
 export function beginSearch(
   n: KademliaState,
   errand: Errand,
@@ -28,10 +31,11 @@ export function beginSearch(
   ctx: PeerContext,
 ): Search | undefined {
   const self = idOf(ctx)
-  // Who looks for contacts is not one of them; who looks for the place of a key may be it.
+  // A node that looks for contacts is not a candidate itself. A node that looks for a key may be among the closest
+  // nodes.
   const seeksOthers = errand.do === 'join' || errand.do === 'refresh'
   const candidates: Candidate[] = seeksOthers ? [] : [{ id: self, via: self, status: 'answered' }]
-  // It goes by the number of its first request.
+  // A lookup is identified by the number of its first request.
   const search = heardOf(
     { number: (n.requests ?? 0) + 1, errand, chore, candidates },
     nearestKnown(n, self, errand.key),
@@ -124,7 +128,7 @@ export function findAnswered(
   return advance(n, merged, ctx)
 }
 
-/** Contacts that were not among the k nearest move up for one that is silent. */
+/** Marks a candidate as unresponsive. Contacts that were not among the k closest can take its place. */
 export function findTimedOut(n: KademliaState, search: Search, silent: Id, ctx: PeerContext): Search | undefined {
   const without = marked(search, [silent], 'silent')
   return advance(n, heardOf(without, nearestKnown(n, idOf(ctx), search.errand.key, silentIn(without)), idOf(ctx)), ctx)
@@ -160,7 +164,7 @@ function storeAt(
   return storeEnded(n, search, keepsOne ? [idOf(ctx)] : NONE, ctx)
 }
 
-/** A store was answered by `holders`, or by nobody. */
+/** Handles the end of a STORE request. `holders` are the nodes that confirmed it, and is empty after a timeout. */
 export function storeEnded(
   n: KademliaState,
   search: Search,
@@ -171,7 +175,7 @@ export function storeEnded(
   const stored = [...(search.stored ?? NONE), ...holders]
   if (n.waiting?.some((one) => one.for === 'store' && one.search === number))
     return keep(n, number, { ...search, stored })
-  // In the paper a copy that k nearer nodes have runs out in time.
+  // Delete the local replica once k closer nodes have the key. In the paper, such a replica expires instead.
   const isSurplus = stored.length === n.rules.k && !stored.includes(idOf(ctx))
   if (isSurplus && release(n, errand)) ctx.explain?.({ says: say`It ${change('deletes its own replica')}` })
   return end(n, search, nearestOf(stored, errand.key, 1)[0], null, ctx)
@@ -201,7 +205,7 @@ function outcome(errand: Errand, { owner, value }: Answer, ctx: PeerContext): Se
   return say`${errand.do === 'get' ? 'No value was found' : 'The lookup is complete'}: node ${node(owner)} is closest to ${key(errand.key)}`
 }
 
-/** Who named whom, from the searching node to one that it has heard of. Each hop of it is a round trip. */
+/** Returns the chain of referrals from the searching node to a candidate. Each hop in it is one round trip. */
 function referralsTo(id: Id, search: Search, self: Id): Id[] {
   if (id === self) return [self]
   const { via } = search.candidates.find((one) => one.id === id) as Candidate

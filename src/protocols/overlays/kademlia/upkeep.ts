@@ -46,14 +46,17 @@ export function ping(n: KademliaState, ids: readonly Id[], ctx: PeerContext): vo
   if (ids.length > 0) ctx.explain?.({ sends: say`sends ${call('PING')} to ${nodesInWords(ids)}` })
 }
 
-/** A search has ended, if there is one: where it was a chore, the next one begins. */
+/**
+ * If a maintenance lookup has just finished, starts the next maintenance task. `lookup` is undefined if no lookup has
+ * finished.
+ */
 export function afterSearch(n: KademliaState, search: Search | undefined, ctx: PeerContext): void {
   if (search?.chore === undefined) return
   n.upkeep = Object.freeze([...choresAfter(n, search, idOf(ctx)), ...(n.upkeep ?? NONE)])
   doChores(n, ctx)
 }
 
-/** One lookup after the other, once it is known which contacts live. */
+/** Runs the maintenance lookups one at a time, after all pings have been answered or have timed out. */
 export function doChores(n: KademliaState, ctx: PeerContext): void {
   if (waitsFor(n, 'probe')) return
   const [chore, ...later] = n.upkeep ?? NONE

@@ -3,7 +3,7 @@ import { procedure } from '../../listing.ts'
 import { ANSWERED, DELIVER, FORWARD_LINES } from '../forwarding.ts'
 import { repairListing } from '../prefix/repair.ts'
 
-/** Rowstron and Druschel 2001: routing as in table 1, arrival and departure as section 2.4 tells them. */
+/** Based on Rowstron and Druschel 2001: routing follows table 1, and node arrival and departure follow section 2.4. */
 export const pastryListing: readonly Procedure[] = [
   procedure('route', 'n.route(key, msg)', {
     inLeaves: 'if key in range of leaf set L',

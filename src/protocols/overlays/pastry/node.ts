@@ -15,7 +15,7 @@ export const pastryForwarder: Forwarder<PastryState> = {
     const hop = pastryHop(n, idOf(ctx), errand.key, dead, path)
     if (ctx.explain !== undefined) explainHop(n, errand, hop, ctx)
     if (errand.do === 'join' && !hop.owner) {
-      // Its rows fit the newcomer as far as their digits agree.
+      // This node's rows are valid for the joining node up to the length of their shared prefix.
       const rows = n.table.slice(0, sharedDigits(idOf(ctx), origin, n.rules) + 1)
       ctx.send(origin, { kind: 'state', nodes: rows.flat(2) })
       ctx.explain?.({ sends: say`sends table rows to node ${node(origin)}` })

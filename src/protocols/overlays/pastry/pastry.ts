@@ -51,7 +51,7 @@ export const pastry: Overlay<PastryState> = {
   },
 }
 
-/** The first node from `id` on, and `reach` nodes on either side of it. */
+/** Returns the first node at or after `id`, and `reach` nodes on each side of that node. */
 function around(id: Id, sorted: readonly Id[], reach: number): readonly Id[] {
   if (sorted.length <= 2 * reach) return sorted
   const first = ownerIndex(id, sorted) - reach

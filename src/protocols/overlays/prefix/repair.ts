@@ -20,22 +20,25 @@ export interface PrefixPeer extends Peer {
 interface Probing {
   readonly asked: readonly Id[]
   readonly dead: readonly Id[]
-  /** Whether an entry was freed since all were asked: what they offered for it was of no use then. */
+  /**
+   * Whether an entry was removed during this round of probes. Earlier replies may have offered a replacement that did
+   * not fit then, so another round is needed.
+   */
   readonly hasGaps: boolean
 }
 
-/** How a node keeps its tables. */
+/** The protocol-specific operations on the routing tables of a Pastry or Tapestry node. */
 export interface Keeper<S> {
   contacts(n: S): readonly Id[]
   hasRoomFor(n: S, self: Id, other: Id): boolean
-  /** Takes a node in where there is room; returns whether there was. */
+  /** Adds a node to the tables where it fits. Returns whether it was added. */
   learn(n: S, self: Id, other: Id): boolean
   forget(n: S, other: Id): void
-  /** The last line of repair. */
+  /** The last step of a repair: hands over or republishes the stored keys. */
   tendKeys(n: S, ctx: PeerContext): void
 }
 
-/** @param keys the last line. */
+/** @param keys The pseudocode of the last line of `repair`, which handles the stored keys. */
 export const repairListing = (keys: string): Procedure[] => [
   procedure('repair', 'n.repair()', {
     probe: 'probe every known node',
@@ -51,8 +54,8 @@ export const repairListing = (keys: string): Procedure[] => [
 ]
 
 /**
- * Repair as both papers have it: a node replaces who is silent by what its other entries know, and takes in nobody who
- * has not answered itself.
+ * Starts a repair as both papers describe it. A node replaces unresponsive entries with nodes that its other contacts
+ * know, and adds a node only after that node has replied.
  */
 export function beginProbing<S extends PrefixPeer>(
   by: Keeper<S>,
@@ -89,7 +92,8 @@ export function probed<S extends PrefixPeer>(
   from: Id,
   ctx: PeerContext,
 ): void {
-  // Before it learns: whom the asker pushes out of a table is whom the asker needs.
+  // Reply before adding the sender: the sender may displace a table entry, and that entry is a node that the sender
+  // needs.
   ctx.send(from, { kind: 'alive', nodes: by.contacts(n), request })
   if (!meet(by, n, from, 'probe.learn', ctx)) ctx.announce?.({ routine: true })
   ctx.explain?.({ line: 'probe.reply', sends: say`replies with the nodes that it knows` })
@@ -141,7 +145,7 @@ function goOn<S extends PrefixPeer>(by: Keeper<S>, n: S, ctx: PeerContext): void
   by.tendKeys(n, ctx)
 }
 
-/** Takes in a node that lives, and says what came of it. Returns whether a table has changed. */
+/** Adds a node that is known to be alive and narrates the result. Returns whether a table changed. */
 export function meet<S extends PrefixPeer>(by: Keeper<S>, n: S, other: Id, line: string, ctx: PeerContext): boolean {
   const { table } = n
   const isNews = by.learn(n, idOf(ctx), other)
@@ -156,7 +160,7 @@ export function meet<S extends PrefixPeer>(by: Keeper<S>, n: S, other: Id, line:
   return isNews
 }
 
-/** A newcomer fills its tables with the nodes that a member names, and with that member. */
+/** Fills a joining node's tables with a member and the nodes that this member sent. */
 export function copyFrom<S extends PrefixPeer>(
   by: Keeper<S>,
   n: S,
@@ -176,7 +180,7 @@ export function copyFrom<S extends PrefixPeer>(
   })
 }
 
-/** A newcomer is a member from now on, and tells all that it knows. */
+/** Makes a joining node a member and announces its arrival to all its contacts. */
 export function announceArrival<S extends PrefixPeer>(by: Keeper<S>, n: S, ctx: PeerContext): void {
   n.isMember = true
   ctx.announce?.({ milestone: milestones.buildTable(idOf(ctx)) })

@@ -5,20 +5,24 @@ import { countIn, drawnFrom, type IdRange } from '../ranges.ts'
 import { baseOf, type Digits, digitAt, prefixRange, sharedDigits } from './digits.ts'
 
 /**
- * `table[row][digit]`: nodes that share `row` digits with the table's own node and go on with `digit`, the one in use
- * first. The entry of the node's own digit is empty, and rows that were never filled are left out at the end.
+ * `table[row][digit]` lists nodes that share `row` leading digits with the table's owner and have `digit` next. The
+ * primary node comes first. The entry for the owner's own digit is empty, and trailing rows that were never filled are
+ * omitted.
  */
 export type PrefixTable = readonly (readonly (readonly Id[])[])[]
 
 export const entryAt = (table: PrefixTable, row: number, digit: number): readonly Id[] => table[row]?.[digit] ?? NONE
 
-/** Where a node belongs in the table of another. */
+/** Returns the row and the digit at which `other` belongs in the routing table of `self`. */
 export function placeOf(self: Id, other: Id, digits: Digits): { readonly row: number; readonly digit: number } {
   const row = sharedDigits(self, other, digits)
   return { row, digit: digitAt(other, row, digits) }
 }
 
-/** The table with a node, where its entry has fewer than `room`; otherwise the very same table. */
+/**
+ * Returns the table with `other` added if its entry has fewer than `capacity` nodes. Otherwise returns the same table
+ * object.
+ */
 export function withEntry(table: PrefixTable, self: Id, other: Id, room: number, digits: Digits): PrefixTable {
   if (other === self) return table
   const { row, digit } = placeOf(self, other, digits)
@@ -32,7 +36,10 @@ export function withEntry(table: PrefixTable, self: Id, other: Id, room: number,
 export const withoutEntry = (table: PrefixTable, gone: Id): PrefixTable =>
   Object.freeze(table.map((row) => row.map((entry) => entry.filter((id) => id !== gone))))
 
-/** The ranges that the entries of a node stand for, down to the row below which it is alone; undefined at its own digit. */
+/**
+ * Returns the ID range of each table entry, down to the last row whose prefix the node shares with another node. The
+ * entry for the node's own digit is undefined.
+ */
 export function entryRanges(self: Id, sorted: readonly Id[], digits: Digits): (IdRange | undefined)[][] {
   const rows: (IdRange | undefined)[][] = []
   for (let row = 0, alike = sorted.length; alike > 1; row++) {
@@ -47,7 +54,10 @@ export function entryRanges(self: Id, sorted: readonly Id[], digits: Digits): (I
   return rows
 }
 
-/** A full table. The papers fill an entry with who is near in the network; that has nothing to do with identifiers, so chance does. */
+/**
+ * Computes a complete table. The papers fill each entry by network proximity. Proximity is independent of IDs, so a
+ * random choice models it.
+ */
 export function computedTable(
   self: Id,
   sorted: readonly Id[],

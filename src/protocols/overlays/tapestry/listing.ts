@@ -3,7 +3,7 @@ import { procedure } from '../../listing.ts'
 import { ANSWERED, DELIVER, FORWARD_LINES } from '../forwarding.ts'
 import { repairListing } from '../prefix/repair.ts'
 
-/** Zhao et al. 2004, section III: NextHop, publishing and finding objects, insertion of nodes. */
+/** Based on Zhao et al. 2004, section III: NextHop, object publication and location, and node insertion. */
 export const tapestryListing: readonly Procedure[] = [
   procedure('route', 'n.route(key, msg)', {
     level: 'for each remaining row l',

@@ -10,8 +10,8 @@ import { me, nodesInShort, nodesInWords, silence, tellLate } from '../words.ts'
 import type { Multicast, TapestryState } from './routing.ts'
 
 /**
- * The acknowledged multicast: all nodes that share `level` digits with this one hear of a newcomer. This node tells one
- * node of each longer prefix, and answers when all of those have.
+ * The acknowledged multicast, which announces a joining node to all nodes that share `level` digits with this node.
+ * This node forwards it to one node for each longer prefix, and acknowledges it when all of them have acknowledged.
  */
 export function multicast(
   n: TapestryState,
@@ -27,12 +27,12 @@ export function multicast(
   endIfAnswered(n, newcomer, ctx)
 }
 
-/** Tells the first node of each entry. */
+/** Sends the multicast to the first node of each entry. */
 function tell(n: TapestryState, newcomer: Id, entries: readonly (readonly Id[])[], ctx: PeerContext): void {
   const children = entries.flatMap((entry) => entry.find((id) => id !== newcomer) ?? [])
   for (const child of children) {
     const level = sharedDigits(idOf(ctx), child, n.rules) + 1
-    // Longer than the child waits for one of its own.
+    // Wait longer than the child waits for its own children.
     const timeouts = 2 * (digitCount(n.rules) - level) + 1
     ctx.send(child, {
       kind: 'multicast',
@@ -66,7 +66,7 @@ export function multicastAnswered(
   endIfAnswered(n, part.newcomer, ctx)
 }
 
-/** The next node of the same entry stands in for one that is silent. */
+/** Resends the multicast to the next node in the same entry when a child times out. */
 export function multicastTimedOut(n: TapestryState, newcomer: Id, silent: Id, ctx: PeerContext): void {
   const { row, digit } = placeOf(idOf(ctx), silent, n.rules)
   const entry = entryAt(n.table, row, digit)

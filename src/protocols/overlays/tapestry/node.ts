@@ -21,7 +21,8 @@ export const tapestryForwarder: Forwarder<TapestryState> = {
     ctx.send(origin, { kind: 'welcome', nodes: n.table.flat(2), request })
     ctx.announce?.({ milestone: milestones.reachSurrogate(idOf(ctx)) })
     insert(n, origin, ctx)
-    // Those that share as many digits with the newcomer as its surrogate does have a hole where it belongs.
+    // The nodes that share as many digits with the joining node as its surrogate does have an empty table entry that
+    // the joining node fills.
     multicast(n, origin, sharedDigits(idOf(ctx), origin, n.rules), null, ctx)
   },
 }
@@ -47,7 +48,7 @@ export const tapestryKeeper: Keeper<TapestryState> = {
   },
 }
 
-/** An object stays with the node that puts it: only the news of it travels. */
+/** Starts a lookup, get or put. An object stays on the node that puts it, and only its location is published. */
 export function tapestryIsAsked(n: TapestryState, { item, ...errand }: Errand, ctx: PeerContext): void {
   if (item !== undefined) {
     store(n, errand.key, item)

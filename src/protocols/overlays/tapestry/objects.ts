@@ -10,7 +10,10 @@ import { runs } from '../rules.ts'
 import { keysInWords, me, sought } from '../words.ts'
 import { type TapestryState, tapestryHop } from './routing.ts'
 
-/** Where a query goes. What is published leaves a pointer here; a get turns to a server at the first pointer. */
+/**
+ * Chooses a query's next hop. A publish leaves a pointer at this node. A get is redirected to the object's server at
+ * the first pointer that it finds.
+ */
 export function towardsObject(n: TapestryState, { errand, origin, dead, path }: Query, ctx: PeerContext): Hop {
   const self = idOf(ctx)
   if (errand.do === 'get') {
@@ -77,7 +80,7 @@ function point(n: TapestryState, object: Id, servers: readonly Id[]): void {
   if (all.join() !== known.join()) n.pointers = Object.freeze({ ...n.pointers, [object]: all })
 }
 
-/** The way to some roots leads through a newcomer now: it gets the pointers of those objects. */
+/** Sends a new node the pointers of all objects whose route to the root now goes through that node. */
 export function passPointers(n: TapestryState, newcomer: Id, ctx: PeerContext): void {
   const self = idOf(ctx)
   const objects = Object.keys({ ...n.pointers, ...n.keys })

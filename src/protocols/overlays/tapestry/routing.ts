@@ -6,22 +6,25 @@ import { entryAt } from '../prefix/table.ts'
 import { countIn } from '../ranges.ts'
 
 export interface TapestryState extends PrefixPeer {
-  /** By object, the servers that have published it through this node, the latest first. `keys` are its own objects. */
+  /**
+   * For each object, the servers that have published it through this node, most recent first. The node's own objects
+   * are in `keys`.
+   */
   pointers: Readonly<Record<Id, readonly Id[]>>
   underWay?: readonly Multicast[]
 }
 
-/** A node's part in telling of a newcomer. */
+/** A node's state in the multicast that announces a joining node. */
 export interface Multicast {
   readonly newcomer: Id
-  /** Who waits for it; nobody at the surrogate, where it began. */
+  /** The node that waits for this node's acknowledgment. Null at the surrogate, which started the multicast. */
   readonly parent: { readonly id: Id; readonly request: number } | null
   readonly reached: readonly Id[]
 }
 
 /**
- * NextHop of Zhao et al. 2004: digit by digit, and where no node goes on with the key's digit, with the next one
- * up that some node has. The entry that was used is `placeOf(self, next)`.
+ * NextHop of Zhao et al. 2004: matches the key one digit at a time. If no node has the key's digit, it uses the next
+ * higher digit that some node has (surrogate routing). The entry that was used is `getPrefixSlot(self, next)`.
  */
 export function tapestryHop(
   { table, rules }: TapestryState,
@@ -45,7 +48,7 @@ export function tapestryHop(
   return { next: self, owner: true }
 }
 
-/** The same rule over all nodes instead of a table. */
+/** Computes a key's root by applying surrogate routing to the list of all nodes instead of to routing tables. */
 export function rootOf(key: Id, sorted: readonly Id[], digits: Digits): Id | undefined {
   let prefix = 0
   for (let level = 0, alike = sorted.length; alike > 1; level++) {

@@ -11,7 +11,10 @@ import { multicastTimedOut } from './multicast.ts'
 import { tapestryForwarder, tapestryIsAsked, tapestryKeeper, tapestryReceives } from './node.ts'
 import { rootOf, type TapestryState, tapestryHop } from './routing.ts'
 
-/** Tapestry (Zhao et al. 2004): an object stays at its server, and pointers lead to it from the way to its root. */
+/**
+ * Tapestry (Zhao et al. 2004): an object stays on its server, and each node on the path from the server to the object's
+ * root stores a pointer to it.
+ */
 export const tapestry: Overlay<TapestryState> = {
   title: 'Tapestry',
   listing: tapestryListing,
@@ -62,7 +65,7 @@ export const tapestry: Overlay<TapestryState> = {
         ),
       )
 
-    /** All ways end at one root where every node but the root leads a digit nearer to it. */
+    /** All routes end at the same root if every other node forwards to a node that shares more digits with the root. */
     function leadsAstray(n: TapestryState, self: Id): boolean {
       const dead = tapestry.contacts(n).filter((id) => !members.has(id))
       return objects.some((object) => {
@@ -74,7 +77,7 @@ export const tapestry: Overlay<TapestryState> = {
 
     return {
       ownerOf: (key) => rootOf(key, sorted, rules),
-      // A table without a false hole decides as the rule over all nodes does.
+      // A table with no missing entry routes exactly like the global rule, so only other tables can violate `OneRoot`.
       faultsAt: (n, self) => (hasFalseHole(n, self) ? ['NoFalseHoles', leadsAstray(n, self) && 'OneRoot'] : []),
     }
   },

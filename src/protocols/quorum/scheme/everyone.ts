@@ -4,8 +4,9 @@ import { type QuorumMessage, type QuorumTimer, type ReplicaState, valueText } fr
 import { type Copy, duplicate, isSameCopy } from '../versions.ts'
 
 /**
- * Updates without an order (CS162, lecture on key-value stores: "are all replicas applying updates in the same order?"):
- * clients send them to everyone, and whatever arrives last stays.
+ * Applies an update in the scheme `everyone`, which does not order writes. Clients send updates to all replicas, and
+ * each replica keeps the update that arrives last (CS162, lecture on key-value stores: "are all replicas applying
+ * updates in the same order?").
  */
 export function applyUpdate(n: ReplicaState, k: string, copy: Copy, ctx: Context<QuorumMessage, QuorumTimer>): void {
   const old = n.copies[k]
@@ -18,7 +19,7 @@ export function applyUpdate(n: ReplicaState, k: string, copy: Copy, ctx: Context
   })
 }
 
-/** The listing's procedures of this scheme. */
+/** The pseudocode of the scheme `everyone`. */
 export const EVERYONE_LISTING: readonly Procedure[] = [
   {
     name: 'put',

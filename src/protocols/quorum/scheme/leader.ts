@@ -17,9 +17,9 @@ import { adoptTerm, followersOf, forward, orderOf, type ReplicaContext } from '.
 import { collect, collected, takeOver } from './takeOver.ts'
 
 /**
- * Replicas of which one leads (primary copy): it orders the puts of a key, answers, and forwards. `ackAfter` says how many
- * followers store a put before it is answered; with 0, an answered put can be lost with its leader (CS162: "what if the
- * leader replies to the user and then crashes?").
+ * Returns the replica role for leader-based replication (primary copy). The leader orders the puts of a key,
+ * acknowledges them and forwards them. `ackAfter` followers must store a put before it is acknowledged. With 0, an
+ * acknowledged put is lost if the leader crashes (CS162: "what if the leader replies to the user and then crashes?").
  */
 export function leaderReplicaOf(quorum: Quorum): Role<ReplicaState, QuorumMessage, QuorumTimer, QuorumCommand> {
   return {
@@ -45,7 +45,8 @@ export function leaderReplicaOf(quorum: Quorum): Role<ReplicaState, QuorumMessag
     },
 
     onRecover(n, ctx) {
-      // What was answered and not forwarded is forwarded late; who has taken over since refuses it.
+      // Forward the puts that were acknowledged but not forwarded before the crash. Replicas that have moved to a newer
+      // term reject them.
       for (const [k, order] of Object.entries(n.orders))
         if (order.entries.some((entry) => !entry.forwarded))
           ctx.setTimer({ do: 'forward', key: k }, quorum.forward_us, 'foreground')
@@ -74,7 +75,9 @@ function requested(n: ReplicaState, message: Request, from: Name, quorum: Quorum
   serve(n, order, message, from, quorum, ctx)
 }
 
-/** A leader that is ready answers a get from its copy, and gives a put the next place in the order. */
+/**
+ * Serves a request at an active leader. A get reads the leader's own value, and a put gets the next index in the order.
+ */
 function serve(
   n: ReplicaState,
   order: KeyOrder,
@@ -137,7 +140,7 @@ function serve(
   if (isFirst) ctx.setTimer({ do: 'forward', key: k }, quorum.forward_us, 'foreground')
 }
 
-/** The put takes effect at the leader, and its client hears so. */
+/** Applies a put at the leader and acknowledges it to the client. */
 function answer(n: ReplicaState, order: KeyOrder, entry: Entry, k: string, ctx: ReplicaContext): void {
   const old = n.copies[k]
   entry.answered = true
@@ -164,7 +167,7 @@ function answer(n: ReplicaState, order: KeyOrder, entry: Entry, k: string, ctx: 
   })
 }
 
-/** What was answered before goes to the followers. */
+/** Forwards the puts that the leader has already acknowledged to the followers. */
 function forwardAll(n: ReplicaState, k: string, quorum: Quorum, ctx: ReplicaContext): void {
   const order = n.orders[k]
   if (order === undefined) return
@@ -175,7 +178,7 @@ function forwardAll(n: ReplicaState, k: string, quorum: Quorum, ctx: ReplicaCont
   for (const entry of order.entries.filter((one) => !one.forwarded)) forward(order, entry, k, followers, ctx)
 }
 
-/** `follower.forward(k, v, t, i)`: stores what the leader of this term, or a later one, has ordered. */
+/** `follower.forward(k, v, t, i)`: stores a put from the leader of the current term or a later term. */
 function follow(
   n: ReplicaState,
   { operation, key: k, term, copy }: Extract<QuorumMessage, { kind: 'forward' }>,
@@ -212,7 +215,7 @@ function follow(
   })
 }
 
-/** A follower has stored an entry. */
+/** Handles a follower's acknowledgment of an entry. */
 function stored(
   n: ReplicaState,
   { key: k, term, writer, seq }: Extract<QuorumMessage, { kind: 'stored' }>,
@@ -254,7 +257,7 @@ function stored(
   if (entry.acks.length === quorum.n) order.entries = order.entries.filter((one) => one !== entry)
 }
 
-/** A new leader has what it needs: it answers what has waited for it. */
+/** Completes the failover and serves the requests that were queued during it. */
 function beginToLead(n: ReplicaState, order: KeyOrder, quorum: Quorum, ctx: ReplicaContext): void {
   order.leads = true
   order.heard = null
@@ -269,7 +272,7 @@ function beginToLead(n: ReplicaState, order: KeyOrder, quorum: Quorum, ctx: Repl
   for (const { from, request } of waiting) serve(n, order, request, from, quorum, ctx, true)
 }
 
-/** A later term has begun: what this leader has not answered yet, it never will. */
+/** Handles the news that a later term has begun. The old leader will never acknowledge its pending puts. */
 function stepDown(n: ReplicaState, k: string, term: number, from: Name, quorum: Quorum, ctx: ReplicaContext): void {
   const order = orderOf(n, k, ctx.self as Name, quorum)
   const isNewTerm = term > order.term

@@ -27,7 +27,7 @@ const words = (op: PutState | GetState) => call(op.do === 'put' ? `put(${op.key}
 
 const termOf = (client: ClientState, key: string): number => client.terms[key] ?? 1
 
-/** `client.put(k, v)` and `client.get(k)` where a leader orders all puts of a key. */
+/** `client.put(k, v)` and `client.get(k)` in the leader scheme. */
 export function invoke(
   client: ClientState,
   command: Extract<QuorumCommand, { do: 'put' | 'get' }>,
@@ -79,7 +79,7 @@ function newGet(key: string, replicas: Name[], ctx: ClientContext): GetState {
   return { do: 'get', id, key, replicas, need: 1, ...mine, timer: 0, standInTimer: null }
 }
 
-/** Sends an operation to whom the client takes for the leader. */
+/** Sends an operation to the replica that the client believes to be the leader, and returns that replica. */
 function ask(client: ClientState, op: PutState | GetState, quorum: Quorum, ctx: ClientContext): Name {
   const { id: operation, key } = op
   const term = termOf(client, key)
@@ -92,7 +92,7 @@ function ask(client: ClientState, op: PutState | GetState, quorum: Quorum, ctx: 
   return leader
 }
 
-/** What comes from replicas, and timeouts, where a leader orders all puts. */
+/** Returns the client's message and timeout handlers for the leader scheme. */
 export function leaderClientOf(
   quorum: Quorum,
 ): Pick<Role<ClientState, QuorumMessage, QuorumTimer, QuorumCommand>, 'onMessage' | 'onTimer'> {
@@ -159,12 +159,12 @@ function askAgain(client: ClientState, op: PutState | GetState, from: Name, quor
 }
 
 /**
- * The leader is silent: the next replica in line is asked, which takes over. A get is asked again; a put is not, because
- * it may have been done.
+ * The leader did not respond, so the client moves to the next term, whose leader takes over when it is contacted. A get
+ * is retried. A put is not, because it may already have been applied.
  */
 function timedOut(client: ClientState, op: PutState | GetState, quorum: Quorum, ctx: ClientContext): void {
   const asked = op.term ?? 1
-  // Another operation may have gone on to a later term already.
+  // Another operation may already have moved the client to a later term.
   const term = Math.max(termOf(client, op.key), asked + 1)
   client.terms[op.key] = term
   const silent = leaderOf(op.key, asked, quorum)

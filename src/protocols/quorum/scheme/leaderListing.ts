@@ -2,7 +2,10 @@ import type { ListingLine, Procedure } from '../../../engine/run/protocol.ts'
 
 const line = (id: string, text: string, indent = 1): ListingLine => ({ id, indent, text })
 
-/** The listing's procedures of a leader that forwards; `ackAfter` followers store before it answers. */
+/**
+ * Returns the pseudocode of the leader scheme, in which `ackAfter` followers store a put before the leader acknowledges
+ * it.
+ */
 export function leaderListing(ackAfter: number): readonly Procedure[] {
   const followers = `${ackAfter} ${ackAfter === 1 ? 'follower' : 'followers'}`
   return [

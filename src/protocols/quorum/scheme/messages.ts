@@ -1,21 +1,21 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { Copy, Version } from '../versions.ts'
 
-/** A put that the leader has ordered and that is not on all followers yet. */
+/** A put that the leader has ordered but that not all followers have stored yet. */
 export interface Entry {
-  /** The put; null for what a new leader found and brings to the others again. */
+  /** The put's operation. Null for a value that a new leader found during the failover and replicates again. */
   readonly operation: OperationId | null
   readonly client: string
   readonly copy: Copy
-  /** Replicas that have stored it, the leader included. */
+  /** The replicas that have stored the entry, including the leader. */
   acks: string[]
-  /** Whether it has been sent to the followers. */
+  /** Whether the entry has been sent to the followers. */
   forwarded: boolean
-  /** Whether it has been answered. */
+  /** Whether the leader has applied the entry and acknowledged it to the client. */
   answered: boolean
 }
 
-/** What a client asks of a leader; without a put it is a get. */
+/** A client's request to the leader. It is a get if `put` is absent. */
 export interface Request {
   readonly operation: OperationId
   readonly key: string
@@ -23,19 +23,22 @@ export interface Request {
   readonly put?: { readonly value: string; readonly version: Version }
 }
 
-/** A replica's part in the order of one key. Term t is led by the replica t − 1 places after the first. */
+/**
+ * A replica's leader-based replication state for one key. The leader of term t is the key's replica number t, wrapping
+ * around.
+ */
 export interface KeyOrder {
   term: number
-  /** Whether it leads this term, and is ready to answer. */
+  /** Whether this replica is the leader of the term and is ready to serve requests. */
   leads: boolean
-  /** The place that it gave its last put. */
+  /** The index that this replica assigned to its most recent put. */
   index: number
-  /** The puts that it has ordered, as "writer seq": none is ordered twice. */
+  /** The puts that this replica has ordered, as "writer seq", so that it never orders a put twice. */
   seen: string[]
   entries: Entry[]
-  /** Requests that wait until it is ready to lead. */
+  /** The requests that are queued until the failover is complete. */
   waiting: { readonly from: string; readonly request: Request }[]
-  /** Replicas that have told it their copies, while it takes over; null otherwise. */
+  /** The replicas that have sent their values during the failover. Null outside a failover. */
   heard: string[] | null
 }
 
@@ -47,10 +50,10 @@ export type LeaderMessage =
       readonly key: string
       readonly term: number
       readonly copy: Copy | null
-      /** The replicas that have stored it; empty for a get. */
+      /** The replicas that have stored the put. Empty for a get. */
       readonly acks: readonly string[]
     }
-  /** There is a leader of a later term. */
+  /** Rejects a message from an old term and reports the current term. */
   | {
       readonly kind: 'deposed'
       readonly operation?: OperationId
@@ -69,11 +72,11 @@ export type LeaderMessage =
       readonly operation?: OperationId
       readonly key: string
       readonly term: number
-      /** Which put. */
+      /** `writer` and `seq` identify the put. */
       readonly writer: string
       readonly seq: number
     }
-  /** A new leader asks what the others have. */
+  /** A new leader asks the other replicas for their values. */
   | { readonly kind: 'collect'; readonly operation?: undefined; readonly key: string; readonly term: number }
   | {
       readonly kind: 'collected'

@@ -8,7 +8,7 @@ import { leaderOf } from './terms.ts'
 
 export type ReplicaContext = Context<QuorumMessage, QuorumTimer>
 
-/** A replica's part in the order of a key; at first the first replica leads. */
+/** Returns a replica's leader state for a key, creating it on first use. The key's first replica leads term 1. */
 export function orderOf(n: ReplicaState, k: string, self: Name, quorum: Quorum): KeyOrder {
   n.orders[k] ??= {
     term: 1,
@@ -22,7 +22,10 @@ export function orderOf(n: ReplicaState, k: string, self: Name, quorum: Quorum):
   return n.orders[k]
 }
 
-/** A replica has heard of a later term: it leads only what it is next in line for, once it has taken over. */
+/**
+ * Moves a replica to a later term. The replica stops leading. Even if the new term is its own, it must first complete a
+ * failover.
+ */
 export function adoptTerm(order: KeyOrder, k: string, term: number, self: Name, quorum: Quorum): void {
   if (term <= order.term) return
   order.term = term
@@ -32,12 +35,11 @@ export function adoptTerm(order: KeyOrder, k: string, term: number, self: Name, 
   if (leaderOf(k, term, quorum) !== self) order.waiting = []
 }
 
-/** The other replicas of a key. */
+/** Returns the other replicas of a key. */
 export function followersOf(k: string, self: Name, { replicasOf }: Quorum): Name[] {
   return replicasOf(k).filter((name) => name !== self)
 }
 
-/** Sends an entry to followers. */
 export function forward(
   order: KeyOrder,
   entry: Entry,

@@ -9,14 +9,15 @@ import { adoptTerm, followersOf, forward, orderOf, type ReplicaContext } from '.
 import { leaderOf } from './terms.ts'
 
 /**
- * How many replicas, itself included, a new leader hears of a key before it leads: so many that each answered put is on
- * one of them. With `ackAfter` 0 that would be all; one is down, so it takes what the others have.
+ * The number of replicas, including itself, whose values a new leader needs, so that every acknowledged put is on at
+ * least one of them. With `ackAfter` 0 it would need all replicas, but the old leader is down, so it settles for the
+ * others.
  */
 const enough = ({ n, ackAfter }: Quorum): number => Math.max(1, n - Math.max(1, ackAfter))
 
 /**
- * A request for a term that has no leader yet: the next in line takes over, and asks the others what they have. Returns
- * whether it can lead at once.
+ * Handles a request for a term that has no active leader yet. The term's designated leader queues the request and asks
+ * the other replicas for their values. Returns whether it can lead immediately.
  */
 export function takeOver(
   n: ReplicaState,
@@ -30,7 +31,7 @@ export function takeOver(
   const self = ctx.self as Name
   const isNew = term > order.term || order.heard === null
   adoptTerm(order, k, term, self, quorum)
-  // A request that was meant for another one.
+  // Ignore a request that was meant for another replica.
   if (leaderOf(k, order.term, quorum) !== self) return false
   const isKnown = order.waiting.some((one) => one.request.operation === operation)
   const own = put === undefined ? {} : { put: { value: put.value, version: { ...put.version } } }
@@ -56,7 +57,10 @@ export function takeOver(
   return isReady(n, order, k, quorum, ctx)
 }
 
-/** What was lost on the way, in a cut for instance, is sent again, so that a term that has begun can have its leader. */
+/**
+ * Resends failover messages that may have been lost, for example in a partition, so that the term eventually gets a
+ * leader.
+ */
 function askOn(order: KeyOrder, k: string, quorum: Quorum, ctx: ReplicaContext): void {
   const others = followersOf(k, ctx.self as Name, quorum)
   const [found] = order.entries
@@ -74,7 +78,7 @@ function askOn(order: KeyOrder, k: string, quorum: Quorum, ctx: ReplicaContext):
   })
 }
 
-/** Tells a new leader what is here, answered or not, and follows it. */
+/** Sends the new leader this replica's newest value, including unacknowledged puts, and adopts the new term. */
 export function collect(
   n: ReplicaState,
   { key: k, term }: Extract<QuorumMessage, { kind: 'collect' }>,
@@ -103,7 +107,10 @@ export function collect(
   })
 }
 
-/** The copy of another replica, for a new leader. Returns the order that it can lead from now on. */
+/**
+ * Handles another replica's value during a failover. Returns the key's leader state if this replica is now ready to
+ * lead.
+ */
 export function collected(
   n: ReplicaState,
   { key: k, term, copy }: Extract<QuorumMessage, { kind: 'collected' }>,
@@ -130,8 +137,8 @@ export function collected(
 }
 
 /**
- * Whether a new leader has heard enough copies to lead. What it found goes to as many followers first as an answered put
- * has.
+ * Returns whether the new leader has enough values to start leading. If `ackAfter` is above 0, it first replicates the
+ * newest value to that many followers and returns false.
  */
 function isReady(n: ReplicaState, order: KeyOrder, k: string, quorum: Quorum, ctx: ReplicaContext): boolean {
   if (order.heard === null || order.heard.length + 1 < enough(quorum) || order.entries.length > 0) return false

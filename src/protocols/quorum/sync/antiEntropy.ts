@@ -21,7 +21,10 @@ import type { Comparison, SyncMessage } from './messages.ts'
 type Tree = Extract<SyncMessage, { kind: 'tree' }>
 type Copies = Extract<SyncMessage, { kind: 'copies' }>
 
-/** `n.antiEntropy(m)`, Dynamo 2007, section 4.7: begins with the hash of everything that both store. */
+/**
+ * `n.antiEntropy(m)` (Dynamo 2007, section 4.7): starts a comparison by sending the root hash over the keys that both
+ * replicas store.
+ */
 export function compare(n: ReplicaState, other: Name, periodic: boolean, quorum: Quorum, ctx: ReplicaContext): void {
   n.rounds++
   const session = { by: ctx.self as Name, round: n.rounds, periodic }
@@ -36,9 +39,12 @@ export function compare(n: ReplicaState, other: Name, periodic: boolean, quorum:
   })
 }
 
-/** `n.hashes(x)`: where a hash differs, its children are next; at a leaf, the copies. */
+/**
+ * Compares received hashes with the local tree. For a hash that differs, replies with the hashes of its children or, at
+ * a leaf, with the leaf's values.
+ */
 export function hashesArrive(n: ReplicaState, message: Tree, from: Name, quorum: Quorum, ctx: ReplicaContext): void {
-  // What was overtaken by a later one of the same two has been given up.
+  // Do not restart a comparison that is already known, or that a later one between the same two replicas has replaced.
   const isKnown = n.comparisons.some((one) => isOf(one, message, from) || isAfter(one, message, from))
   if (message.level === 0 && !isKnown) begin(n, from, message, message.spent, quorum, ctx)
   const comparison = comparisonOf(n, message, from, ctx)
@@ -83,7 +89,7 @@ export function hashesArrive(n: ReplicaState, message: Tree, from: Name, quorum:
   })
 }
 
-/** The two hashes where one node is compared; else how many are. */
+/** Shows both hashes if only one tree node is compared, and otherwise the number of hashes. */
 function hashText(paths: readonly string[], { hashes }: Tree, { tree }: Comparison): string {
   const [path] = paths
   return paths.length === 1 && path !== undefined ? `${hashes[path]} ≠ ${tree[path]}` : `${paths.length} hashes`
@@ -100,7 +106,10 @@ function agree(comparison: Comparison, { by, round, periodic }: Session, to: Nam
   })
 }
 
-/** The other held nothing newer. What either holds by now, neither can know. */
+/**
+ * Handles the reply that the other replica had nothing newer. Either replica may have received new writes since the
+ * comparison.
+ */
 export function inSync(
   n: ReplicaState,
   message: Extract<SyncMessage, { kind: 'inSync' }>,
@@ -119,7 +128,10 @@ export function inSync(
   })
 }
 
-/** Copies of leaves that differ: the newer ones are kept, and the other gets what it lacks. */
+/**
+ * Handles the values of the leaves that differ: stores the newer values and sends back the values that the other
+ * replica lacks.
+ */
 export function copiesArrive(n: ReplicaState, message: Copies, from: Name, quorum: Quorum, ctx: ReplicaContext): void {
   const comparison = comparisonOf(n, message, from, ctx)
   if (comparison === undefined) return
@@ -215,7 +227,7 @@ function sendCopies(
   })
 }
 
-/** What the comparison has sent, and what a full exchange would send. */
+/** Compares the data that anti-entropy sent with the data that a full transfer would send. */
 function spentText({ spent, keys }: Comparison): string {
   const hashes = `${spent.hashes} ${spent.hashes === 1 ? 'hash' : 'hashes'}`
   return `Anti-entropy sent ${hashes} and ${counted(spent.copies, 'value')}; a full transfer would send ${counted(keys, 'value')}`

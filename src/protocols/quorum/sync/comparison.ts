@@ -7,13 +7,13 @@ import type { Comparison, Spent, SyncMessage } from './messages.ts'
 
 export type ReplicaContext = Context<QuorumMessage, QuorumTimer>
 
-/** How many turns a comparison has, at first, before another one takes its place. */
+/** The initial number of rounds without a reply after which a comparison is restarted. */
 const PATIENCE = 4
 
-/** Which comparison a message belongs to. */
+/** Identifies the comparison that a message belongs to. */
 export type Session = Pick<Comparison, 'by' | 'round'> & { readonly periodic: boolean }
 
-/** A replica takes part in a comparison, with the tree of what it holds now. */
+/** Creates a replica's side of a comparison, with a Merkle tree of its current data. */
 export function begin(
   n: ReplicaState,
   other: Name,
@@ -37,21 +37,24 @@ export function begin(
     spent: { ...spent },
     keys: shared.length,
     waited: 0,
-    // One that takes the place of another has more time, so that some comparison ends, however slow the network.
+    // A restarted comparison gets twice the timeout, so that a comparison eventually finishes on any slow network.
     patience: replaced === undefined ? PATIENCE : 2 * replaced.patience,
     done: false,
   }
   n.comparisons = [...open, comparison]
-  // The draft of it, so that what is written to it is written to the state.
+  // Return the object from the state (the draft), so that changes to it update the state.
   return n.comparisons.at(-1) as Comparison
 }
 
-/** A replica compares itself with each other one once at a time, but for what the other one begins. */
+/**
+ * Returns the unfinished comparison with `other` that was started by `by`. Two replicas have at most one open
+ * comparison per initiator.
+ */
 export function openWith(n: ReplicaState, other: Name, by: Name): Comparison | undefined {
   return n.comparisons.find((one) => !one.done && one.by === by && one.with === other)
 }
 
-/** What a replica holds of the keys that both store. */
+/** Returns a replica's values for the keys that both replicas are responsible for. */
 export function sharedCopies(n: ReplicaState, self: Name, other: Name, { replicasOf }: Quorum): [string, Copy][] {
   return Object.entries(n.copies).filter(([key]) => {
     const replicas = replicasOf(key)
@@ -59,7 +62,9 @@ export function sharedCopies(n: ReplicaState, self: Name, other: Name, { replica
   })
 }
 
-/** The nodes whose hashes this replica has sent: those that the other goes on from differ, the others do not. */
+/**
+ * Records the result for the hashes that this replica sent: the tree nodes in `different` differ, and the rest match.
+ */
 export function answerOf(comparison: Comparison, different: readonly string[]): void {
   for (const path of comparison.asked) {
     comparison.compared[path] = different.includes(path) ? 'different' : 'same'
@@ -67,7 +72,7 @@ export function answerOf(comparison: Comparison, different: readonly string[]): 
   comparison.asked = []
 }
 
-/** Counts a message, and returns a copy of the counts that goes with it. */
+/** Adds a message to the comparison's traffic counts, and returns a copy of the counts to send with the message. */
 export function spend(comparison: Comparison, hashes: number, copies: number): Spent {
   comparison.spent = {
     messages: comparison.spent.messages + 1,
@@ -77,7 +82,10 @@ export function spend(comparison: Comparison, hashes: number, copies: number): S
   return { ...comparison.spent }
 }
 
-/** The comparison that a message belongs to; undefined when that is over, or the message has come before. */
+/**
+ * Returns the comparison that a message belongs to and updates its counters. Returns undefined if the comparison has
+ * finished or the message is a duplicate.
+ */
 export function comparisonOf(
   n: ReplicaState,
   message: SyncMessage,
@@ -96,17 +104,16 @@ export function comparisonOf(
   return found
 }
 
-/** Whether a message belongs to a comparison. */
 export function isOf(found: Comparison, { by, round }: SyncMessage, from: Name): boolean {
   return found.by === by && found.round === round && found.with === from
 }
 
-/** Whether a comparison has overtaken the one that a message belongs to. */
+/** Whether `found` is a later round of the comparison that the message belongs to. */
 export function isAfter(found: Comparison, { by, round }: SyncMessage, from: Name): boolean {
   return found.by === by && found.with === from && found.round > round
 }
 
-/** Whether hashes are those of the level below the ones that were sent. */
+/** Whether the received hashes are one level below the hashes that this replica sent last. */
 function isNext({ asked }: Comparison, message: SyncMessage): boolean {
   const [last] = asked
   if (message.kind !== 'tree') return true

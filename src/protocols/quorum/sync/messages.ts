@@ -1,50 +1,55 @@
 import type { Copy } from '../versions.ts'
 
-/** What a comparison has sent so far, by both replicas. */
+/** The amount of data that both replicas have sent in a comparison so far. */
 export interface Spent {
   messages: number
   hashes: number
   copies: number
 }
 
-/** How a node of the tree came out: its hashes were the same, or not. Absent: not compared, because its parent is. */
+/** Whether the two replicas' hashes of a tree node match. A tree node whose parent matched is never compared. */
 export type Compared = 'same' | 'different'
 
 /**
- * A replica's side of a comparison (anti-entropy with Merkle trees, Dynamo 2007, section 4.7). The root of the tree is
- * `r`, its children are `r0` and `r1`, and so on; a path of `depth` digits is a leaf.
+ * One replica's side of an anti-entropy comparison with Merkle trees (Dynamo 2007, section 4.7). The root's path is
+ * `r`, its children are `r0` and `r1`, and so on. A path with `depth` digits is a leaf.
  */
 export interface Comparison {
   /** The other replica. */
   readonly with: string
-  /** The replica that began it, and which of its turns to compare it was. */
+  /** The replica that started the comparison. `round` is the number of that replica's anti-entropy round. */
   readonly by: string
   readonly round: number
   readonly depth: number
-  /** Its own hashes, by path, as they were when it joined the comparison. */
+  /** This replica's hashes by path, computed when it entered the comparison. */
   readonly tree: Record<string, string>
-  /** The nodes that were compared so far. */
+  /** The result for each tree node that has been compared so far. */
   compared: Record<string, Compared>
-  /** The nodes whose hashes it has sent, and of which it has not heard. */
+  /** The tree nodes whose hashes this replica has sent and for which it awaits a reply. */
   asked: string[]
-  /** The keys whose copy it has changed. */
+  /** The keys whose values this replica has updated. */
   repaired: string[]
   spent: Spent
-  /** Of the keys that both are to store, how many are known to be on one of them: what a full exchange would send. */
+  /**
+   * The number of shared keys known to exist on at least one of the two replicas. A full transfer would send this many
+   * values.
+   */
   keys: number
-  /** Of its beginner: how many turns to compare with the other have passed since it heard of this one. */
+  /** The number of rounds with this partner since the last message of the comparison. Counted only at the initiator. */
   waited: number
-  /** After so many such turns a new comparison takes its place: a message was lost, or takes longer than that. */
+  /**
+   * When `waited` reaches this number, a new comparison replaces this one, because a message was lost or is very slow.
+   */
   readonly patience: number
   done: boolean
 }
 
-/** What every message of a comparison says of it. */
+/** The fields that every message of a comparison carries. */
 interface Part {
   readonly operation?: undefined
   readonly by: string
   readonly round: number
-  /** Nobody waits for it. */
+  /** Whether the comparison is a periodic background round rather than a user action. */
   readonly periodic: boolean
   readonly spent: Spent
 }
@@ -54,7 +59,7 @@ export type SyncMessage = Part &
     | {
         readonly kind: 'tree'
         readonly level: number
-        /** The sender's hashes by path, all of one level. */
+        /** The sender's hashes by path. All are from the same level. */
         readonly hashes: Readonly<Record<string, string>>
       }
     | {
@@ -62,7 +67,7 @@ export type SyncMessage = Part &
         /** The leaves that differ. */
         readonly leaves: readonly string[]
         readonly copies: readonly { readonly key: string; readonly copy: Copy }[]
-        /** Whether it answers the other's copies; then the comparison is over. */
+        /** Whether this message replies to the other replica's values, which ends the comparison. */
         readonly reply: boolean
       }
     | { readonly kind: 'inSync' }
@@ -70,5 +75,5 @@ export type SyncMessage = Part &
 
 export type SyncCommand =
   | { readonly do: 'antiEntropy'; readonly with: string }
-  /** Begins the comparisons that come by themselves. */
+  /** Starts periodic anti-entropy. */
   | { readonly do: 'schedule' }

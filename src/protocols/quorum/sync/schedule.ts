@@ -6,13 +6,16 @@ import { compare } from './antiEntropy.ts'
 import { openWith, type ReplicaContext } from './comparison.ts'
 import type { Comparison } from './messages.ts'
 
-/** Sets the time of the next comparison that a replica begins by itself; all together begin a bounded number. */
+/** Sets the timer for a replica's next periodic round. The total number of rounds over all replicas is limited. */
 export function schedule(n: ReplicaState, { antiEntropy_us, nodes }: Quorum, ctx: ReplicaContext): void {
   if (antiEntropy_us === undefined || n.rounds * nodes.length >= QUORUM_LIMITS.rounds) return
   ctx.setTimer({ do: 'antiEntropy' }, antiEntropy_us, 'background')
 }
 
-/** The replica compares itself with the others, one after the other; one that is not over yet goes on. */
+/**
+ * Starts a comparison with the next replica in round-robin order. Skips the round if a comparison with that replica is
+ * still running.
+ */
 export function scheduled(n: ReplicaState, quorum: Quorum, ctx: ReplicaContext): void {
   const others = quorum.nodes.filter((name) => name !== ctx.self)
   const other = others[n.rounds % Math.max(others.length, 1)]
@@ -24,7 +27,7 @@ export function scheduled(n: ReplicaState, quorum: Quorum, ctx: ReplicaContext):
   schedule(n, quorum, ctx)
 }
 
-/** The turn passes. It counts, so that turns end where a network is slow, too. */
+/** A skipped round still counts toward the limit, so that the rounds also end on a slow network. */
 function waitOn(n: ReplicaState, open: Comparison, ctx: ReplicaContext): void {
   n.rounds++
   open.waited++

@@ -4,7 +4,10 @@ import { haircutsCode, OUTCOME_CODES } from '../releasedCodes.ts'
 
 const CHAIRS = 2
 
-/** Dijkstra's sleeping barber. A bell is not heard by who is about to sleep; a semaphore remembers. */
+/**
+ * Dijkstra's sleeping barber. The barber misses a notification that is sent just before he sleeps, whereas a semaphore
+ * stores the signal.
+ */
 export const barber: Program = {
   title: 'Sleeping barber',
   variants: { bell: 'Bell (notify)', semaphores: 'Semaphores' },

@@ -1,7 +1,7 @@
 import { calling, numbered, type Program } from '../program.ts'
 import { OUTCOME_CODES } from '../releasedCodes.ts'
 
-/** Work in phases: each thread needs what its neighbour has made in the same round. */
+/** A computation in phases: each thread needs the value that its neighbor wrote in the same round. */
 export const barrier: Program = {
   title: 'Barrier',
   variants: { none: 'No barrier', barrier: 'Barrier' },

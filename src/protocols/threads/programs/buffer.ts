@@ -4,7 +4,7 @@ import { OUTCOME_CODES } from '../releasedCodes.ts'
 
 const SLOTS = 2
 
-/** Producers and consumers around a bounded buffer. */
+/** Producers and consumers that share a bounded buffer. */
 export const buffer: Program = {
   title: 'Producer-consumer',
   variants: { lockFirst: 'lock() before down()', downFirst: 'down() before lock()' },

@@ -1,7 +1,10 @@
 import { adding, calling, numbered, type Program, reading } from '../program.ts'
 import { OUTCOME_CODES } from '../releasedCodes.ts'
 
-/** Who is notified must get the lock again, as in pthreads: by then another may have taken what it waited for. */
+/**
+ * As in pthreads, a notified thread must reacquire the lock. By then, another thread may have taken the item that it
+ * was waiting for.
+ */
 export const condition: Program = {
   title: 'Condition variable',
   variants: { if: 'Check with if', while: 'Check with while' },

@@ -2,7 +2,7 @@ import { change, say } from '../../../engine/kernel/role.ts'
 import { calling, lettered, type Program, reading } from '../program.ts'
 import { counterCode } from '../releasedCodes.ts'
 
-/** The lost update. */
+/** Threads increment a shared counter. Without a lock, an update can be lost. */
 export const counter: Program = {
   title: 'Shared counter',
   variants: { plain: 'No lock', lock: 'With a lock' },

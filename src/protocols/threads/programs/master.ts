@@ -2,7 +2,9 @@ import { change, node, say } from '../../../engine/kernel/role.ts'
 import { type Got, type Line, numbered, type Program } from '../program.ts'
 import { OUTCOME_CODES } from '../releasedCodes.ts'
 
-/** Messages instead of memory: nothing is shared, and the order still matters. Slave i squares i + 1. */
+/**
+ * Message passing: no memory is shared, but the order of messages still matters. Worker i computes the square of i + 1.
+ */
 export const master: Program = {
   title: 'Master-worker',
   variants: { arrival: 'Store in reply order', sender: 'Store by worker' },

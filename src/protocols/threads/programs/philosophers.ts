@@ -2,7 +2,7 @@ import { change, say } from '../../../engine/kernel/role.ts'
 import { numbered, type Own, type Program, type Routine } from '../program.ts'
 import { OUTCOME_CODES } from '../releasedCodes.ts'
 
-/** Dijkstra's dining philosophers. Fork i lies at the left hand of philosopher i. */
+/** Dijkstra's dining philosophers. Fork i is to the left of philosopher i. */
 export const philosophers: Program = {
   title: 'Dining philosophers',
   variants: { left: 'Left fork first', oneRight: 'Lock ordering', polite: 'Release and retry' },

@@ -4,7 +4,7 @@ import { OUTCOME_CODES } from '../releasedCodes.ts'
 
 const PLACES = 2
 
-/** A semaphore looks and takes in one step; a variable needs two. */
+/** A semaphore tests and decrements in one atomic step, whereas a plain variable needs two steps. */
 export const semaphore: Program = {
   title: 'Semaphore',
   variants: { variable: 'Plain variable', semaphore: 'Semaphore' },

@@ -4,9 +4,9 @@ import { OUTCOME_CODES } from '../releasedCodes.ts'
 
 const THINGS = ['tobacco', 'paper', 'matches'] as const
 
-/** Smoker i has the i-th thing, and lacks the two after it. */
+/** Smoker i has the i-th ingredient and needs the two that follow it. */
 const lacked = (i: number, which: 0 | 1) => THINGS[(i + which) % 3] as string
-/** The agent serves the smokers in turn. */
+/** The agent serves the smokers in round-robin order. */
 const served = (round: number) => (round % 3) + 1
 
 const smoke: Line = { text: 'smoke', says: () => say`has all three ingredients and ${change('smokes')}` }
@@ -34,7 +34,7 @@ const ONE_BY_ONE: Readonly<Record<'agent' | 'smoker', Routine['lines']>> = {
   },
 }
 
-/** `table` is the number of the smoker whose two things lie there. */
+/** `table` holds the number of the smoker whose two missing ingredients are on the table. */
 const BOTH: typeof ONE_BY_ONE = {
   agent: {
     lock: calling('lock', 'm'),
