@@ -1,9 +1,9 @@
 import type { ExperimentResult, Sweep, Value, Values } from './experiment.ts'
 import { curvesOf } from './sweeps.ts'
 
-/** A row in long format: one figure, or one point of a curve. */
+/** A CSV row in long format. It holds one summary metric or one point of a curve. */
 interface Row {
-  /** Undefined where they do not apply: what others measured. */
+  /** The parameter values. Undefined for published data, to which they do not apply. */
   readonly values: Values | undefined
   readonly kind: 'figure' | 'series' | 'reference'
   readonly name: string
@@ -12,7 +12,7 @@ interface Row {
   readonly y: number
 }
 
-/** The result of one run: its figures, series and references (RFC 4180, one row a point). */
+/** Formats the metrics, series and references of one run as CSV (RFC 4180), with one row per point. */
 export function csvOfRun(result: ExperimentResult): string {
   const values = result.parameters
   return table(result.name, Object.keys(values), [
@@ -26,7 +26,7 @@ export function csvOfRun(result: ExperimentResult): string {
   ])
 }
 
-/** The points of a sweep, and what others measured over the same parameter. */
+/** Formats the points of a sweep as CSV, together with the published data for the same parameter. */
 export function csvOfSweep(sweep: Sweep, results: readonly ExperimentResult[]): string {
   const [first] = results
   if (first === undefined) return ''
@@ -56,7 +56,7 @@ function table(experiment: string, parameters: readonly string[], rows: readonly
   return [head, ...lines].map((cells) => `${cells.map(cell).join(',')}\r\n`).join('')
 }
 
-/** A text in quotes, a number bare; nothing where there is no value. */
+/** Strings are quoted and numbers are not. A missing or non-finite value gives an empty cell. */
 function cell(value: Value | undefined): string {
   if (value === undefined) return ''
   if (typeof value === 'string') return `"${value.replaceAll('"', '""')}"`

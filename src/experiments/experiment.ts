@@ -1,6 +1,6 @@
 import type { Fault } from '../engine/scenario/fault.ts'
 
-/** One value that an experiment is run with. Names are those of the command line. */
+/** The definition of one input of an experiment. Its name is also its command-line option. */
 export type Parameter =
   | {
       readonly kind: 'number'
@@ -9,9 +9,9 @@ export type Parameter =
       readonly default: number
       readonly min: number
       readonly max: number
-      /** Whole numbers only. */
+      /** Whether only integers are allowed. */
       readonly integer?: boolean
-      /** It means something only where another parameter has this value. */
+      /** If set, this parameter has an effect only while the other parameter has the given value. */
       readonly only?: { readonly parameter: string; readonly value: Value }
     }
   | {
@@ -22,7 +22,7 @@ export type Parameter =
       readonly options: readonly string[]
     }
   | { readonly kind: 'switch'; readonly name: string; readonly meaning: string; readonly default: boolean }
-  /** A text file: on the page one of the options, on the command line any. */
+  /** A text file. The page offers only the listed options, and the command line accepts any file. */
   | {
       readonly kind: 'file'
       readonly name: string
@@ -34,7 +34,7 @@ export type Parameter =
 export type Value = number | string | boolean
 export type Values = Readonly<Record<string, Value>>
 
-/** A line of a chart: points in the order of x. */
+/** One curve of a chart, with its points sorted by x. */
 export interface Series {
   /** The identifier in JSON and CSV results. Programs depend on it, so a released name never changes. */
   readonly name: string
@@ -43,14 +43,14 @@ export interface Series {
   readonly points: readonly (readonly [x: number, y: number])[]
 }
 
-/** The text that readers see for a series or a reference. */
+/** Returns the text that readers see for a series or a reference. */
 export function labelOf({ name, label }: Pick<Series, 'name' | 'label'>): string {
   return label ?? name
 }
 
-/** What others measured or derived, to be drawn over the series. */
+/** Published measurements or a theoretical curve, drawn on top of the measured series. */
 export interface Reference extends Series {
-  /** The paper with its figure or table, or the formula. */
+  /** The paper with its figure or table number, or the formula. */
   readonly source: string
 }
 
@@ -60,115 +60,133 @@ export interface ExperimentResult {
   readonly summary: Readonly<Record<string, number>>
   readonly series: readonly Series[]
   readonly reference: readonly Reference[]
-  /** What a reader of the figures must know, as a sentence: such as that there was nothing to measure. */
+  /** A sentence that is needed to interpret the numbers, for example that there was nothing to measure. */
   readonly note?: string
 }
 
-/** A figure that others measured or derived at certain values. */
+/** The value of a summary metric that a paper measured or derived for certain parameter values. */
 export interface PublishedFigure {
   readonly figure: string
   readonly value: number
   /** The paper with its section or table. */
   readonly source: string
-  /** The values that it holds for; of other parameters any. */
+  /** The parameter values that the published value applies to. Parameters that are not listed can have any value. */
   readonly when: Values
-  /** Why an exact measurement differs from it. */
+  /** An explanation of why even an exact measurement differs from the published value. */
   readonly note?: string
 }
 
-/** How values lie along an axis. */
+/** The label, scale and range of a chart axis. */
 export interface Axis {
-  /** With its unit: `nodes`, `t, ms after the put`. */
+  /** The axis label with its unit, such as `Nodes` or `Latency (ms)`. */
   readonly label: string
   readonly scale: 'linear' | 'log2' | 'log10'
-  /** Ends of the axis where the data should not decide, such as 0 and 1 of a probability. */
+  /** Fixed ends of the axis, such as 0 and 1 for a probability. If omitted, the data determines them. */
   readonly from?: number
   readonly to?: number
 }
 
-/** A picture of the result of one run: which of its series and references stand in it. */
+/** Describes a chart for the result of one run, including which series and references it shows. */
 export interface Chart {
   readonly title: string
   readonly x: Axis
   readonly y: Axis
-  /** `bars`: shares of whole numbers; a reference over bars with two points of one x is an upright line. */
+  /**
+   * `bars` is a histogram of integer values. In a bar chart, a reference with two points at the same x is drawn as a
+   * vertical line.
+   */
   readonly kind: 'line' | 'bars'
-  /** Names of the series and references that it shows, in the order of the result. */
+  /** The names of the series and references to show. They are drawn in the order of the result. */
   readonly shows: readonly string[]
 }
 
-/** The same experiment over several values of one parameter, drawn as curves of figures of its summary. */
+/** Runs an experiment for several values of one parameter, and plots summary metrics against that parameter. */
 export interface Sweep {
-  /** Such as `Mean path against the number of nodes`. */
+  /** For example, `Mean path length vs. number of nodes`. */
   readonly title: string
   readonly parameter: string
   readonly values: readonly Value[]
-  /** The figures of the summary that become curves. */
+  /** The summary metrics to plot, one curve each. */
   readonly figures: readonly {
     readonly figure: string
-    /** The name and the label of the curve, as in `Series`. */
+    /** The name and the label of the curve, as in `ExperimentSeries`. */
     readonly name: string
     readonly label?: string
-    /** The index of its published curve in `reference`. If a sweep has only one figure, all curves belong to it. */
+    /**
+     * The index of this metric's published curve in `reference`. If the sweep plots only one metric, all published
+     * curves belong to it.
+     */
     readonly referenceIndex?: number | undefined
   }[]
   readonly x: Axis
   readonly y: Axis
-  /** What others measured or derived, over the same parameter. */
+  /** Published measurements or theoretical curves over the same parameter. */
   readonly reference: readonly Reference[]
-  /** Values of other parameters that the sweep wants, such as fewer lookups a point. */
+  /** Values that the sweep forces for other parameters, such as fewer lookups per point. */
   readonly fixed?: Values
-  /** Where measuring stops, and what it means to get there. A figure that does is no value, and has no point. */
+  /**
+   * The limit at which measuring stops, and what reaching it means. A metric that reaches the limit is not a real value
+   * and gets no point.
+   */
   readonly cutOff?: { readonly at: number; readonly means: string }
 }
 
-/** What whoever started an experiment does for it: follows it, ends it, and reads the files that it asks for. */
+/**
+ * The callbacks that the caller gives to a running experiment, for progress reports, cancellation and reading files.
+ */
 export interface Control {
-  /** How much of the work is done, 0..1. */
+  /** Reports the fraction of the work that is done, from 0 to 1. */
   progress(share: number): void
   cancelled(): boolean
-  /** The text of a file, for an experiment that has one as a parameter. Rejects with words for the user. */
+  /** Reads the text of a file parameter. Rejects with a message for the user. */
   read?(file: string): Promise<string>
 }
 
-/** A parameter sweep or a measurement, run through the engine. */
+/** A measurement that runs without visualization, with its parameters, charts and sweeps. */
 export interface Experiment {
-  /** Such as `chord/path-length`. */
+  /** For example, `chord/path-length`. */
   readonly name: string
   readonly title: string
-  /** One sentence: what is measured. */
+  /** A short description of what is measured. */
   readonly summary: string
   readonly parameters: readonly Parameter[]
-  /** What the figures of the summary are, with their units. */
+  /** A description of each summary metric, including its unit. */
   readonly figures?: Readonly<Record<string, string>>
-  /** What others give for figures of one run; what sweeps draw over their curves is not repeated. */
+  /**
+   * Published values for the metrics of a single run. Values that a sweep already has as references are not repeated
+   * here.
+   */
   readonly published?: readonly PublishedFigure[]
   readonly charts: readonly Chart[]
   readonly sweeps?: readonly Sweep[]
-  /** What is wrong between values that are right one by one. */
+  /** Checks constraints between parameters. It is called only if each value is valid by itself. */
   faults?(values: Values): readonly ParameterFault[]
-  /** The same values give the same result. Rejects with `Cancelled` when the control says so. */
+  /**
+   * Runs the experiment. The same values give the same result. Rejects with `ExperimentCanceledError` if `control`
+   * reports a cancellation.
+   */
   run(values: Values, control: Control): Promise<ExperimentResult>
 }
 
-/** The experiment was ended before it was done. */
+/** Thrown when an experiment is canceled before it finishes. */
 export class Cancelled extends Error {
   constructor() {
     super('The experiment was canceled')
   }
 }
 
-/** A number parameter of values that were checked. */
+/** Returns a numeric parameter. The values must already be validated. */
 export function numberOf(values: Values, name: string): number {
   return values[name] as number
 }
 
-/** How long an experiment may keep its thread before others get their turn, in milliseconds of real time. */
+/** How long an experiment may block its thread before it yields, in milliseconds of real time. */
 const TURN_ms = 40
 
 /**
- * Makes the rests of a long computation. `await rest(share)` reports progress, lets other work of the thread have
- * its turn now and then, and throws `Cancelled` when the experiment is to end.
+ * Returns a function for a long computation to await regularly with its progress from 0 to 1. Once per time slice, that
+ * function reports the progress, yields to the event loop, and throws `ExperimentCanceledError` if the experiment was
+ * canceled.
  */
 export function rests({ progress, cancelled }: Control): (share: number) => Promise<void> {
   let last = performance.now()
@@ -183,7 +201,7 @@ export function rests({ progress, cancelled }: Control): (share: number) => Prom
 
 /** The requirement that a value fails. The page formats it differently from the command line. */
 export type Requirement =
-  /** The type and the bounds of the parameter itself. */
+  /** The value violates the type or the bounds of the parameter itself. */
   | { readonly kind: 'domain'; readonly parameter: Parameter }
   | { readonly kind: 'maximum'; readonly limit: string }
   | { readonly kind: 'maximumParameter'; readonly max: number; readonly parameter: string }

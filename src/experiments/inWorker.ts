@@ -1,14 +1,14 @@
 import type { Job, Report } from './job.ts'
 
 /**
- * Does a job in a thread of its own, so that the page stays free.
+ * Runs a job in its own web worker, so that the page stays responsive.
  *
- * @returns ends the job at once, wherever it is; nothing is reported after that.
+ * @returns a function that cancels the job immediately. Nothing is reported after that.
  */
 export function startInWorker(job: Job, report: (report: Report) => void): () => void {
   const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
-  // The thread has this one job, so ending the thread is the cancelling: it works even while a large ring is
-  // being built, when a message would not be read.
+  // The worker has only this job, so terminating the worker cancels it. Unlike a message, this works even while the
+  // worker is busy building a large ring.
   const end = () => worker.terminate()
   const fail = (why: string) => {
     end()

@@ -1,15 +1,15 @@
-/** Distance of the points in ln x. The error falls exponentially with it: this is far below 1e-9. */
+/** The step size in ln x. The error shrinks exponentially with the step size, and is far below 1e-9 at this value. */
 const STEP = 0.01
 
-/** From where on, and up to where, an integrand counts: its shortest and its longest scale. */
+/** The shortest and the longest scale on which an integrand varies. They determine the range of integration. */
 export interface Scales {
   readonly shortest: number
   readonly longest: number
 }
 
 /**
- * The integral of f over 0..∞ by the trapezoidal rule in ln x, which needs f smooth, and falling at least as fast
- * as exp(−x / longest). Scales of quite different size do no harm.
+ * Integrates f from 0 to infinity with the trapezoidal rule in ln x. The function must be smooth and must decay at
+ * least as fast as exp(−x / longest). The two scales may differ widely.
  */
 export function integrate(f: (x: number) => number, { shortest, longest }: Scales): number {
   const from = Math.log(shortest * 1e-12)

@@ -1,24 +1,24 @@
 import type { Experiment, ExperimentResult, Values } from './experiment.ts'
 
-/** Work for a thread of its own: one run of an experiment, or the points of a sweep one after the other. */
+/** The work for one web worker: a single run of an experiment, or all points of a sweep in sequence. */
 export interface Job {
   readonly experiment: string
-  /** The values of each run; they were checked. */
+  /** The validated parameter values for each run. */
   readonly points: readonly Values[]
-  /** The address of the folder with the page's texts, for experiments that read one. */
+  /** The base URL of the built-in texts, for experiments that read a file. */
   readonly folder?: string
 }
 
-/** What is said of a job while it is done. After `done` and `failed` nothing more comes. */
+/** A message from a running job. `done` or `failed` is always the last report. */
 export type Report =
-  /** How much of the whole job is done, 0..1. */
+  /** The fraction of the whole job that is done, from 0 to 1. */
   | { readonly kind: 'progress'; readonly share: number }
-  /** A point's result; they come in the order of the points. */
+  /** The result for one point. Results arrive in the order of the points. */
   | { readonly kind: 'result'; readonly result: ExperimentResult }
   | { readonly kind: 'done' }
   | { readonly kind: 'failed'; readonly why: string }
 
-/** Does a job and reports on it. Never rejects: what goes wrong is a report too. */
+/** Runs a job and reports its progress and results. It never rejects, because errors become `failed` reports. */
 export async function runJob(
   job: Job,
   load: (name: string) => Promise<Experiment | undefined>,
@@ -43,7 +43,7 @@ export async function runJob(
   }
 }
 
-/** A text that comes with the page, such as `texts/declaration.txt`. */
+/** Fetches a text that ships with the app, such as `texts/declaration.txt`. */
 async function textOfPage(file: string, folder: string | undefined): Promise<string> {
   const response = /^texts\/[a-z0-9-]+\.txt$/.test(file) ? await fetch(new URL(file, folder)) : undefined
   if (response?.ok !== true) throw new Error(`${file} is not one of the built-in text files`)

@@ -6,7 +6,7 @@ export function aboveLimit(path: string, limit: string, got: unknown): Parameter
   return { ...fault(path, `at most ${limit}`, got), requirement: { kind: 'maximum', limit } }
 }
 
-/** A value is greater than `max`, the value of another parameter. */
+/** Returns the error for a value that is greater than `max`, the value of another parameter. */
 export function aboveParameter(path: string, max: number, parameter: string, got: unknown): ParameterFault {
   return {
     ...fault(path, `at most ${max} (the value of ${parameter})`, got),

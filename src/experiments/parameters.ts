@@ -10,12 +10,12 @@ export const SEED: Parameter = {
   integer: true,
 }
 
-/** A number of things, as a parameter. */
+/** Defines a parameter that accepts only integers. */
 export function count(name: string, meaning: string, standard: number, max: number, min = 1): Parameter {
   return { kind: 'number', name, meaning, default: standard, min, max, integer: true }
 }
 
-/** A number that need not be whole, as a parameter. */
+/** Defines a numeric parameter that also accepts fractions. */
 export function amount(name: string, meaning: string, standard: number, max: number, min = 0): Parameter {
   return { kind: 'number', name, meaning, default: standard, min, max }
 }

@@ -1,6 +1,6 @@
 import type { Experiment } from './experiment.ts'
 
-/** The experiments by name; each is loaded when somebody wants to run it. */
+/** The experiments by name. Each is loaded on demand. */
 const loaders: Readonly<Record<string, () => Promise<Experiment>>> = {
   'chord/path-length': async () => (await import('./chord/pathLength.ts')).pathLength,
   'chord/load-balance': async () => (await import('./chord/loadBalance.ts')).loadBalance,
@@ -34,7 +34,7 @@ const loaders: Readonly<Record<string, () => Promise<Experiment>>> = {
 
 export const experimentNames: readonly string[] = Object.keys(loaders)
 
-/** The experiment of a name; undefined when there is none. */
+/** Loads an experiment by name. Returns undefined for an unknown name. */
 export async function loadExperiment(name: string): Promise<Experiment | undefined> {
   return Object.hasOwn(loaders, name) ? loaders[name]?.() : undefined
 }

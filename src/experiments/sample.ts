@@ -1,9 +1,9 @@
-/** Values that are sorted in one go: a few milliseconds of work. */
+/** The number of values that are sorted at once, which takes a few milliseconds. */
 const SLICE = 65_536
 
 /**
- * A large sample: its distribution function and its order statistics, both exact. It is sorted slice by slice and
- * never merged, so that no step of the work takes long, however many values there are.
+ * The exact distribution function and percentiles of a large sample. The values are sorted slice by slice and never
+ * merged, so no single step takes long, regardless of the sample size.
  */
 export class Sample {
   readonly #slices: readonly Float64Array[]
@@ -15,8 +15,8 @@ export class Sample {
   }
 
   /**
-   * Takes the values over and sorts them where they are. `rest` is called between slices with the share done.
-   * There is at least one value, and none is negative or NaN.
+   * Takes ownership of the array and sorts it in place. `yieldControl` is called between slices with the progress.
+   * There must be at least one value, and no value may be negative or NaN.
    */
   static async of(values: Float64Array, rest: (share: number) => Promise<void>): Promise<Sample> {
     const slices: Float64Array[] = []
@@ -27,18 +27,19 @@ export class Sample {
     return new Sample(slices, values.length)
   }
 
-  /** The share of the values that do not exceed x. */
+  /** Returns the fraction of the values that are at most x. */
   share(x: number): number {
     return this.#count(x) / this.size
   }
 
-  /** The least value that a share of all, above 0 and at most 1, does not exceed (nearest rank). */
+  /** Returns the percentile by the nearest-rank method. `share` must be greater than 0 and at most 1. */
   percentile(share: number): number {
     const rank = Math.max(1, Math.ceil(share * this.size))
     let high = Math.max(...this.#slices.map((slice) => slice[slice.length - 1] as number))
     let low = Math.min(...this.#slices.map((slice) => slice[0] as number))
     if (this.#count(low) >= rank) return low
-    // Halving ends at two neighbouring numbers; the upper one is the value, because the count steps up there.
+    // The bisection ends at two adjacent floating-point numbers. The upper number is the answer, because the count
+    // increases there.
     for (;;) {
       const middle = low + (high - low) / 2
       if (middle <= low || middle >= high) return high
@@ -55,15 +56,15 @@ export class Sample {
 }
 
 /**
- * Sorts in place. The bits of numbers that are not negative, read as whole numbers, have the same order, and engines
- * sort those in little more than half the time, because they need not look for NaN and −0.
+ * Sorts in place. The bit patterns of non-negative floats have the same order when read as integers. JavaScript engines
+ * sort integers in little more than half the time, because they need not handle NaN and −0.
  */
 function sort(values: Float64Array): Float64Array {
   new BigInt64Array(values.buffer, values.byteOffset, values.length).sort()
   return values
 }
 
-/** How many of the ascending values do not exceed x. */
+/** Returns how many of the sorted values are at most x. */
 function countUpTo(ascending: Float64Array, x: number): number {
   let low = 0
   let high = ascending.length

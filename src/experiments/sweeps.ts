@@ -1,12 +1,18 @@
 import type { Experiment, ExperimentResult, ParameterFault, Series, Sweep, Values } from './experiment.ts'
 import { checkValues } from './values.ts'
 
-/** The values of each run of a sweep: those that were given, those that the sweep fixes, and its own parameter. */
+/**
+ * Returns the parameter values for each run of a sweep: the given values, overridden by the sweep's fixed values and
+ * its swept parameter.
+ */
 export function pointsOf(sweep: Sweep, values: Values): readonly Values[] {
   return sweep.values.map((value) => ({ ...values, ...sweep.fixed, [sweep.parameter]: value }))
 }
 
-/** What is wrong with the points of a sweep: values that are right by themselves need not fit its own. */
+/**
+ * Returns the errors of the first invalid point of a sweep. Values that are valid for a single run may conflict with
+ * the sweep's own values.
+ */
 export function faultsOfPoints(experiment: Experiment, sweep: Sweep, values: Values): readonly ParameterFault[] {
   for (const point of pointsOf(sweep, values)) {
     const checked = checkValues(experiment, point)
@@ -15,12 +21,12 @@ export function faultsOfPoints(experiment: Experiment, sweep: Sweep, values: Val
   return []
 }
 
-/** Whether a sweep takes the value of a parameter as it is given. */
+/** Whether the sweep uses the given value of a parameter, rather than varying or fixing it. */
 export function isFree({ parameter, fixed = {} }: Sweep, name: string): boolean {
   return name !== parameter && !Object.hasOwn(fixed, name)
 }
 
-/** The figures of a sweep as curves, as far as its runs are done. */
+/** Returns one curve per metric of a sweep, from the runs that have finished so far. */
 export function curvesOf(sweep: Sweep, results: readonly ExperimentResult[]): readonly Series[] {
   return sweep.figures.map(({ figure, name, label }) => ({
     name,

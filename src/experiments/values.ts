@@ -1,7 +1,10 @@
 import { type Fault, fault } from '../engine/scenario/fault.ts'
 import type { Experiment, Parameter, ParameterFault, Value, Values } from './experiment.ts'
 
-/** The values of an experiment: what was given, checked, and defaults for the rest; or all that is wrong. */
+/**
+ * Validates the given values and fills in defaults for the rest. Returns either the complete values or all validation
+ * errors.
+ */
 export function checkValues(
   experiment: Experiment,
   given: Readonly<Record<string, Value>>,
@@ -29,7 +32,7 @@ export function checkValues(
   return faults.length > 0 ? { faults } : { values }
 }
 
-/** Like `checkValues`, with validation errors as the command line reports them: a path and a text. */
+/** Like `validateParameters`, but each error has only a path and a text, as the command line reports it. */
 export function valuesOf(
   experiment: Experiment,
   given: Readonly<Record<string, Value>>,
@@ -38,12 +41,14 @@ export function valuesOf(
   return 'faults' in checked ? { faults: checked.faults.map(({ path, text }) => ({ path, text })) } : checked
 }
 
-/** The values that an experiment comes with. */
 export function defaultsOf({ parameters }: Experiment): Values {
   return Object.fromEntries(parameters.map((one) => [one.name, one.default]))
 }
 
-/** The value, also where it comes as text from a command line; undefined when it does not fit. */
+/**
+ * Converts a value, which may be text from the command line, to the parameter's type. Returns undefined if it is
+ * invalid.
+ */
 function read(parameter: Parameter, given: Value | undefined): Value | undefined {
   switch (parameter.kind) {
     case 'number': {
@@ -61,7 +66,7 @@ function read(parameter: Parameter, given: Value | undefined): Value | undefined
   }
 }
 
-/** What a parameter takes, in the words of a fault. */
+/** Describes the values that a parameter accepts, for an error message. */
 export function expected(parameter: Parameter): string {
   switch (parameter.kind) {
     case 'number':

@@ -9,7 +9,7 @@ import { distribution, mean } from '../statistics.ts'
 import { lookupOf, NONE_ANSWERED, populated, Ring } from './ring.ts'
 import { SERIES } from './seriesNames.ts'
 
-/** Means by the joins, and as many leaves, a second; failed lookups of 10,000. */
+/** The paper's means for each churn rate (joins per second, with as many leaves). `failed` is per 10,000 lookups. */
 const TABLE_III = [
   { rate: 0.05, path: 3.9, timeouts: 0.05, failed: 0 },
   { rate: 0.1, path: 3.83, timeouts: 0.11, failed: 0 },
@@ -35,18 +35,18 @@ const OVER_RATE = {
 } as const
 
 /**
- * What a hop takes. In the authors' simulator a packet travels for 50 ms on average, and waits for the next time that the
- * node looks at what has come, every 250 to 750 ms.
+ * The latency of one hop. In the authors' simulator, a packet travels for 50 ms on average and then waits until the
+ * node next processes its queue, which it does every 250 to 750 ms.
  */
 const HOP = { kind: 'uniform', min: 50, max: 600 } as const
 
 /**
- * A round of theirs refreshes the successor and one other entry: in turn a finger, or one of the successor list. So a
- * finger is looked up in every second round.
+ * In the authors' simulator, each round refreshes the successor and one other entry, alternating between a finger and
+ * the successor list. A finger is therefore fixed in every second round.
  */
 const ROUNDS_A_FINGER = 2
 
-/** Lookups while nodes come and go (Stoica et al. 2003, table III). */
+/** Measures lookups while nodes join and leave (Stoica et al. 2003, table III). */
 export const churn: Experiment = {
   name: 'chord/churn',
   title: 'Lookups under churn',
@@ -154,7 +154,7 @@ export const churn: Experiment = {
     await ring.start(() => rest(0))
     const lookups = numberOf(values, 'lookups')
     const rate = numberOf(values, 'rate')
-    // Three kinds of events, each as in a Poisson process: lookups once a second, joins and leaves at `rate`.
+    // Three Poisson processes are merged: lookups at one per second, and joins and leaves at `rate` each.
     const all = 1 + 2 * rate
     let asked = 0
     while (asked < lookups) {
@@ -191,13 +191,13 @@ class ChurningRing extends Ring {
   readonly #lengths: number[] = []
   readonly #timeouts: number[] = []
   #right = 0
-  /** Lookups that are not answered yet: their operations, keys, and owners when they were asked. */
+  /** The unanswered lookups, each with its operation index, its key and the key's owners when the lookup started. */
   #open: { readonly index: number; readonly key: Id; readonly owners: readonly Id[] }[] = []
-  /** Nodes that have asked to join, and members that hand their keys over before they go. */
+  /** The nodes that have started to join, and the members that are handing over their keys before they leave. */
   #joining: Id[] = []
   #leaving: Id[] = []
 
-  /** Every node begins its periodic maintenance. */
+  /** Starts periodic maintenance on every node. */
   async start(rest: () => Promise<void>): Promise<void> {
     for (const [i, node] of this.live.entries()) {
       this.kernel.execute({ do: 'command', node, command: { do: 'start' } })
@@ -205,7 +205,7 @@ class ChurningRing extends Ring {
     }
   }
 
-  /** Lets virtual time pass. */
+  /** Runs the simulation for the given number of virtual seconds. */
   async pass(seconds: number, rest: () => Promise<void>): Promise<void> {
     const until_us = this.kernel.now_us + fromSeconds(seconds)
     let steps = 0
@@ -225,7 +225,7 @@ class ChurningRing extends Ring {
     this.ask(this.someone(), key)
   }
 
-  /** Who has joined is a member from now on; who has left is none any more. */
+  /** Adds the nodes that have finished joining to the live list, and removes the nodes that have left. */
   #countMembers(): void {
     this.#joining = this.#joining.filter((id) => {
       if ((this.kernel.state(id) as ChordState).successor === null) return true
@@ -239,7 +239,7 @@ class ChurningRing extends Ring {
     })
   }
 
-  /** Takes note of the lookups that have been answered. */
+  /** Records the results of the lookups that have been answered. */
   #collect(): void {
     const { operations } = this.kernel
     this.#open = this.#open.filter(({ index, key, owners }) => {
@@ -254,7 +254,10 @@ class ChurningRing extends Ring {
     })
   }
 
-  /** The nodes that may answer for a key: its owner, and the node after it as long as no node points to the owner. */
+  /**
+   * Returns the nodes that count as a correct answer for a key: its owner, and the next node as long as the owner's
+   * predecessor does not point to the owner yet.
+   */
   #ownersOf(key: Id): Id[] {
     const { live } = this
     const index = ownerIndex(key, live)
@@ -283,13 +286,13 @@ class ChurningRing extends Ring {
     this.kernel.execute({ do: 'command', node, command: { do: 'leave' } })
   }
 
-  /** How the lookups went; one that is not answered has failed. */
+  /** Returns the statistics of all lookups. An unanswered lookup counts as failed. */
   outcome(lookups: number) {
     return { lengths: this.#lengths, timeouts: this.#timeouts, failed: lookups - this.#right }
   }
 }
 
-/** Where an identifier that is not there belongs. */
+/** Returns the index at which a new identifier belongs in the sorted list. */
 function placeOf(id: Id, sorted: readonly Id[]): number {
   const index = ownerIndex(id, sorted)
   return index === 0 && id > (sorted[sorted.length - 1] as Id) ? sorted.length : index

@@ -4,14 +4,14 @@ import { ascending, distribution, mean, percentile, variance } from '../statisti
 import { buildRing, NONE_ANSWERED, ringSeed } from './ring.ts'
 import { LABELS, SERIES } from './seriesNames.ts'
 
-/** Fewer lookups say too little of a ring of their own. */
+/** Fewer lookups would say too little about a single ring. */
 const LOOKUPS_A_RING = 50
-/** All rings of a run together have at most so many nodes. */
+/** The limit for the number of nodes in all rings of a run together. */
 const MOST_NODES = 200_000
 
 const SOURCE = 'Stoica et al. 2003, table II: 1,000 nodes, 20 successors per node'
 
-/** Means by the share of nodes that failed. */
+/** The paper's means for each fraction of failed nodes. */
 const TABLE_II = [
   { share: 0, path: 3.84, timeouts: 0 },
   { share: 0.1, path: 4.03, timeouts: 0.6 },
@@ -35,12 +35,13 @@ const OVER_FAILED = {
 } as const
 
 /**
- * Lookups after many nodes have failed at once, before any repair (Stoica et al. 2003, section V-E, table II).
+ * Measures lookups after many nodes have failed at once, before any repair (Stoica et al. 2003, section V-E, table II).
  *
- * A timeout counts when it comes on the way to the node before the key, as often as a node meets a dead one: each node
- * finds out for itself. That is the paper's own account, in which a path of l forwardings has l p / (1 - p) timeouts.
- * Rings differ, and the table has one for each share: with a tenth of the nodes dead, 60 rings had mean timeouts from
- * .40 to .68. So the means of single rings are a result, too.
+ * A timeout is counted each time a node contacts a dead node on the path to the key's predecessor, because every node
+ * must detect the failure itself. The paper counts timeouts like this: a path of l forwardings has l p / (1 - p)
+ * timeouts. Rings differ from each other, and the table uses one ring per fraction. With a tenth of the nodes dead, the
+ * mean timeouts of 60 rings ranged from 0.40 to 0.68. The result therefore also includes the means of the individual
+ * rings.
  */
 export const failures: Experiment = {
   name: 'chord/failures',
@@ -197,8 +198,8 @@ export const failures: Experiment = {
 }
 
 /**
- * The mean of each ring, ascending. A few lookups a ring scatter by themselves: the means are drawn together by as much,
- * so that they lie as far apart as after very many lookups.
+ * Returns the mean of each ring in ascending order. With few lookups per ring, sampling noise adds to the spread. The
+ * means are therefore shrunk toward their average, to the spread that very many lookups would give.
  */
 function ringMeans(samples: readonly (readonly number[])[]): number[] {
   const means = ascending(samples.map(mean))
@@ -209,7 +210,7 @@ function ringMeans(samples: readonly (readonly number[])[]): number[] {
   return means.map((one) => middle + (one - middle) * share)
 }
 
-/** Upright lines at the published means, for a run that measures what the paper did. */
+/** Returns vertical lines at the published means, if the run uses the paper's settings. */
 function published({ nodes, successors, failed }: Values): Reference[] {
   const row = TABLE_II.find(({ share }) => share === failed)
   if (row === undefined || nodes !== 1000 || successors !== 20) return []

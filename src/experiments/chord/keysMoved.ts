@@ -7,13 +7,18 @@ import { mean } from '../statistics.ts'
 import { buildRing, type Ring, ringSeed } from './ring.ts'
 import { SERIES } from './seriesNames.ts'
 
-/** Rings on which one node is added; what moves depends much on where it lands. */
+/**
+ * The number of random rings to average over. The number of moved keys depends strongly on where the new node lands.
+ */
 const RINGS = 40
 const MOST_NODES = 1_000_000
-/** Sizes of rings that are compared. */
+/** The ring sizes in the sweep. */
 const SIZES = [4, 8, 16, 32, 64, 128, 256]
 
-/** What moves when a node is added: the strawman of CS162 slide 8 beside consistent hashing (slide 9). */
+/**
+ * Measures how many keys move when a node is added. It compares modulo hashing (CS162 slide 8) with consistent hashing
+ * (slide 9).
+ */
 export const keysMoved: Experiment = {
   name: 'chord/keys-moved',
   title: 'Keys moved when a node joins',
@@ -110,7 +115,7 @@ export const keysMoved: Experiment = {
 
 const keysOf = (ring: Ring, id: Id) => Object.keys((ring.kernel.state(id) as ChordState).keys).map(Number)
 
-/** A node joins and stabilizes; the number of keys that it got. */
+/** Lets a new node join and stabilize, and returns the number of keys that it received. */
 function addNode(ring: Ring): number {
   const { kernel } = ring
   let id = ring.identifier()

@@ -8,8 +8,8 @@ import { buildRing, type Ring } from './ring.ts'
 import { SERIES } from './seriesNames.ts'
 
 /**
- * The arcs that a machine owns add up to a gamma-distributed length, of as many exponential ones as it has
- * identifiers: percentiles as multiples of the mean.
+ * A machine owns one exponentially distributed arc per identifier, so their total length is gamma-distributed. These
+ * are its percentiles, as multiples of the mean.
  */
 const GAMMA = [
   { shape: 1, p1: 0.0101, p99: 4.605 },
@@ -20,10 +20,10 @@ const GAMMA = [
 ]
 const ARCS = 'gamma distribution (the total size of a machine’s key ranges, if identifiers are random)'
 
-/** Identifiers of all machines together, at most: a ring of more takes too long to build. */
+/** The limit for the identifiers of all machines together. A larger ring takes too long to build. */
 const MOST_IDENTIFIERS = 1_000_000
 
-/** How evenly keys spread over nodes (Stoica et al. 2003, section V-B, figures 8 and 9). */
+/** Measures how evenly keys are spread over the nodes (Stoica et al. 2003, section V-B, figures 8 and 9). */
 export const loadBalance: Experiment = {
   name: 'chord/load-balance',
   title: 'Load balance',
@@ -138,10 +138,10 @@ const SHARES = Array.from({ length: 99 }, (_, i) => (i + 1) / 100)
 const quantiles = (sorted: readonly number[]) =>
   SHARES.map((share): [number, number] => [share, percentile(sorted, share)])
 
-/** With one identifier each, the arcs that nodes own are nearly exponential. */
+/** With one identifier per node, the lengths of the nodes' arcs are approximately exponentially distributed. */
 const exponential = () => SHARES.map((share): [number, number] => [share, -Math.log(1 - share)])
 
-/** The identifiers in random order: dealt out to machines in turn, each gets its own at random. */
+/** Returns the identifiers in random order. Assigning them round robin then gives each machine a random set. */
 function shuffled({ live, dice }: Ring): number[] {
   const ids = [...live]
   for (let i = ids.length - 1; i > 0; i--) {

@@ -5,14 +5,17 @@ import { ascending, distribution, mean, percentile } from '../statistics.ts'
 import { buildRing, ringSeed } from './ring.ts'
 import { LABELS, SERIES } from './seriesNames.ts'
 
-/** Lookups on one ring, before another one is drawn: small rings differ from one another. */
+/** A new random ring is built after this many lookups, because small rings differ a lot from each other. */
 const LOOKUPS_A_RING = 10
-/** Rings that are drawn at most: building one of many nodes takes longer than asking it. */
+/** The limit for the nodes of all rings together. Building a large ring takes longer than running lookups on it. */
 const MOST_NODES = 200_000
-/** Sizes of rings whose means are compared: 2^3 to 2^14. */
+/** The ring sizes in the sweep: 2^3 to 2^14. */
 const SIZES = Array.from({ length: 12 }, (_, i) => 2 ** (i + 3))
 
-/** How far lookups go by fingers (Stoica et al. 2003, section V-C): about half of log2 N forwardings. */
+/**
+ * Measures the path length of lookups with finger tables (Stoica et al. 2003, section V-C). The mean is about ½ log2 N
+ * forwardings.
+ */
 export const pathLength: Experiment = {
   name: 'chord/path-length',
   title: 'Path length of lookups',

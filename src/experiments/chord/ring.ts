@@ -12,16 +12,16 @@ import { type Id, ownerIndex } from '../../protocols/dht/identifiers.ts'
 
 export type ChordKernel = Kernel<ChordState, ChordMessage, ChordTimer, ChordCommand>
 
-/** What an experiment tells of a ring; the rest is `RING_DEFAULTS`. */
+/** The ring settings that an experiment specifies. The rest come from `DEFAULT_TEST_RING_CONFIG`. */
 export type RingConfig = Partial<ChordConfig> & { readonly nodes: ChordNodes }
 type ChordNodes = Extract<ChordConfig['nodes'], { readonly count: number }>
 
-/** Lets others have their turn, while a ring is being built or changed; `share` of that is done, 0..1. */
+/** Yields to the event loop during a long computation. `share` is the progress from 0 to 1. */
 export type Rest = (share: number) => Promise<void>
 
 export const NO_REST: Rest = async () => {}
 
-/** The seed of ring number `index` of an experiment: other seeds of experiments give other rings. */
+/** Returns the seed for ring number `index` of an experiment. Different experiment seeds give different rings. */
 export function ringSeed(seed: number, index: number): number {
   return seed * 100_003 + index
 }
@@ -38,21 +38,21 @@ export const RING_DEFAULTS: Omit<ChordConfig, 'nodes'> = {
   maintenance: 'manual',
 }
 
-/** Said of a result whose figures of answered lookups stand at 0 for want of any. */
+/** The note for a result whose path length metrics are 0 because no lookup was answered. */
 export const NONE_ANSWERED = 'No lookup was answered, so the path length could not be measured and is shown as 0.'
 
-/** What one lookup came to. */
+/** The result of one lookup. */
 export interface Lookup {
   readonly owner: Id | null
-  /** Forwardings on the way to the node before the key; the last step to the owner is not counted. */
+  /** The number of forwardings on the path to the key's predecessor. The last hop, to the owner, is not counted. */
   readonly forwardings: number
-  /** Dead nodes that were asked on that way. */
+  /** The number of times that a dead node was contacted on that path. */
   readonly timeouts: number
 }
 
 /**
- * The nodes of a ring in a kernel: what a run of a scenario begins with. Answers are not judged: experiments do
- * that themselves, against the live nodes.
+ * Creates a kernel with all nodes of a ring, in the state in which a scenario would start. It checks no invariants,
+ * because the experiments compare the answers with the live nodes themselves.
  */
 export async function populated(
   config: RingConfig,
@@ -82,22 +82,25 @@ export async function populated(
   return kernel
 }
 
-/** In how many slices a ring is built: its nodes are drawn and made, its keys are drawn and stored. */
+/**
+ * Returns the number of work slices needed to build a ring. Every node and every key is processed twice: generated,
+ * then added.
+ */
 function slicesOf({ nodes, virtualNodes, keys }: ChordConfig): number {
   const ids = (nodes as ChordNodes).count * virtualNodes
   return Math.ceil((2 * (ids + (typeof keys.count === 'number' ? keys.count : 0))) / SLICE)
 }
 
-/** A ring for experiments to drive, once it is built. */
+/** Builds a ring for an experiment to run on. */
 export async function buildRing(config: RingConfig, seed: number, rest: Rest = NO_REST): Promise<Ring> {
   return new Ring(await populated(config, seed, rest), seed)
 }
 
-/** A ring in the engine, with the list of its live nodes. */
+/** A simulated Chord ring for experiments, with the list of its live nodes. */
 export class Ring {
   readonly kernel: ChordKernel
   readonly dice: RandomStream
-  /** Live nodes, ascending. */
+  /** The live nodes in ascending order. */
   live: Id[]
 
   constructor(kernel: ChordKernel, seed: number) {
@@ -106,17 +109,16 @@ export class Ring {
     this.live = [...(kernel.addresses as readonly Id[])]
   }
 
-  /** A node that lives, by chance. */
+  /** Returns a random live node. */
   someone(): Id {
     return this.live[this.dice.below(this.live.length)] as Id
   }
 
-  /** An identifier of the ring, by chance. */
   identifier(bits = RING_DEFAULTS.bits): Id {
     return this.dice.below(2 ** bits)
   }
 
-  /** The live node that owns a key. */
+  /** Returns the live node that owns a key. */
   ownerOf(key: Id): Id {
     return this.live[ownerIndex(key, this.live)] as Id
   }
@@ -126,7 +128,7 @@ export class Ring {
     this.kernel.execute({ do: 'crash', node: id })
   }
 
-  /** So many nodes crash, by chance. */
+  /** Crashes `count` randomly chosen nodes. */
   async crashSome(count: number, rest: Rest): Promise<void> {
     const places = distinct(count, this.live.length, this.dice)
     let crashed = 0
@@ -137,7 +139,7 @@ export class Ring {
     this.live = this.live.filter((_, place) => !places.has(place))
   }
 
-  /** A lookup by itself, from its question to its answer. No other one may be under way. */
+  /** Runs one lookup to completion. No other lookup may be in progress. */
   lookup(from: Id, key: Id): Lookup {
     this.ask(from, key)
     const { kernel } = this
@@ -147,19 +149,19 @@ export class Ring {
     return found
   }
 
-  /** Starts a lookup; its operation is the last one. */
+  /** Starts a lookup. It becomes the kernel's last operation. */
   ask(from: Id, key: Id): void {
     this.kernel.execute({ do: 'command', node: from, command: { do: 'lookup', key } })
   }
 }
 
-/** The lookup that an operation's result describes; one without an answer has no owner. */
+/** Converts the result of a lookup operation. An unanswered lookup has no owner. */
 export function lookupOf(result: unknown): Lookup {
   const answer = result as Answer | undefined
   if (answer === undefined || answer.owner === null) {
     return { owner: null, forwardings: 0, timeouts: answer?.timeouts ?? 0 }
   }
-  // The path ends with the owner.
+  // The path includes the owner, and the hop to the owner is not a forwarding.
   return {
     owner: answer.owner,
     forwardings: Math.max(0, answer.path.length - 2),

@@ -1,4 +1,4 @@
-/** Charts and other programs select series by these names. To reword a legend, change `LABELS` instead. */
+/** Charts and other programs select series by these names. To reword a legend, change `CHORD_SERIES_LABELS` instead. */
 export const SERIES = {
   pathLength: 'path length',
   timeouts: 'timeouts',

@@ -3,7 +3,7 @@ import { type Experiment, numberOf, rests } from '../experiment.ts'
 import { count, SEED } from '../parameters.ts'
 import { shareWithin } from '../statistics.ts'
 
-/** Copies of each block, of which one was lost. */
+/** The replication factor. One replica of each block was lost. */
 const REPLICAS = 3
 const SOURCE = 'Ghemawat et al. 2003, section 6.2.5'
 const PUBLISHED_s = 23.2 * 60
@@ -11,8 +11,9 @@ const COPIED = { name: 'blocks copied', label: 'Blocks re-replicated' }
 const ALL_COPIED = { name: 'all copied, the paper', label: 'Finish time in the GFS paper' }
 
 /**
- * A datanode is lost, and each of its blocks is copied from one live node to another. A model of its own: every copy has
- * its whole rate, a node sends one at a time and takes one at a time, and a bound holds for the cluster.
+ * Measures how long it takes to copy every block of a lost datanode from one live node to another. It uses a simple
+ * model instead of the protocol: every transfer runs at the full rate, a node sends and receives one block at a time,
+ * and the cluster limits the number of concurrent transfers.
  */
 export const rereplication: Experiment = {
   name: 'hdfs/rereplication',
@@ -76,7 +77,8 @@ export const rereplication: Experiment = {
       ['nodes', 'blocks', 'block_mb', 'clone_mb_s', 'concurrent'] as const
     ).map((name) => numberOf(values, name)) as [number, number, number, number, number]
     const dice = new RandomStream(numberOf(values, 'seed'), 'workload')
-    // When each node can send and take its next copy, and when each of the cluster's places for copies is free.
+    // The times at which each node can next send, each node can next receive, and each of the cluster's transfer slots
+    // is free.
     const [sends, takes, places] = [nodes, nodes, concurrent].map((length) => new Float64Array(length)) as [
       Float64Array,
       Float64Array,
@@ -120,7 +122,7 @@ export const rereplication: Experiment = {
   },
 }
 
-/** The one that is free first. */
+/** Returns the candidate that becomes free first. */
 function earliest(some: Iterable<number>, free: Float64Array): number {
   let first = -1
   for (const one of some) if (first < 0 || (free[one] as number) < (free[first] as number)) first = one

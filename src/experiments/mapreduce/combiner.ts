@@ -8,12 +8,12 @@ import { count } from '../parameters.ts'
 
 const WITH = { name: 'with combiner', label: 'With a combiner' }
 const WITHOUT = { name: 'without', label: 'Without a combiner' }
-/** So many lengths of the text make the curve. */
+/** The curve is measured at this many input sizes. */
 const POINTS = 12
 
 /**
- * Word count adds up what a map has before it goes over the network (OSDI 2004, section 4.3; R2). The functions are the
- * lab's own, the bytes those of Hadoop's REDUCE_SHUFFLE_BYTES.
+ * Measures how many bytes a combiner saves by summing each map task's counts before the shuffle (OSDI 2004, section
+ * 4.3; R2). It uses the lab's own map and combine functions, and counts bytes like Hadoop's REDUCE_SHUFFLE_BYTES.
  */
 export const combiner: Experiment = {
   name: 'mapreduce/combiner',
@@ -83,7 +83,7 @@ export const combiner: Experiment = {
   },
 }
 
-/** What all reducers fetch from the maps of a text that is cut evenly. */
+/** Returns the bytes that all reducers fetch when the text is divided into equal splits. */
 async function fetchedBytes(
   text: Bytes,
   splits: number,

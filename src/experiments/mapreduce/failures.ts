@@ -1,6 +1,9 @@
 import { KILLED, SOURCE, sortExperiment } from './sort.ts'
 
-/** Killed workers cost a job little: only their work is done again (OSDI 2004, sections 3.3 and 5.5). */
+/**
+ * Shows that crashed workers delay a job only slightly, because only their work is re-executed (OSDI 2004, sections 3.3
+ * and 5.5).
+ */
 export const failures = sortExperiment(
   {
     name: 'mapreduce/failures',

@@ -30,17 +30,16 @@ const PLACES: readonly {
   },
   { figure: 'remote', locality: 'remote', name: 'elsewhere', label: 'Block in another rack' },
 ]
-/** What the chart draws; all other maps ran on a node with their block. */
+/** The chart shows only these levels. All other map tasks ran on a node that stores their block. */
 const AWAY = PLACES.slice(1)
 const Y = { label: 'Fraction of map tasks', scale: 'linear', from: 0, to: 1 } as const
-/** Steps between two rests. */
 const SLICE = 2000
-/** Of a split and its block, in bytes: a line for each. */
+/** Every split and every block consists of exactly this line. */
 const LINE = 'a b\n'
 
 /**
- * The master gives maps to workers near their input (R4, "moves processes to data"; OSDI 2004, section 3.4). Workers are not
- * equally fast: who is done early takes what is left, wherever it lies.
+ * Measures how often the master schedules map tasks near their input (R4, "moves processes to data"; OSDI 2004, section
+ * 3.4). Workers differ in speed, so a worker that finishes early takes the remaining tasks, wherever their input is.
  */
 export const locality: Experiment = {
   name: 'mapreduce/locality',
@@ -105,7 +104,7 @@ export const locality: Experiment = {
     }
     const { job } = clusterOf(run.kernel).master
     if (job?.phase !== 'done') throw new Error(job?.why ? formatFailureCode(job.why) : 'The job did not finish')
-    // Attempts are numbered as they start.
+    // Operations are numbered in the order in which the attempts start.
     const first = job.maps.flatMap(({ attempts }) => attempts.slice(0, 1))
     const started = first.sort((a, b) => a.operation - b.operation).map((attempt) => attempt.locality)
     const series = AWAY.map(({ name, label, locality: place }) => {

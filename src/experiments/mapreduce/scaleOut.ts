@@ -2,7 +2,10 @@ import { sortExperiment, WORK_s } from './sort.ts'
 
 const WORKERS = [2, 5, 10, 20, 50, 100, 200]
 
-/** Scale out: more machines instead of a better one, for as long as there are tasks for them. */
+/**
+ * Shows scaling out: more machines, instead of a faster machine, speed up a job as long as there are enough tasks for
+ * them.
+ */
 export const scaleOut = sortExperiment(
   {
     name: 'mapreduce/scale-out',

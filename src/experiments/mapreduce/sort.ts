@@ -13,7 +13,7 @@ import { count, SEED } from '../parameters.ts'
 import { shareWithin } from '../statistics.ts'
 
 export const SOURCE = 'Dean and Ghemawat 2004, sections 5.3 to 5.5'
-/** A fortieth of the paper's 1,746 workers, 15,000 maps and 4,000 reduces. */
+/** The defaults are one fortieth of the paper's 1,746 workers, 15,000 map tasks and 4,000 reduce tasks. */
 const PARAMETERS: readonly Parameter[] = [
   count('maps', 'Number of map tasks. Each takes 22 s.', 375, 1000),
   count('reducers', 'Number of reducers. Each takes 230 s after the map phase.', 100, 100),
@@ -36,10 +36,10 @@ const PARAMETERS: readonly Parameter[] = [
   SEED,
 ]
 const DONE = { name: 'reduces done', label: 'Reducers finished' }
-/** Killed workers here for the paper's 200. */
+/** The number of killed workers that corresponds to the paper's 200 at this scale. */
 export const KILLED = 5
 
-/** What the paper measured, with the values here that stand for its own. */
+/** The job times in the paper, each with the equivalent parameter values at this scale. */
 const MEASURED = [
   {
     name: 'as usual',
@@ -62,7 +62,10 @@ const MEASURED = [
 ] as const
 const LATEST_s = Math.max(...MEASURED.map(({ value }) => value))
 
-/** An experiment with the sort of the paper, made smaller, from other standard values. */
+/**
+ * Creates an experiment that runs a scaled-down version of the paper's sort job. `defaults` overrides the default
+ * parameter values.
+ */
 export function sortExperiment(
   own: Pick<Experiment, 'name' | 'title' | 'summary' | 'sweeps'>,
   standard: Values = {},
@@ -123,20 +126,19 @@ export function sortExperiment(
 }
 
 const [MAP_s, REDUCE_s, SLOWNESS] = [22, 230, 4.7] as const
-/** All tasks one after the other, with the standard values. */
+/** The time that all tasks would take in sequence, with the default parameters. */
 export const WORK_s = 375 * MAP_s + 100 * REDUCE_s
-/** The others are up to so much faster or slower. */
+/** Workers that are not stragglers are faster or slower by up to this fraction. */
 const SPREAD = 0.05
-/** Steps between two rests. */
 const SLICE = 2000
 
 interface SortOutcome {
   readonly summary: Readonly<Record<string, number>>
-  /** When each reduce was done. */
+  /** The time at which each reduce task finished. */
   readonly reduces_s: readonly number[]
 }
 
-/** Runs the job through the engine, with its scheduler, heartbeats and backups. */
+/** Runs the job in the simulation engine, with the real scheduler, heartbeats and backup tasks. */
 async function sortRun(values: Values, control: Control): Promise<SortOutcome> {
   const run = new Run(mapreduce, sortScenario(values))
   const rest = rests(control)
@@ -168,10 +170,11 @@ function sortScenario(values: Values): Scenario {
   const dice = new RandomStream(seed, 'workload')
   const names = Array.from({ length: workers }, (_, i) => `w${i + 1}`)
   const line = `${keysOf(reducers).join(' ')}\n`
-  // A key and its count take so many bytes on their way to the reducer.
+  // The bytes that each reducer fetches: one key with its count from every map task.
   const fetched = maps * (KEY_LETTERS + 4)
   const config = {
-    // A line that begins at a border would belong to the split before it.
+    // The leading space shifts each line, because a line that starts exactly at a split boundary belongs to the
+    // previous split.
     input: { text: ` ${line.repeat(maps)}` },
     split_bytes: line.length,
     block_bytes: line.length,
@@ -191,7 +194,7 @@ function sortScenario(values: Values): Scenario {
       read_mb_s: 1e6,
     },
   }
-  // The slow ones live.
+  // Stragglers are never killed.
   const victims = names.slice(slow, slow + killed)
   const actions = [
     { do: 'submit' },
@@ -207,7 +210,7 @@ const KEY_LETTERS = 5
 /** With fewer map tasks, `reduce_mb_s` would be below the lowest rate that a scenario allows, 1 byte per second. */
 const MIN_MAPS = Math.ceil((REDUCE_s - MAP_s) / (KEY_LETTERS + 4))
 
-/** A key for each reducer, so that all have the same work. */
+/** Finds one key for each reducer, so that all reducers have the same amount of work. */
 function keysOf(reducers: number): readonly string[] {
   const keys = new Map<number, string>()
   for (let i = 10 ** (KEY_LETTERS - 1); keys.size < reducers; i++) {

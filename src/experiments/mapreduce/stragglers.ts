@@ -2,7 +2,10 @@ import { SOURCE, sortExperiment } from './sort.ts'
 
 const SLOW = [0, 1, 2, 4, 8]
 
-/** One slow machine holds up a whole job, unless others do its last tasks, too (OSDI 2004, sections 3.6 and 5.4). */
+/**
+ * Shows that one slow machine delays a whole job, unless other workers run backups of its last tasks (OSDI 2004,
+ * sections 3.6 and 5.4).
+ */
 export const stragglers = sortExperiment({
   name: 'mapreduce/stragglers',
   title: 'Stragglers',

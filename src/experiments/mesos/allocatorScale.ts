@@ -6,23 +6,23 @@ import { NOTHING, type Part, sum } from '../../protocols/mesos/resources.ts'
 import { type Experiment, numberOf, rests } from '../experiment.ts'
 import { count, SEED } from '../parameters.ts'
 
-/** Frameworks that share the cluster, from point to point of the curve. */
+/** The numbers of frameworks on the comparisons curve. */
 const FRAMEWORKS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000]
 
-/** Agents of the cluster, from point to point of the other curve (CS162 slide 53: to tens of thousands). */
+/** The numbers of agents on the timing curve (CS162 slide 53: up to tens of thousands). */
 const AGENTS = [100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000]
-/** Frameworks that they are given out to. */
+/** The number of frameworks that share the agents on the timing curve. */
 const SHARING = 20
-/** A measurement lasts as long at least: a clock may tell no less than a tenth of a millisecond. */
+/** A measurement lasts at least this long, because the clock's resolution may be as coarse as 0.1 ms. */
 const MEASURED_ms = 2
-/** For so long, one measurement follows the other. */
+/** Measurements are repeated for this long. */
 const TIMED_ms = 40
 
 const ROUND = `${SHARING} frameworks`
 const SORTED = { name: 'frameworks kept in order', label: 'sorted list of frameworks' }
 const SCANNED = { name: 'every framework looked at', label: 'scan of all frameworks' }
 
-/** What one allocation costs the master as the cluster grows (NSDI 2011, section 6.4: scalability). */
+/** Measures the master's cost for one allocation round as the cluster grows (NSDI 2011, section 6.4: scalability). */
 export const allocatorScale: Experiment = {
   name: 'mesos/allocator-scale',
   title: 'Scalability of the allocator',
@@ -64,12 +64,12 @@ export const allocatorScale: Experiment = {
     const points = AGENTS.length + FRAMEWORKS.length + 1
     const sorted: [number, number][] = []
     for (const [i, size] of FRAMEWORKS.entries()) {
-      // One framework is compared with nobody; a logarithmic axis has no zero.
+      // A single framework needs no comparisons, and a logarithmic axis cannot show zero.
       if (size > 1) sorted.push([size, allocateAll(equalAgents(agents), size).comparisons / agents])
       await rest((i + 1) / points)
     }
     const timed: [number, number][] = []
-    // The largest first: code that has run for a while is faster, and small allocations would seem slow.
+    // Time the largest size first. Code gets faster as it warms up, so small allocations would otherwise seem slow.
     for (const [i, size] of AGENTS.toReversed().entries()) {
       timed.unshift([size, timeOf(drawnAgents(size, seed), SHARING)])
       await rest((FRAMEWORKS.length + i + 1) / points)
@@ -107,7 +107,10 @@ function drawnAgents(count: number, seed: number): Part[] {
   }))
 }
 
-/** Milliseconds of one allocation, undisturbed: the fastest of several measurements. */
+/**
+ * Returns the time of one allocation round in milliseconds. It takes the fastest of several measurements to exclude
+ * noise.
+ */
 function timeOf(agents: readonly Part[], frameworks: number): number {
   const end_ms = performance.now() + TIMED_ms
   let fastest = Number.POSITIVE_INFINITY
@@ -124,7 +127,7 @@ function timeOf(agents: readonly Part[], frameworks: number): number {
   return fastest
 }
 
-/** One allocation to frameworks that hold nothing yet, by dominant shares. */
+/** Runs one DRF allocation round for frameworks that hold no resources yet. */
 export function allocateAll(
   parts: readonly Part[],
   frameworks: number,

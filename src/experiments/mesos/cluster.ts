@@ -8,30 +8,31 @@ import { mesos } from '../../protocols/mesos/protocol.ts'
 import type { Description } from '../../protocols/mesos/result.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 
-/** What an experiment says of a cluster; the rest is as in a file. */
+/** The cluster settings that an experiment specifies. Omitted settings get the same defaults as in a scenario file. */
 export type ClusterConfig = v.InferInput<typeof mesosConfigSchema>
 export type ActionInput = v.InferInput<typeof mesosActionSchema>
 
-/** A run may have more tasks than one that a page shows: only the schema is asked. */
+/**
+ * Builds a scenario that is validated only against the schema, because an experiment may have more tasks than the page
+ * can show.
+ */
 export function clusterScenario(config: ClusterConfig, actions: readonly ActionInput[], seed: number): Scenario {
   const document = { schema: SCHEMA, lab: 'mesos', title: 'An experiment', seed, config, actions }
   return v.parse(mesosFormat.schema, document) as Scenario
 }
 
-/** One attempt of a task. */
 export interface Attempt {
   readonly framework: string
   readonly task: string
   readonly agent: string
   readonly started_s: number
-  /** Infinity where its agent was lost. */
+  /** Infinity if the task's agent was lost. */
   readonly ended_s: number
 }
 
-/** Steps of a run between two rests. */
 const SLICE = 500
 
-/** Runs a scenario with `tasks` tasks to its end, and gives their attempts in the order in which they started. */
+/** Runs a scenario with `tasks` tasks to the end, and returns their attempts in the order in which they started. */
 export async function attemptsOf(
   scenario: Scenario,
   tasks: number,

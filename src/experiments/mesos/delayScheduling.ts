@@ -8,18 +8,19 @@ import { mean } from '../statistics.ts'
 import { type Attempt, attemptsOf, clusterScenario } from './cluster.ts'
 import { JOB_TIMES, jobTimes } from './jobTimes.ts'
 
-/** Copies of each block, as HDFS keeps them. */
+/** The number of replicas of each block, as in HDFS. */
 const REPLICAS = 3
-/** Tasks that an agent runs at a time. */
+/** The number of tasks that an agent runs at a time. */
 const SLOTS = 4
-/** How long a refusal lasts, and from one allocation to the next. */
+/** The duration of a refusal, which is also the interval between allocation rounds. */
 const REFUSAL_s = 0.5
 const SOURCE = 'Hindman et al. 2011, section 6.3'
 const WAITS_s = [0, 0.25, 0.5, 1, 2, 5]
 
 /**
- * Jobs of several Hadoops read files that are spread over all agents. Each job waits for agents with its input, so
- * long and no longer (Zaharia et al., EuroSys 2010). Cluster, frameworks and waits are those of the Mesos paper.
+ * Jobs of several Hadoop frameworks read files that are spread over all agents. Each job waits a limited time for an
+ * agent that stores its input (Zaharia et al., EuroSys 2010). The cluster, the frameworks and the waiting times follow
+ * the Mesos paper.
  */
 export const delayScheduling: Experiment = {
   name: 'mesos/delay-scheduling',
@@ -80,7 +81,7 @@ export const delayScheduling: Experiment = {
       figures: [{ figure: 'local', name: 'measured' }],
       x: { label: 'Maximum wait for data locality (s)', scale: 'linear', from: 0 },
       y: { label: 'Fraction of tasks that are local', scale: 'linear', from: 0, to: 1 },
-      // It says above 90 % of the first.
+      // For a wait of 1 s, the paper says only "above 90%".
       reference: [
         {
           name: 'the paper',
@@ -130,15 +131,15 @@ function clusterOf(values: Values) {
   const policy = wait_s === 0 ? ('greedy' as const) : ('delay' as const)
   return {
     agents: { count: numberOf(values, 'nodes'), cpus: SLOTS, mem_gb: 15 },
-    // What a framework refuses misses the next allocation. It must come back within the waits that are measured: an agent
-    // without the input of one job may have that of the next.
+    // Refused resources skip the next allocation round. They must be offered again within the waiting times under test,
+    // because an agent that lacks one job's input may have the next job's.
     allocation_interval_s: REFUSAL_s,
     frameworks: namesOf(values).map((name) => ({ name, policy, wait_s, refuse_s: REFUSAL_s })),
     scheduler: values.scheduler as 'static' | 'mesos',
   }
 }
 
-/** The tasks of jobs that come one after the other, each to one of the frameworks, at random. */
+/** Generates the tasks of jobs that arrive at regular intervals. Each job goes to a random framework. */
 function workload(values: Values) {
   const dice = new RandomStream(numberOf(values, 'seed'), 'workload')
   const [nodes, tasks, task_s] = ['nodes', 'tasks', 'task_s'].map((name) => numberOf(values, name)) as [
@@ -164,7 +165,7 @@ function workload(values: Values) {
         job: `job ${j + 1}`,
         cpus: 1,
         mem_gb: 1,
-        // Half as long to half as long again.
+        // Between 0.5 and 1.5 times the mean duration.
         duration_s: Math.round(task_s * (500 + dice.float() * 1000)) / 1000,
         prefers: holders(),
       },

@@ -9,7 +9,10 @@ import { actionsOf, grainLoad, type Job, LARGE, lostWork, SLOTS, SMALL } from '.
 import { JOB_TIMES, jobTimes } from './jobTimes.ts'
 
 const GRAINS_s = [10, 20, 50, 100, 200]
-/** Coarse against fine grain: the same jobs, cut into few long tasks or into many short ones (CS162 slide 52). */
+/**
+ * Compares coarse-grained with fine-grained sharing. The same jobs are divided into a few long tasks or many short
+ * tasks (CS162 slide 52).
+ */
 export const grain: Experiment = {
   name: 'mesos/grain',
   title: 'Coarse-grained vs. fine-grained sharing',

@@ -2,17 +2,15 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import { numberOf, type Values } from '../experiment.ts'
 import type { ActionInput, Attempt } from './cluster.ts'
 
-/** Tasks that an agent runs at a time. */
 export const SLOTS = 4
-/** The framework of the large jobs, and that of the small ones. */
 export const LARGE = 'Hadoop'
 export const SMALL = 'Spark'
 
-/** A large job is followed by the next one when the agents have had a quarter of its time to rest. */
+/** Large jobs arrive at this multiple of their duration, which leaves a pause of a quarter of that duration. */
 const PAUSE = 1.25
-/** A crashed agent is back by then. */
+/** A crashed agent recovers after this time. */
 const AWAY_s = 60
-/** What comes besides, so often: a job of so many tasks. */
+/** The arrival interval and the size of the small jobs. */
 const SMALL_JOB = { every_s: 15, tasks: 4, task_s: 5 }
 
 export interface Job {
@@ -23,7 +21,7 @@ export interface Job {
   readonly task_s: number
 }
 
-/** Their work is the same at any grain. */
+/** Returns the large jobs. Their total work is the same at every granularity. */
 function largeJobs(values: Values): Job[] {
   const job_s = numberOf(values, 'job_s')
   const work_s = job_s * numberOf(values, 'agents') * SLOTS
@@ -53,7 +51,7 @@ interface Crash {
   readonly at_s: number
 }
 
-/** What comes to the cluster. */
+/** The jobs that arrive at the cluster, and the agent crashes. */
 export interface GrainLoad {
   readonly large: readonly Job[]
   readonly small: readonly Job[]
@@ -65,7 +63,7 @@ export function grainLoad(values: Values): GrainLoad {
   return { large: largeJobs(values), small: smallJobs(end_s), crashes: crashesOf(values, end_s) }
 }
 
-/** Evenly over the time, each of an agent at random. */
+/** Spreads the crashes evenly over the run. Each crash hits a random agent. */
 function crashesOf(values: Values, end_s: number): Crash[] {
   const dice = new RandomStream(numberOf(values, 'seed'), 'workload')
   const count = numberOf(values, 'crashes')
@@ -89,7 +87,7 @@ export function actionsOf({ large, small, crashes }: GrainLoad): ActionInput[] {
   return [...submissions, ...faults].sort((a, b) => a.at_ms - b.at_ms)
 }
 
-/** What the crashes undid, in seconds of one CPU. */
+/** Returns the work that running tasks had done when their agents crashed. */
 export function lostWork(attempts: readonly Attempt[], crashes: readonly Crash[]): number {
   const lost = crashes.flatMap(({ agent, at_s }) =>
     attempts

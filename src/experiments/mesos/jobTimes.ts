@@ -3,7 +3,7 @@ import { ascending } from '../statistics.ts'
 
 const COMPLETED = { name: 'jobs done', label: 'completed jobs' }
 
-/** How long the jobs of a run took, from their coming to the end of their last task. */
+/** Charts how long the jobs of a run took, from their arrival to the end of their last task. */
 export const JOB_TIMES: Chart = {
   title: 'Job completion times (CDF)',
   x: { label: 'Time since the job arrived (s)', scale: 'linear', from: 0 },

@@ -4,7 +4,10 @@ import { count, SEED } from '../parameters.ts'
 import { LOAD_NAMES, type LoadName } from './utilizationLoads.ts'
 import { ARCHITECTURES, type Outcome, outcomeOf } from './utilizationRun.ts'
 
-/** Static partition, global scheduler, offers and shared state on one workload (CS162 slides 48 to 57). */
+/**
+ * Compares static partitioning, a global scheduler, resource offers and shared state on the same workload (CS162 slides
+ * 48 to 57).
+ */
 export const utilization: Experiment = {
   name: 'mesos/utilization',
   title: 'Utilization of four scheduler architectures',
@@ -70,7 +73,7 @@ export const utilization: Experiment = {
   },
 }
 
-/** The share of the machines that run a task, at each time when it changes. */
+/** Returns the fraction of machines that are running a task, at each time when it changes. */
 function busyOver({ tasks, machines }: Outcome): Series['points'] {
   const changes = new Map<number, number>([[0, 0]])
   const add = (at_us: number, by: number) => changes.set(at_us, (changes.get(at_us) ?? 0) + by)
@@ -85,7 +88,7 @@ function busyOver({ tasks, machines }: Outcome): Series['points'] {
       const before = busy / machines.length
       busy += by
       const at_s = at_us / 1e6
-      // Upright steps: it changes at once.
+      // Two points at the same time give a vertical step.
       return by === 0 ? [[at_s, before] as const] : [[at_s, before] as const, [at_s, busy / machines.length] as const]
     })
 }

@@ -4,25 +4,28 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { SchedulerName } from '../../protocols/mesos/config.ts'
 import { mesosFormat } from '../../protocols/mesos/format.ts'
 
-/** The frameworks that share the cluster; how long each thinks about a job, in seconds. */
+/** The frameworks that share the cluster. */
 export const FRAMEWORKS = ['Hadoop', 'MPI'] as const
 export type Framework = (typeof FRAMEWORKS)[number]
 
 type ForEach<T> = Readonly<Record<Framework, T>>
 
-/** Tasks that come at one time, a job of each framework. */
+/** Tasks that arrive at the same time, as one job per framework. */
 interface Burst {
   readonly at_s: number
-  /** Tasks for each eight machines. */
+  /** The number of tasks per eight machines. */
   readonly tasks: ForEach<number>
-  /** The shortest task in seconds. */
+  /** The shortest task duration in seconds. */
   readonly least_s: ForEach<number>
 }
 
 interface Load {
-  /** Has its work cut into tasks at will: so many of them waiting say nothing. */
+  /**
+   * A framework whose work can be divided into any number of tasks. The waiting times of its tasks are therefore
+   * meaningless and are not counted.
+   */
   readonly batch?: Framework
-  /** The seed adds to a task's time less seconds than this. */
+  /** Each task duration is extended by a random whole number of seconds below this value. */
   readonly varies_s: number
   readonly thinks_s: ForEach<number>
   readonly bursts: readonly Burst[]
@@ -36,24 +39,24 @@ const burst = (at_s: number, tasks: readonly [number, number], least_s: readonly
 
 const BURSTS = [burst(0, [5, 3], [5, 4]), burst(8, [11, 2], [3, 7]), burst(17, [2, 6], [2, 6])]
 
-/** What the four architectures are compared on. */
+/** The workloads on which the four scheduler architectures are compared. */
 export const LOADS = {
-  /** Now one framework has much to do, now the other. */
+  /** The two frameworks are busy at different times. */
   bursts: { varies_s: 3, thinks_s: { Hadoop: 1, MPI: 2 }, bursts: BURSTS },
-  /** Both always have as much to do as half of the cluster can. */
+  /** Each framework always has enough work for half of the cluster. */
   even: {
     varies_s: 3,
     thinks_s: { Hadoop: 1, MPI: 1 },
     bursts: [burst(0, [4, 4], [6, 6]), burst(8, [4, 4], [6, 6]), burst(16, [4, 4], [6, 6])],
   },
-  /** The bursts, but MPI thinks for long about each offer. */
+  /** Like `bursts`, but MPI takes a long time to decide on each offer. */
   slow: { varies_s: 3, thinks_s: { Hadoop: 1, MPI: 8 }, bursts: BURSTS },
 } as const satisfies Readonly<Record<string, Load>>
 
 export type LoadName = keyof typeof LOADS
 export const LOAD_NAMES = Object.keys(LOADS) as LoadName[]
 
-/** The same work of Hadoop in so many equal tasks, and now and then a small job of MPI (CS162 slide 52). */
+/** A fixed amount of Hadoop work divided into `tasks` equal tasks, plus occasional small MPI jobs (CS162 slide 52). */
 const inTasks = (tasks: number): Load => ({
   batch: 'Hadoop',
   varies_s: 1,
@@ -63,7 +66,7 @@ const inTasks = (tasks: number): Load => ({
 export const GRAINS = { coarse: inTasks(10), fine: inTasks(100) }
 export type Grain = keyof typeof GRAINS
 
-/** A workload on a cluster. */
+/** A load, with the size of the cluster and the random seed. */
 export interface Workload {
   readonly load: LoadName | Grain
   readonly nodes: number
@@ -88,11 +91,14 @@ const SCHEDULER_TITLES: Readonly<Record<SchedulerName, string>> = {
 
 const jobOf = (burst: number) => `job ${burst + 1}`
 
-/** When the tasks of each job come, in microseconds. */
+/** Returns the arrival time of each job, in microseconds. */
 export const arrivalsOf = ({ load }: Workload): ReadonlyMap<string, number> =>
   new Map(loadOf(load).bursts.map(({ at_s }, i) => [jobOf(i), at_s * 1e6]))
 
-/** The workload as a scenario: the same for all architectures but for who decides. A task takes a whole machine. */
+/**
+ * Returns the workload as a scenario. Only the scheduler differs between the architectures. Each task occupies a whole
+ * machine.
+ */
 export function workloadUnder(scheduler: SchedulerName, { load, nodes, seed }: Workload): Scenario {
   const { thinks_s, bursts, varies_s } = loadOf(load)
   const dice = new RandomStream(seed, 'workload')
@@ -114,7 +120,7 @@ export function workloadUnder(scheduler: SchedulerName, { load, nodes, seed }: W
     lab: 'mesos',
     title: `${LOAD_TITLES[load]}, ${SCHEDULER_TITLES[scheduler]}`,
     seed,
-    // Messages take no time: what is seen is scheduling.
+    // Messages take no time, so that the results show only the effects of scheduling.
     network: { latency_ms: 0 },
     config: {
       agents: { count: nodes, cpus: 1, mem_gb: 1 },

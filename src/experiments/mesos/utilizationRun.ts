@@ -7,10 +7,10 @@ import { agentSpecs } from '../../protocols/mesos/specs.ts'
 import type { FrameworkState } from '../../protocols/mesos/state.ts'
 import { arrivalsOf, loadOf, type Workload, workloadUnder } from './utilizationLoads.ts'
 
-/** The four, in the order of the lecture (CS162 slides 48 to 57); the last one came after it. */
+/** The four architectures in the order of the lecture (CS162 slides 48 to 57). Shared state is a later addition. */
 export const ARCHITECTURES = ['static', 'global', 'mesos', 'sharedState'] as const satisfies SchedulerName[]
 
-/** Some time on a machine. */
+/** A time interval during which a framework holds a machine. */
 export interface Span {
   readonly machine: string
   readonly framework: string
@@ -19,43 +19,46 @@ export interface Span {
 }
 
 export interface TaskRun extends Span {
-  /** When it came: until it ran, it waited. */
+  /** The time at which the task arrived and began to wait. */
   readonly came_us: Microseconds
 }
 
-/** A task that found its machine taken. */
+/** A task placement that failed because the machine was already taken. */
 export interface Conflict {
   readonly machine: string
   readonly framework: string
   readonly at_us: Microseconds
 }
 
-/** What an architecture made of a workload. */
+/** The result of running a workload under one architecture. */
 export interface Outcome {
   readonly scheduler: SchedulerName
   readonly load: Workload['load']
   readonly machines: readonly string[]
   readonly tasks: readonly TaskRun[]
-  /** Those whose waiting counts. */
+  /** The tasks that count toward the mean waiting time. */
   readonly awaited: readonly TaskRun[]
-  /** Machines that are in an offer, and nobody else's meanwhile. */
+  /** The intervals during which a machine is in an offer and unavailable to other frameworks. */
   readonly locked: readonly Span[]
   readonly conflicts: readonly Conflict[]
   readonly figures: Figures
 }
 
 export interface Figures {
-  /** Work by machines times makespan. */
+  /** The total task time divided by (machines × makespan). */
   readonly utilization: number
   readonly meanWait_s: number
-  /** From the first task's coming to the last one's end. */
+  /** The time from the arrival of the first task to the end of the last task. */
   readonly makespan_s: number
-  /** How often somebody decided: a plan, a job on one's own machines, an offer, a commit. */
+  /**
+   * The number of scheduling decisions. Depending on the architecture, a decision is a plan, a placed job, an answered
+   * offer or a commit.
+   */
   readonly decisions: number
   readonly conflicts: number
 }
 
-/** Runs a workload through the engine, under one architecture. */
+/** Runs a workload in the simulation engine under one architecture. */
 export function outcomeOf(scheduler: SchedulerName, workload: Workload): Outcome {
   const scenario = workloadUnder(scheduler, workload)
   const run = new Run(mesos, scenario)

@@ -30,22 +30,22 @@ type Command = ChordCommand | OverlayCommand
 export type Order = readonly [node: Id, command: Command]
 export type AnyKernel = Kernel<object, unknown, unknown, Command>
 
-/** One of the five, set for a workload: all that a comparison must know of it. `S` is the state of a node. */
+/** A common interface to one of the five DHTs, configured for a workload. `S` is the state of a node. */
 export interface Contender<S extends object = object> {
   readonly name: Name
-  /** The same nodes and tables as a run of its lab, without actions. */
+  /** A scenario without actions that has the same nodes and tables as a run in the DHT's lab. */
   readonly scenario: Scenario
   readonly behaviour: Behaviour<S, unknown, unknown, Command>
-  /** Absent where a walk through the tables is not the way of the protocol's messages. */
+  /** Absent if following the routing tables does not give the path that the protocol's messages take. */
   readonly router?: Router<S>
   computed(ids: readonly Id[]): Iterable<readonly [Id, S]>
-  /** What makes a member of a node, one after the other. */
+  /** Returns the commands, in order, that make a node join. */
   join(id: Id, via: Id, members: readonly Id[]): Iterable<Order>
-  /** What members must do now and then, where a join does not tell them all. */
+  /** Returns the periodic maintenance commands, for a DHT in which a join does not update all members. */
   upkeep(ids: readonly Id[]): Iterable<Order>
-  /** How many different other nodes its tables name. */
+  /** Returns the number of distinct other nodes in a node's routing tables. */
   entries(n: S, self: Id): number
-  /** Who is responsible, by a direct computation over the live nodes. */
+  /** Computes the owner of each key directly from the live nodes. */
   truth(members: ReadonlyMap<Id, S>): { ownerOf(key: Id): Id | undefined }
 }
 
@@ -78,12 +78,13 @@ function ringOf({ nodes: count, placement, bits, successors, seed }: Workload): 
     *join(id, via, members) {
       const sorted = ascending(members)
       yield [id, { do: 'join', via }]
-      // The newcomer stabilizes by itself; the node before it learns of it only when it does so, too.
+      // The new node stabilizes by itself, but its predecessor learns about it only when the predecessor stabilizes.
       yield [sorted.at(ownerIndex(id, sorted) - 1) as Id, { do: 'stabilize' }]
       yield [id, { do: 'fixFingers' }]
     },
     *upkeep(ids) {
-      // A list is copied from the successor: so backwards, and twice for those that reach across 0.
+      // A node copies its successor list from its successor, so go backward. Two passes are needed for the lists that
+      // wrap around 0.
       const backwards = ascending(ids).reverse()
       for (const verb of ['reconcile', 'reconcile', 'fixFingers'] as const)
         for (const id of backwards) yield [id, { do: verb }]

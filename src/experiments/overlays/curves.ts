@@ -3,17 +3,17 @@ import { FIVE, type Name, titleOf } from './contenders.ts'
 
 const SIZES = Array.from({ length: 9 }, (_, i) => 2 ** (i + 4))
 
-/** What a paper derives, as a function of what a sweep varies. */
+/** A formula from a paper, as a function of the swept parameter. */
 export interface Formula {
   readonly name: string
   readonly label?: string
-  /** The overlays whose measured figure is compared with this formula. */
+  /** The overlays whose measured metric is compared with this formula. */
   readonly overlays?: readonly Name[]
   readonly source: string
   at(x: number): number
 }
 
-/** The meanings of figures that each of the five has. */
+/** Repeats the descriptions of shared metrics for all five DHTs, with the DHT's name as a prefix of each key. */
 export const ofEach = (meanings: Readonly<Record<string, string>>): Record<string, string> =>
   Object.fromEntries(
     FIVE.flatMap((name) => Object.entries(meanings).map(([figure, meaning]) => [name + figure, meaning])),
@@ -35,7 +35,7 @@ export const AGAINST_NODES: Against = {
   x: { label: 'Number of nodes', scale: 'log2' },
 }
 
-/** One figure of all five. */
+/** Defines a sweep that plots one metric for all five DHTs. */
 export function sweepOfFive(
   title: string,
   figure: string,

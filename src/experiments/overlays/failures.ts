@@ -5,9 +5,9 @@ import { measureEach } from './measure.ts'
 import { parametersWith, workloadFaults } from './parameters.ts'
 import { survey } from './survey.ts'
 
-/** As many as Pastry has leaves. */
+/** Equal to the size of Pastry's leaf set. */
 const SUCCESSORS = 8
-/** Every curve goes on at least so far: their ends are what is compared. */
+/** Every curve extends to at least this many hops, because readers compare the curves' final values. */
 const SHOWN_HOPS = 40
 const RIGHT: Axis = { label: 'Fraction of lookups that are correct', scale: 'linear', from: 0, to: 1 }
 const AGAINST_FAILED: Against = {
@@ -31,7 +31,7 @@ const FORMULAS: readonly Formula[] = [
   },
 ]
 
-/** The same nodes fail in the five overlays, and nothing is repaired. */
+/** Measures lookups after the same nodes have crashed in all five DHTs, without any repair. */
 export const failures: Experiment = {
   name: 'overlays/failures',
   title: 'Lookups after many nodes crash',

@@ -20,7 +20,7 @@ const FORMULAS: readonly Formula[] = [
   },
 ]
 
-/** What it takes to let one more node in. */
+/** Measures how many messages it takes to add one node. */
 export const joinCost: Experiment = {
   name: 'overlays/join-cost',
   title: 'Messages per join',
@@ -73,7 +73,7 @@ export const joinCost: Experiment = {
         nodes.push(new Set(sent.map(({ to }) => to).filter((to) => to !== id)).size)
         await rest(messages.length / newcomers.length)
       }
-      // One point for each number of messages, and none at 0, which the axis does not have.
+      // Keep one point per message count, and drop the point at 0, which a logarithmic axis cannot show.
       const points = [...new Map(shareWithin(messages, 0).slice(1))]
       return { figures: { Messages: mean(messages), Nodes: mean(nodes) }, points }
     })

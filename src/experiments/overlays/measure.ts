@@ -6,14 +6,14 @@ import { tablesOf } from './tables.ts'
 import { Testbed } from './testbed.ts'
 import { type Lookup, lookupsOf, nodesOf } from './workload.ts'
 
-/** What was measured of one overlay. */
+/** The results for one DHT. */
 export interface Measured {
-  /** By what follows the overlay's name in the summary: `Hops` becomes `canHops`. */
+  /** The metrics by suffix. The summary adds the DHT's name as a prefix, so `Hops` becomes `canHops`. */
   readonly figures: Readonly<Record<string, number>>
   readonly points: Series['points']
 }
 
-/** Builds one overlay after the other of the same nodes, and gives each the same lookups. */
+/** Builds each DHT in turn from the same nodes, and measures it with the same lookups. */
 export async function measureEach(
   values: Values,
   { lookups: count = 0, failedPercent = 0 }: { readonly lookups?: number; readonly failedPercent?: number },

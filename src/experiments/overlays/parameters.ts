@@ -11,7 +11,7 @@ const DEFAULT_DIGIT_BITS = 2
 /** The length of an identifier in digits, which is the logarithm of the namespace size. Tapestry's bounds depend on it. */
 export const DEFAULT_DIGIT_COUNT = MAX_BITS / DEFAULT_DIGIT_BITS
 
-/** The parameters of the workload, around those of one experiment. */
+/** Returns the shared workload parameters together with an experiment's own parameters. */
 export function parametersWith(own: readonly Parameter[], successors = 1): Parameter[] {
   return [
     count('nodes', 'Number of nodes. All DHTs use the same nodes.', 1024, 4096, 8),
@@ -50,7 +50,7 @@ export function parametersWith(own: readonly Parameter[], successors = 1): Param
   ]
 }
 
-/** Identifiers have as many whole digits as fit into 32 bits. */
+/** Converts parameter values into a workload. Identifiers get as many whole digits as fit into 32 bits. */
 export function workloadOf(values: Values): Workload {
   const { nodes, placement, tables, successors, dimensions, digitBits, leaves, backups, k, alpha, seed } =
     values as Omit<Workload, 'bits'>

@@ -43,7 +43,7 @@ const FORMULAS: readonly Formula[] = [
   },
 ]
 
-/** How far the same lookups go in the five overlays. */
+/** Measures the path length of the same lookups in all five DHTs. */
 export const pathLength: Experiment = {
   name: 'overlays/path-length',
   title: 'Path length in five DHTs',

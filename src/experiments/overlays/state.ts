@@ -39,7 +39,7 @@ const FORMULAS: readonly Formula[] = [
   },
 ]
 
-/** What a node must know for its short paths. */
+/** Measures how many routing entries each node must store to keep lookups short. */
 export const state: Experiment = {
   name: 'overlays/state',
   title: 'Routing table size',

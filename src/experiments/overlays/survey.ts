@@ -3,17 +3,17 @@ import { mean } from '../statistics.ts'
 import type { Testbed } from './testbed.ts'
 import type { Lookup } from './workload.ts'
 
-/** What many lookups came to, on average. */
+/** Averages over many lookups. */
 export interface Survey {
-  /** The share that named the responsible live node. */
+  /** The fraction of lookups that returned the responsible live node. */
   readonly right: number
-  /** Of those that were answered; 0 where none was. */
+  /** The mean number of hops of the answered lookups, or 0 if none was answered. */
   readonly hops: number
   readonly messages: number
   readonly timeouts: number
-  /** The hops of each that was answered. */
+  /** The number of hops of each answered lookup. */
   readonly paths: readonly number[]
-  /** The same of those that were right. */
+  /** The number of hops of each correct lookup. */
   readonly rightPaths: readonly number[]
 }
 

@@ -5,7 +5,7 @@ import type { Rest } from '../chord/ring.ts'
 import type { AnyKernel, Contender, Order } from './contenders.ts'
 import type { Workload } from './workload.ts'
 
-/** The state of every node. */
+/** The state of every node, including its routing tables. */
 export type Tables = ReadonlyMap<Id, object>
 
 export function kernelWith({ behaviour, scenario }: Contender, tables: Iterable<readonly [Id, object]>): AnyKernel {
@@ -14,7 +14,7 @@ export function kernelWith({ behaviour, scenario }: Contender, tables: Iterable<
   return kernel
 }
 
-/** Each order is given when all is done that the one before has set going. */
+/** Runs each command until the simulation is idle before it starts the next command. */
 export function carryOut(kernel: AnyKernel, orders: Iterable<Order>): void {
   for (const [node, command] of orders) {
     kernel.execute({ do: 'command', node, command })
@@ -37,7 +37,10 @@ export async function tablesOf(
   return tables
 }
 
-/** The nodes as they join by messages; later joins go on changing their states. */
+/**
+ * Yields each node's state as the node joins by messages. Later joins continue to modify the states that were already
+ * yielded.
+ */
 function* joined(contender: Contender, ids: readonly Id[], seed: number): Generator<readonly [Id, object]> {
   const kernel = kernelWith(contender, contender.computed(ids.slice(0, 1)))
   const dice = new RandomStream(seed, 'choices')

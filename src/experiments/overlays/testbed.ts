@@ -6,7 +6,7 @@ import type { AnyKernel, Contender, Order } from './contenders.ts'
 import { carryOut, kernelWith, type Tables } from './tables.ts'
 import type { Lookup } from './workload.ts'
 
-/** A message; `cause` is the message, timer or command that its sender was handling. */
+/** A recorded message. `cause` is the message, timer or command that the sender was handling. */
 export interface Sent {
   readonly from: Id
   readonly to: Id
@@ -14,33 +14,34 @@ export interface Sent {
   readonly cause: { readonly request?: number }
 }
 
-/** What a lookup came to. */
+/** The result of one lookup. */
 export interface Outcome {
-  /** Null, as `hops` is, where it gave up. */
+  /** Null if the lookup gave up. `hops` is then null too. */
   readonly owner: Id | null
   readonly hops: number | null
-  /** Undefined where no live node is: in the zone of a failed node of CAN. */
+  /** The correct owner. Undefined if no live node is responsible, as in the zone of a failed CAN node. */
   readonly responsible: Id | undefined
   readonly isRight: boolean
-  /** Messages to failed nodes: each is waited for in vain. */
+  /** The number of messages to failed nodes. Each of them causes a timeout. */
   readonly timeouts: number
   readonly sent: readonly Sent[]
 }
 
 /**
- * An overlay on the kernel, some of its nodes failed. What is tried on it leaves no trace in its tables: else Kademlia,
- * which learns from every message, would be repaired by being measured, and each join would meet more nodes than the last.
+ * A simulated DHT in which some nodes have failed. The routing tables are restored after every lookup or join.
+ * Otherwise measuring would repair Kademlia, which learns from every message, and each join would meet more nodes than
+ * the previous join.
  */
 export class Testbed {
   readonly contender: Contender
   readonly tables: Tables
   readonly failed: ReadonlySet<Id>
-  /** Ascending. */
+  /** The live nodes in ascending order. */
   readonly live: readonly Id[]
   readonly #kernel: AnyKernel
   readonly #truth: ReturnType<Contender['truth']>
 
-  /** The nodes that fail are those of the action `failPart`: the same in every overlay. */
+  /** Fails the same nodes as the `failPart` action would, so they are the same in every DHT. */
   constructor(contender: Contender, tables: Tables, percent = 0) {
     this.contender = contender
     this.tables = tables
@@ -77,7 +78,7 @@ export class Testbed {
 
   #try(orders: Iterable<Order>): Sent[] {
     const sent: Sent[] = []
-    // Tables are frozen and replaced as a whole, so a flat copy of a state keeps them.
+    // Tables are frozen and always replaced as a whole, so a shallow copy of a state preserves them.
     const before = new Map<object, object>()
     let cause: unknown
     this.#kernel.attach({

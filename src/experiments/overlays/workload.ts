@@ -4,7 +4,7 @@ import { idOfName } from '../../protocols/dht/naming.ts'
 import type { OverlayConfig } from '../../protocols/overlays/config.ts'
 import { joinOrder } from '../../protocols/overlays/population.ts'
 
-/** What all five overlays are given, and what each of them is set to. */
+/** The input that all five DHTs share, and the settings for each of them. */
 export interface Workload
   extends Pick<OverlayConfig, 'bits' | 'dimensions' | 'digitBits' | 'leaves' | 'backups' | 'k' | 'alpha'> {
   readonly nodes: number
@@ -20,13 +20,13 @@ export interface Lookup {
   readonly key: Id
 }
 
-/** In the order of their joining; the same as in a scenario of so many nodes. */
+/** Returns the node IDs in join order. They are the same as in a scenario with that many nodes. */
 export const nodesOf = ({ nodes: count, placement, bits, seed }: Workload): readonly Id[] =>
   joinOrder({ nodes: { count, placement }, bits }, new RandomStream(seed, 'workload'))
 
-/** Hashed names, each asked of one of the `live` nodes. */
+/** Generates lookups for hashed key names. Each lookup starts at a random node in `live`. */
 export function lookupsOf({ bits, seed }: Workload, live: readonly Id[], count: number): Lookup[] {
-  // Not the streams that have drawn the nodes, their tables and who fails.
+  // Use a different random stream from those that chose the nodes, their tables and the failures.
   const dice = new RandomStream(seed + 1, 'workload')
   return Array.from({ length: count }, (_, i) => ({
     from: live[dice.below(live.length)] as Id,

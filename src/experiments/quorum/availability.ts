@@ -6,10 +6,9 @@ import { inProportion, pointsOf } from './grids.ts'
 import { LABELS, SERIES } from './seriesNames.ts'
 import { exceeding } from './sizes.ts'
 
-/** Systems that are drawn between two rests. */
 const TURN = 5000
 
-/** How often enough replicas are up, and what each of them has to do (Naor and Wool 1998). */
+/** Measures how often enough replicas are up, and the load on each replica (Naor and Wool 1998). */
 export const availability: Experiment = {
   name: 'quorum/availability',
   title: 'Quorum availability',
@@ -121,10 +120,13 @@ export const availability: Experiment = {
 
 const PROBABILITIES = inProportion(0.001, 0.5)
 
-/** The chance that more than n − q replicas are down; unlike 1 − availability, it keeps its digits when it is small. */
+/**
+ * Returns the probability that more than n − q replicas are down. Unlike 1 − availability, this stays precise for very
+ * small values.
+ */
 const unavailable = (q: number, n: number, p: number) => atLeast(n - q + 1, n, p)
 
-/** The share of the systems with at least i replicas up, by i. */
+/** Returns, for each i, the fraction of trials in which at least i replicas were up. */
 function sharesFrom(counts: readonly number[], trials: number): number[] {
   let below = 0
   return counts.map((count) => {

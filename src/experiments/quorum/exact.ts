@@ -4,23 +4,25 @@ import { atLeast, roundTrip } from './exponential.ts'
 import type { Rates } from './fits.ts'
 import type { Sizes } from './wars.ts'
 
-/** The distributions of WARS without a simulation. */
+/** The distributions of the WARS model, computed without simulation. */
 export interface ExactWars {
-  /** The chance that a get is fresh that starts t milliseconds after the put returned. */
+  /** Returns the probability that a get is fresh if it starts t milliseconds after the put returned. */
   fresh(t_ms: number): number
-  /** The share of gets that take at most x milliseconds. */
+  /** Returns the fraction of gets that take at most x milliseconds. */
   read(x_ms: number): number
-  /** The share of puts that take at most x milliseconds. */
+  /** Returns the fraction of puts that take at most x milliseconds. */
   write(x_ms: number): number
 }
 
 /**
- * WARS with exponential legs, our derivation from the model of Bailis et al. 2012, section 4.
+ * Solves the WARS model for exponential delays. This is our own derivation from the model in Bailis et al. 2012,
+ * section 4.
  *
- * A get is stale when its R answers come from replicas that had not acked at `put` and that the write reaches after the
- * read does. Replicas being alike, the first is C(N − W, R) / C(N, R), whatever the delays; and the write leg
- * forgets how old it is, so the rest is a product: exp(−R rateW t), one integral over the moment of the W-th ack, and
- * one over that of the R-th answer. So staleness falls exponentially with t. Both integrals are numerical, within 1e-9.
+ * A get is stale if all its R responses come from replicas that had not acknowledged when the put returned, and that
+ * the read reaches before the write. By symmetry, the first condition has probability C(N − W, R) / C(N, R) for any
+ * delays. The write delay is memoryless, so the second condition is a product of exp(−R rateW t), an integral over the
+ * time of the W-th acknowledgment, and an integral over the time of the R-th response. Staleness therefore decays
+ * exponentially with t. Both integrals are computed numerically, to within 1e-9.
  */
 export function exactWars({ n, w, r }: Sizes, rates: Rates): ExactWars {
   const scales = scalesOf(rates)
@@ -36,8 +38,8 @@ export function exactWars({ n, w, r }: Sizes, rates: Rates): ExactWars {
 }
 
 /**
- * The chance that the write is still on its way to R given replicas at the W-th ack, knowing that these have not acked:
- * for each exp(−rateW put) / P(round trip > put).
+ * Returns the probability that the write is still in flight to R given replicas at the W-th acknowledgment, given that
+ * they have not acknowledged. For each replica, this is exp(−rateW put) / P(round trip > put).
  */
 function afterTheAcks({ n, w, r }: Sizes, rates: Rates, scales: Scales): number {
   const { longerThan, density } = roundTrip(rates.W, rates.A)
@@ -49,8 +51,9 @@ function afterTheAcks({ n, w, r }: Sizes, rates: Rates, scales: Scales): number 
 }
 
 /**
- * The chance that R writes, all on their way when the get starts, arrive after the reads of the first R to answer. A
- * read leg that ends before an exponential one of rateW is one of the rate R + rateW, in R / (R + rateW) of the cases.
+ * Returns the probability that the read reaches the first R responders before the write does, given that all R writes
+ * are in flight when the get starts. The read wins at one replica with probability rateR / (rateR + rateW), and its
+ * delay is then exponential with rate rateR + rateW.
  */
 function beforeTheWrite(n: number, r: number, rates: Rates, scales: Scales): number {
   const all = roundTrip(rates.R, rates.S)

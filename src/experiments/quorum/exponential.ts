@@ -1,28 +1,29 @@
-/** The sum of two exponential delays, such as a request and its answer, with rates a and b. */
+/** The distribution of the sum of two exponential delays with rates a and b, such as a request and its reply. */
 export interface RoundTrip {
-  /** The chance that it takes longer than x. */
+  /** Returns the probability that the round trip takes longer than x. */
   longerThan(x: number): number
   density(x: number): number
 }
 
 export function roundTrip(a: number, b: number): RoundTrip {
   return {
-    // The second leg is still on its way at x, having begun at any moment before, or the first one is.
+    // At time x, either the first message is still in flight, or the second message started at some earlier time and is
+    // still in flight.
     longerThan: (x) => Math.exp(-a * x) + a * between(a, b, x),
     density: (x) => a * b * between(a, b, x),
   }
 }
 
-/** (exp(−a x) − exp(−b x)) / (b − a), which is x exp(−a x) where both rates are the same. */
+/** Returns (exp(−a x) − exp(−b x)) / (b − a), or its limit x exp(−a x) if both rates are equal. */
 function between(a: number, b: number, x: number): number {
   const [slow, fast] = [Math.min(a, b), Math.max(a, b)]
   const share = slow === fast ? x : -Math.expm1((slow - fast) * x) / (fast - slow)
   return Math.exp(-slow * x) * share
 }
 
-/** The chance that at least k of n independent events happen, each with the chance p. */
+/** Returns the probability that at least k of n independent events occur, each with probability p. */
 export function atLeast(k: number, n: number, p: number): number {
-  // chances[i]: that i of the events looked at so far happened; the last one stands for k and more.
+  // chances[i] is the probability that exactly i of the events so far occurred. The last entry means k or more.
   const chances = new Float64Array(k + 1)
   chances[0] = 1
   for (let event = 0; event < n; event++) {

@@ -6,10 +6,10 @@ import { type FanOutSamples, fanOutTrials, SERVICES, type Service } from './fanO
 import { inProportion, pointsOf } from './grids.ts'
 import { LABELS, SERIES } from './seriesNames.ts'
 
-/** Greatest product of shards and trials. */
+/** The limit for the number of shards times the number of trials. */
 const MOST_WORK = 1e8
 
-/** A request that asks many shards waits for the slowest; a second request to the slow ones helps. */
+/** Shows that a request to many shards must wait for the slowest shard, and that hedged requests reduce this wait. */
 export const fanOut: Experiment = {
   name: 'quorum/fan-out',
   title: 'Fan-out and tail latency',
@@ -109,7 +109,7 @@ function summaryOf({ shard_ms, plain_ms, hedged_ms, ...rest }: FanOutSamples) {
     plain50_ms: plain_ms.percentile(0.5),
     plain99_ms: plain_ms.percentile(0.99),
     shard99_ms: slowShard_ms,
-    /** Requests that take longer than one shard in a hundred. */
+    /** The fraction of requests that are slower than the 99th percentile of a single shard. */
     plainSlow: 1 - plain_ms.share(slowShard_ms),
     hedgeAfter_ms: rest.hedgeAfter_ms,
     extraLoad: rest.extraLoad,
@@ -117,9 +117,9 @@ function summaryOf({ shard_ms, plain_ms, hedged_ms, ...rest }: FanOutSamples) {
 }
 
 /**
- * The mean of the slowest of k exponential shards, with second requests after the time u by which a share `hedge` has
- * answered: from then on a shard answers at twice the rate. It is the sum of (1 + hedge^j) / (2 rate j) for j = 1 .. k;
- * without second requests that is H_k / rate.
+ * Returns the mean latency of the slowest of k exponential shards. Hedged requests are sent at the `hedge` quantile of
+ * the latency, and from then on a shard responds at twice the rate. The mean is the sum of (1 + hedge^j) / (2 rate j)
+ * for j = 1 .. k. Without hedging, this is H_k / rate.
  */
 export function meanOfSlowest(shards: number, rate: number, hedge: number): number {
   let sum = 0

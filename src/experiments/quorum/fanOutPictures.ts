@@ -1,7 +1,7 @@
 import type { Chart, Sweep } from '../experiment.ts'
 import { SERIES } from './seriesNames.ts'
 
-/** What one run of the fan-out shows. */
+/** The charts for a single run of the fan-out experiment. */
 export const FAN_OUT_CHARTS: readonly Chart[] = [
   {
     title: 'Requests completed within x ms',
@@ -15,10 +15,13 @@ export const FAN_OUT_CHARTS: readonly Chart[] = [
 const SHARDS = [1, 2, 5, 10, 20, 50, 100]
 const HEDGES = [0.5, 0.8, 0.9, 0.95, 0.99, 1]
 
-/** The mean of the slowest of k: 1 + 1/2 + … + 1/k times the mean of one. */
+/**
+ * Returns 1 + 1/2 + … + 1/k. The slowest of k exponential delays is, on average, this many times as long as a single
+ * delay.
+ */
 const harmonic = (k: number) => Array.from({ length: k }, (_, i) => 1 / (i + 1)).reduce((a, b) => a + b, 0)
 
-/** The slowest of k over k, and second requests over how long they wait. */
+/** Sweeps over the number of shards and over the hedging threshold. */
 export const FAN_OUT_SWEEPS: readonly Sweep[] = [
   {
     title: 'Mean latency vs. number of shards',

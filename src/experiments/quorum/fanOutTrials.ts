@@ -6,38 +6,40 @@ import { delaysOf } from './fits.ts'
 export const SERVICES = ['exponential', 'SSD', 'YMMR'] as const
 export type Service = (typeof SERVICES)[number]
 
-/** Requests to many shards. */
+/** The settings for requests that go to many shards. */
 export interface FanOutModel {
   readonly shards: number
   readonly service: Service
-  /** Of an exponential service, per millisecond. */
+  /** The rate of the exponential latency model, per millisecond. */
   readonly rate: number
-  /** The share of the shards’ answers after which a second request goes out; 1 for never. */
+  /** The quantile of the shard latency after which a hedged request is sent. 1 means never. */
   readonly hedge: number
 }
 
-/** What came of many requests; those with and without second requests have the same first ones. */
+/** The results of many simulated requests. The variants with and without hedging use the same first requests. */
 export interface FanOutSamples {
-  /** One shard. */
+  /** The latency of a single shard. */
   readonly shard_ms: Sample
-  /** The slowest shard. */
+  /** The latency of the slowest shard, without hedging. */
   readonly plain_ms: Sample
-  /** The slowest shard, when slow ones are asked a second time. */
+  /** The latency of the slowest shard, with hedging. */
   readonly hedged_ms: Sample
   readonly meanPlain_ms: number
   readonly meanHedged_ms: number
-  /** When a second request goes out; 0 where none does. */
+  /** The delay before a hedged request is sent, or 0 if hedging is off. */
   readonly hedgeAfter_ms: number
-  /** Second requests, as a share of the first ones. */
+  /** The number of hedged requests divided by the number of first requests. */
   readonly extraLoad: number
 }
 
-/** Shards' answers from which the distribution of one is known. */
+/** The number of responses used to estimate the latency distribution of a single shard. */
 const ANSWERS = 100_000
-/** Answers that are drawn between two rests. */
 const TURN = 20_000
 
-/** Draws requests. `rest` is called now and then with the share done; where it throws, the work ends. */
+/**
+ * Simulates `trials` requests. `yieldControl` is called regularly with the progress. If it throws, the simulation
+ * stops.
+ */
 export async function fanOutTrials(
   model: FanOutModel,
   trials: number,
@@ -86,7 +88,7 @@ export async function fanOutTrials(
   }
 }
 
-/** Draws the time of one shard's answer. */
+/** Returns a function that draws the latency of one shard. */
 function answerOf({ service, rate }: FanOutModel): (dice: RandomStream) => number {
   if (service === 'exponential') return delaySampler({ kind: 'exponential', mean: 1 / rate })
   const { legs } = delaysOf(service, { W: rate, A: rate, R: rate, S: rate })

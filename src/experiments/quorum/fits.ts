@@ -1,6 +1,6 @@
 import type { Latency } from '../../engine/network/latency.ts'
 
-/** One-way delays in milliseconds: W and A of a write and its ack, R and S of a read and its answer. */
+/** The one-way delays in milliseconds: W for a write, A for its acknowledgment, R for a read and S for its response. */
 export interface Legs {
   readonly W: Latency
   readonly A: Latency
@@ -8,7 +8,7 @@ export interface Legs {
   readonly S: Latency
 }
 
-/** Rates of exponential legs, per millisecond. */
+/** The rates of the four delays if they are exponential, per millisecond. */
 export interface Rates {
   readonly W: number
   readonly A: number
@@ -18,7 +18,7 @@ export interface Rates {
 
 const exponential = (rate: number) => ({ kind: 'exponential', mean: 1 / rate }) as const
 
-/** Weight `body` of a Pareto body, the rest an exponential tail: the form of every fit of the paper. */
+/** A mixture of a Pareto body with weight `body` and an exponential tail. Every fit in the paper has this form. */
 const fitted = (body: number, xm: number, alpha: number, rate: number): Latency => ({
   kind: 'mixture',
   parts: [
@@ -38,16 +38,17 @@ const YMMR: Legs = { W: fitted(0.939, 3, 3.35, 0.0028), A: YMMR_READ, R: YMMR_RE
 export const FITS = ['exponential', 'SSD', 'DISK', 'YMMR', 'WAN'] as const
 export type Fit = (typeof FITS)[number]
 
-/** Where the time of a message goes. */
+/** The message delays of the WARS model. */
 export interface Delays {
   readonly legs: Legs
-  /** What a message to or from another site takes on top, one way, in milliseconds. */
+  /** The extra one-way delay of a message between two sites, in milliseconds. */
   readonly remote_ms: number
 }
 
 /**
- * The delays of a fit; `rates` are those of `exponential`. SSD and DISK are LinkedIn's, YMMR is Yammer's; in WAN each
- * replica is at a site of its own, 75 ms from the others, with the legs of DISK there (Bailis et al. 2012, section 5).
+ * Returns the delays of a fit. `rates` is used only for `exponential`. SSD and DISK come from LinkedIn, and YMMR from
+ * Yammer. In WAN, each replica is at its own site, 75 ms from the others, with the delays of DISK within a site (Bailis
+ * et al. 2012, section 5).
  */
 export function delaysOf(fit: Fit, rates: Rates): Delays {
   switch (fit) {

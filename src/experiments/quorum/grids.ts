@@ -1,17 +1,17 @@
-/** Points of a curve: enough for a wide screen. */
+/** The number of points per curve, enough for a wide screen. */
 const POINTS = 240
 
-/** 0 to `end`, closer together near 0, where curves of what is still late are steep. */
+/** Returns x values from 0 to `end`. They are denser near 0, where the staleness curves are steep. */
 export function fromZero(end: number): number[] {
   return Array.from({ length: POINTS + 1 }, (_, i) => end * (i / POINTS) ** 2)
 }
 
-/** `from` to `to` in equal proportions, for an axis of powers; both are above 0. */
+/** Returns x values from `from` to `to` with a constant ratio, for a logarithmic axis. Both bounds must be positive. */
 export function inProportion(from: number, to: number): number[] {
   return Array.from({ length: POINTS + 1 }, (_, i) => from * (to / from) ** (i / POINTS))
 }
 
-/** The points of a function over given x. */
+/** Returns the points (x, f(x)) for the given x values. */
 export function pointsOf(xs: readonly number[], f: (x: number) => number): [x: number, y: number][] {
   return xs.map((x) => [x, f(x)])
 }

@@ -7,10 +7,9 @@ import { pointsOf } from './grids.ts'
 import { LABELS, SERIES } from './seriesNames.ts'
 import { exceeding } from './sizes.ts'
 
-/** Operations that are drawn between two rests. */
 const TURN = 2000
 
-/** How long an operation takes that goes on with the k-th of n answers. */
+/** Measures how long an operation takes if it waits for the k-th of n replies. */
 export const orderStatistics: Experiment = {
   name: 'quorum/order-statistics',
   title: 'Waiting for the k-th reply',
@@ -103,13 +102,16 @@ function roundTripOf(legs: number, dice: RandomStream): number {
   return sum
 }
 
-/** The mean of the k-th smallest of n sums of `legs` exponential delays of mean 1. */
+/**
+ * Returns the mean of the k-th smallest of n reply times. Each reply time is the sum of `legs` exponential delays with
+ * mean 1.
+ */
 export function meanOfRank(k: number, n: number, legs: number): number {
-  // Fewer than k have answered when at least n − k + 1 have not.
+  // Fewer than k replicas have replied if at least n − k + 1 have not.
   return integrate((x) => atLeast(n - k + 1, n, erlangTail(legs, x)), { shortest: 1 / n, longest: legs })
 }
 
-/** The chance that the sum of `legs` exponential delays of mean 1 exceeds x. */
+/** Returns the probability that the sum of `legs` exponential delays with mean 1 exceeds x. */
 function erlangTail(legs: number, x: number): number {
   let term = Math.exp(-x)
   let sum = term

@@ -20,9 +20,9 @@ import { exceeding, sizeParameters, sizesOf } from './sizes.ts'
 import { simulateVersions, withinVersions } from './versions.ts'
 import { type WarsSamples, wars } from './wars.ts'
 
-/** Greatest product of replicas and trials: minutes of work. */
+/** The limit for the number of replicas times the number of trials. This much work takes minutes. */
 const MOST_WORK = 2e8
-/** Gets whose versions are counted, and how many versions back. */
+/** The number of gets in the k-staleness simulation, and the largest k. */
 const GETS = 50_000
 const MOST_VERSIONS = 10
 
@@ -36,7 +36,10 @@ const rate = (name: string, meaning: string): Parameter => ({
   max: 1000,
 })
 
-/** Probabilistically bounded staleness (Bailis et al., VLDB 2012): what partial quorums give, and how soon. */
+/**
+ * Probabilistically bounded staleness (Bailis et al., VLDB 2012). Measures how consistent partial quorums are, and how
+ * soon after a write.
+ */
 export const pbs: Experiment = {
   name: 'quorum/pbs',
   title: 'Probabilistically bounded staleness',
@@ -123,7 +126,7 @@ function summaryOf({ freshAfter_ms, read_ms, write_ms }: WarsSamples) {
   }
 }
 
-/** Where the curves have their points: as far as there is something to see. */
+/** The x values of the curves. They cover only the range in which the curves visibly change. */
 interface Grids {
   readonly t_ms: readonly number[]
   readonly latency_ms: readonly number[]
@@ -155,5 +158,5 @@ function derived({ t_ms, latency_ms }: Grids, exact: ExactWars): Reference[] {
   ]
 }
 
-/** A share, by the number of versions. */
+/** Pairs a fraction with its number of versions, which starts at 1. */
 const numbered = (share: number, i: number): [number, number] => [i + 1, share]

@@ -1,6 +1,5 @@
 import type { PublishedFigure } from '../experiment.ts'
 
-/** What the figures of PBS mean. */
 export const PBS_FIGURES: Readonly<Record<string, string>> = {
   freshAt0: 'Fraction of reads that are fresh if they start as soon as the write returns.',
   exactFreshAt0: 'Exact probability that a read is fresh if it starts as soon as the write returns.',
@@ -14,7 +13,7 @@ export const PBS_FIGURES: Readonly<Record<string, string>> = {
   write999_ms: '99.9th percentile write latency.',
 }
 
-/** The paper's N, with R = 1. */
+/** The paper uses N = 3 and R = 1. */
 const at = (fit: string, w: number) => ({ n: 3, w, r: 1, fit })
 const fresh = (fit: string, value: number): PublishedFigure => ({
   figure: 'freshAt0',
@@ -23,8 +22,9 @@ const fresh = (fit: string, value: number): PublishedFigure => ({
   when: at(fit, 1),
 })
 /**
- * The authors' simulator draws new trials for each t in turn and stops at the first that looks fresh enough: the luckiest
- * of many estimates. So with 50,000 trials a step, DISK comes to 45 ms, where the percentile is 52 ms.
+ * The authors' simulator runs new trials for each t in turn and stops at the first t that looks fresh enough, so it
+ * picks the luckiest of many estimates. With 50,000 trials per step, that gives 45 ms for DISK, although the true
+ * percentile is 52 ms.
  */
 const LOW =
   'the paper’s estimate is too low: its simulator tries longer and longer times t, and a lucky random sample can make it stop too early'
@@ -36,7 +36,7 @@ const until = (fit: string, w: number, value: number): PublishedFigure => ({
   note: LOW,
 })
 
-/** What the paper gives for the delays of production systems. */
+/** The paper's results for the delays of production systems. */
 export const PBS_PUBLISHED: readonly PublishedFigure[] = [
   fresh('SSD', 0.974),
   fresh('DISK', 0.439),

@@ -3,7 +3,7 @@ import { SERIES } from './seriesNames.ts'
 
 const SHARE_OF_GETS: Axis = { label: 'Fraction of reads', scale: 'linear', to: 1 }
 
-/** What one run of PBS shows. */
+/** The charts for a single run of the PBS (probabilistically bounded staleness) experiment. */
 export const PBS_CHARTS: readonly Chart[] = [
   {
     title: 'Fresh reads t ms after a write returns',
@@ -30,7 +30,7 @@ export const PBS_CHARTS: readonly Chart[] = [
 
 const UNIT_RATES = { fit: 'exponential', rateA: 1, rateR: 1, rateS: 1, trials: 100_000 }
 
-/** PBS over the rate of the write leg, over N, and over R. */
+/** Sweeps over the write rate, over N and over R. */
 export const PBS_SWEEPS: readonly Sweep[] = [
   {
     title: 'Fresh reads right after a write vs. write speed',

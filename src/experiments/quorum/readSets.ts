@@ -2,14 +2,14 @@ import type { RandomStream } from '../../engine/kernel/random.ts'
 import { subsetsOf } from '../../protocols/quorum/subsets.ts'
 import { drawMisses } from './versions.ts'
 
-/** Sets that are drawn between two rests. */
 const TURN = 10_000
-/** Draws of one stepwise simulation at most. */
+/** The limit for the number of random draws in one stepwise simulation. */
 const MOST_DRAWS = 20_000_000
 
 /**
- * Pairs of a write set and a read set of which the read set misses every copy that is left, one by one. The first `lost`
- * replicas of each write set have lost theirs; which ones makes no difference to the number.
+ * Enumerates all pairs of a write quorum and a read quorum, and counts those in which the read misses every replica
+ * that still has the write. The first `lost` replicas of each write quorum have lost the write. The count is the same
+ * for any other choice of replicas.
  */
 export function countStale(n: number, w: number, r: number, lost: number): number {
   const readSets = subsetsOf(n, r)
@@ -22,7 +22,7 @@ export function countStale(n: number, w: number, r: number, lost: number): numbe
   return stale
 }
 
-/** How many of the read sets that are drawn miss `held` copies. */
+/** Draws `trials` random read quorums, and returns how many of them miss all `held` replicas that have the write. */
 export async function simulateMisses(
   n: number,
   held: number,
@@ -40,9 +40,9 @@ export async function simulateMisses(
 }
 
 /**
- * The chance that a read set misses `held` copies, by a simulation that also works where that is rare. A read set is
- * drawn one replica at a time, and each step is simulated on its own, given that all before it missed: the product of
- * the shares that miss estimates the chance. `error` is its standard error.
+ * Estimates the probability that a read quorum misses all `held` replicas that have the write, even if that is very
+ * rare. The quorum is drawn one replica at a time. Each step is simulated separately, given that all earlier steps
+ * missed, and the estimate is the product of the miss rates. `error` is its standard error.
  */
 export async function simulateStepwise(
   n: number,

@@ -1,4 +1,6 @@
-/** Charts and other programs select series by these names. To reword a legend, change `LABELS` instead. */
+/**
+ * Charts and other programs select series by these names. To reword a legend, change `QUORUM_SERIES_LABELS` instead.
+ */
 export const SERIES = {
   freshness: 'freshness',
   exactFreshness: 'exact freshness',

@@ -4,19 +4,19 @@ import { aboveParameter } from '../parameterFault.ts'
 import { count } from '../parameters.ts'
 import type { Sizes } from './wars.ts'
 
-/** N, W and R as parameters; N is at most `most`. */
+/** Defines the parameters N, W and R, each at most `max`. */
 export const sizeParameters = (most: number): readonly Parameter[] => [
   count('n', 'Number of replicas of a key.', 3, most),
   count('w', 'Write quorum size: the acknowledgments that a write waits for.', 1, most),
   count('r', 'Read quorum size: the replies that a read waits for.', 1, most),
 ]
 
-/** N, W and R of values that were checked. */
+/** Returns N, W and R from validated parameter values. */
 export function sizesOf(values: Values): Sizes {
   return { n: numberOf(values, 'n'), w: numberOf(values, 'w'), r: numberOf(values, 'r') }
 }
 
-/** Faults of parameters that may not exceed another one. */
+/** Returns an error for each parameter in `names` that is greater than the parameter `limit`. */
 export function exceeding(values: Values, names: readonly string[], limit: string): Fault[] {
   const most = numberOf(values, limit)
   return names

@@ -9,16 +9,16 @@ import { exceeding, sizeParameters, sizesOf } from './sizes.ts'
 import { SUBSETS_CHARTS, SUBSETS_SWEEPS } from './subsetsPictures.ts'
 import { withinVersions } from './versions.ts'
 
-/** All pairs of sets are looked at one by one up to this N. */
+/** Up to this N, all pairs of quorums are enumerated. */
 const COUNTED = 7
-/** The counts of all pairs, which are a product of two binomial coefficients, are numbers up to this N. */
+/** Up to this N, the number of pairs, a product of two binomial coefficients, fits into a floating-point number. */
 const MOST_REPLICAS = 500
-/** Copies lost, of which the chart shows at most so many, each with a simulation of its own. */
+/** The chart shows at most this many lost replicas, because each point needs its own simulation. */
 const MOST_LOST = 50
-/** How many versions back the curve of k-staleness goes. */
+/** The largest k on the k-staleness curve. */
 const MOST_VERSIONS = 10
 
-/** Write sets against read sets: how often a get misses the last put when no late write arrives. */
+/** Measures how often a read quorum misses the latest put, if no write arrives late. */
 export const subsets: Experiment = {
   name: 'quorum/subsets',
   title: 'Overlap of write and read quorums',

@@ -3,7 +3,7 @@ import { SERIES } from './seriesNames.ts'
 
 const CHANCE: Axis = { label: 'Probability of a stale read', scale: 'linear', from: 0, to: 1 }
 
-/** What one run on sets shows. */
+/** The charts for a single run. */
 export const SUBSETS_CHARTS: readonly Chart[] = [
   {
     title: 'Stale reads when k replicas lose the latest write',
@@ -26,7 +26,7 @@ const BOTH = [
   { figure: 'simulated', name: 'drawn', label: 'simulated' },
 ] as const
 
-/** Sets over R, and over the copies lost. */
+/** Sweeps over R and over the number of replicas that lose the write. */
 export const SUBSETS_SWEEPS: readonly Sweep[] = [
   {
     title: 'Stale reads vs. read quorum size',

@@ -2,17 +2,18 @@ import type { RandomStream } from '../../engine/kernel/random.ts'
 import { missProbability } from '../../protocols/quorum/subsets.ts'
 import type { Sizes } from './wars.ts'
 
-/** Sets that are drawn between two rests. */
 const TURN = 10_000
 
-/** The chance that a get returns one of the last k versions (Bailis et al. 2012, section 3.1): 1 − miss^k. */
+/**
+ * Returns the probability that a get returns one of the last k versions: 1 − miss^k (Bailis et al. 2012, section 3.1).
+ */
 export function withinVersions({ n, w, r }: Sizes, k: number): number {
   return 1 - missProbability(n, w, r) ** k
 }
 
 /**
- * Draws a set of `drawn` out of n replicas and says whether it misses `others` given ones. It stops at the first one
- * that it hits: as long as it has missed, every next replica is any of those left.
+ * Draws `drawn` of n replicas at random, and returns whether they miss all of `others` given replicas. It stops at the
+ * first hit. Until then, each draw is uniform over the remaining replicas.
  */
 export function drawMisses(n: number, drawn: number, others: number, dice: RandomStream): boolean {
   for (let i = 0; i < drawn; i++) if (dice.below(n - i) < others) return false
@@ -20,8 +21,8 @@ export function drawMisses(n: number, drawn: number, others: number, dice: Rando
 }
 
 /**
- * The share of gets that return one of the last 1, 2, … `most` versions, each put to a write set of its own, by
- * drawing sets.
+ * Simulates the fraction of gets that return one of the last 1, 2, … `maxVersions` versions. Each version was written
+ * to its own random write quorum.
  */
 export async function simulateVersions(
   { n, w, r }: Sizes,

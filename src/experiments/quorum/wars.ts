@@ -3,34 +3,34 @@ import { delaySampler } from '../../engine/network/latency.ts'
 import { Sample } from '../sample.ts'
 import type { Delays } from './fits.ts'
 
-/** Sizes of a quorum system. */
+/** The number of replicas, and the sizes of the write quorum and the read quorum. */
 export interface Sizes {
   readonly n: number
   readonly w: number
   readonly r: number
 }
 
-/** What a trial needs: N replicas, W acks, R answers, and the delays. */
+/** The inputs of a trial: N, W, R and the message delays. */
 export type WarsModel = Sizes & Delays
 
-/** What came of many trials. */
+/** The results of many trials. */
 export interface WarsSamples {
-  /** From the put's return on: how much later a get may start at the earliest to be fresh, in milliseconds. */
+  /** The earliest time after the put returns at which a get can start and be fresh, in milliseconds. */
   readonly freshAfter_ms: Sample
-  /** How long the gets took, in milliseconds. */
+  /** The latency of the gets, in milliseconds. */
   readonly read_ms: Sample
-  /** How long the puts took, in milliseconds. */
+  /** The latency of the puts, in milliseconds. */
   readonly write_ms: Sample
 }
 
-/** Trials between two rests: a few milliseconds of work. */
+/** This many trials take a few milliseconds. */
 const TURN = 4096
-/** How much of the whole the drawing is; the rest is the sorting. */
+/** The fraction of the progress that is spent on the trials. The rest is spent on sorting. */
 const DRAWING = 0.8
 
 /**
- * The WARS model (Bailis et al. 2012, section 4), by Monte Carlo. `rest` is called now and then with the share
- * done; where it throws, the work ends.
+ * Runs a Monte Carlo simulation of the WARS model (Bailis et al. 2012, section 4). `yieldControl` is called regularly
+ * with the progress. If it throws, the simulation stops.
  */
 export async function wars(
   model: WarsModel,
@@ -65,18 +65,19 @@ interface Drawn {
 }
 
 /**
- * Draws trials number `from` up to `end` into the arrays.
+ * Returns a function that runs the trials from `from` up to `end` and stores their results in the arrays.
  *
- * A put starts at 0, reaches replica i at W[i] and is acked at W[i] + A[i]; it returns at the W-th ack. A get that
- * starts t later asks every replica and returns with the first R answers. Who answers first does not depend on t, and
- * replica i answers with the put when W[i] ≤ put + t + R[i]. So a trial is stale up to one moment and fresh from then
- * on: its least W[i] − R[i] − put among the replicas that answer first, or 0. One trial stands for all t at once.
+ * A put starts at time 0, reaches replica i at W[i], and is acknowledged at W[i] + A[i]. It returns at the W-th
+ * acknowledgment. A get that starts t later asks every replica and returns after the first R responses. The order of
+ * the responses does not depend on t, and replica i returns the new value if W[i] ≤ put + t + R[i]. A trial is
+ * therefore stale up to some t and fresh afterward. That t is the smallest W[i] − R[i] − put among the first R
+ * responders, or 0. One trial thus covers all values of t.
  */
 function trialsOf({ n, w, r, legs, remote_ms }: WarsModel, dice: RandomStream, into: Drawn) {
   const [drawW, drawA] = [delaySampler(legs.W), delaySampler(legs.A)]
   const [drawR, drawS] = [delaySampler(legs.R), delaySampler(legs.S)]
   const { freshAfter_ms, read_ms, write_ms } = into
-  /** W[i], then W[i] − R[i]. */
+  /** Holds W[i] at first, and later W[i] − R[i]. */
   const gap = new Float64Array(n)
   const answered = new Float64Array(n)
   const acks = new Float64Array(w)
@@ -115,7 +116,7 @@ function trialsOf({ n, w, r, legs, remote_ms }: WarsModel, dice: RandomStream, i
   }
 }
 
-/** Puts a value in its place among the least ones so far, which are ascending; the greatest of them falls out. */
+/** Inserts a value into a sorted array of the smallest values so far. The largest value is dropped. */
 function keepLeast(least: Float64Array, value: number): void {
   let at = least.length - 1
   if (value >= (least[at] as number)) return

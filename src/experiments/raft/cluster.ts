@@ -10,7 +10,9 @@ import { amount } from '../parameters.ts'
 
 export type Cluster = Kernel<RaftState, RaftMessage, RaftTimer, RaftCommand>
 
-/** The paper gives only their sum, a broadcast time of about 15 ms. This division is chosen to fit its figure 16. */
+/**
+ * The paper gives only the total, a broadcast time of about 15 ms. This breakdown was chosen to match its figure 16.
+ */
 export const FITTED = { delay_ms: 2.25, jitter_ms: 0.5, disk_ms: 10 } as const
 
 export const timing = (spread_ms: number): readonly Parameter[] => [
@@ -24,7 +26,7 @@ export const timing = (spread_ms: number): readonly Parameter[] => [
 export const serverNames = (values: Values): string[] =>
   Array.from({ length: numberOf(values, 'servers') }, (_, i) => `S${i + 1}`)
 
-/** Makes a cluster for each seed, of the roles that the page steps through, with its timers running. */
+/** Returns a function that creates a running cluster for a seed. The cluster uses the same roles as the Raft lab. */
 export function clustersOf(values: Values, more: Partial<RaftConfig>): (seed: number) => Cluster {
   const { timeout_ms, spread_ms, disk_ms } = values
   const config = v.parse(raftConfigSchema, {
@@ -45,7 +47,7 @@ export function clustersOf(values: Values, more: Partial<RaftConfig>): (seed: nu
   }
 }
 
-/** Runs up to a time, or until something is so. Returns whether it is. */
+/** Runs the cluster until the given time, or until the condition holds. Returns whether the condition holds. */
 export function runUntil(cluster: Cluster, time_us: Microseconds, isSo = () => false): boolean {
   while (!isSo()) {
     if (cluster.nextDue_us > time_us) {

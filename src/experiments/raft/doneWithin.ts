@@ -2,7 +2,10 @@ import type { Series } from '../experiment.ts'
 
 const INTERVALS = 200
 
-/** The share of all trials that are done by each time up to `end`. Those never done have no time, so it may stay under 1. */
+/**
+ * Returns the fraction of trials that have finished by each time up to `end`. Trials that never finish have no entry in
+ * `times`, so the curve may stay below 1.
+ */
 export const doneWithin = (times: readonly number[], trials: number, end: number): Series['points'] =>
   Array.from({ length: INTERVALS + 1 }, (_, i) => {
     const by = end * (i / INTERVALS)

@@ -4,7 +4,7 @@ import type { Server } from '../../protocols/raft/state.ts'
 import { numberOf, type Values } from '../experiment.ts'
 import { clustersOf, runUntil, serverNames } from './cluster.ts'
 
-/** Where the paper stops counting, too. */
+/** A trial is stopped after this time, as in the paper. */
 export const LONGEST_ms = 10_000
 
 export interface Downtime {
@@ -13,7 +13,10 @@ export interface Downtime {
   readonly terms: number
 }
 
-/** Each call is one trial of §9.3 of the paper: a heartbeat to all at once, and a crash before the next one. */
+/**
+ * Returns a function that runs one trial of §9.3 of the paper. The leader sends a heartbeat to all servers and crashes
+ * before its next heartbeat.
+ */
 export function leaderCrashes(values: Values): () => Downtime {
   const names = serverNames(values)
   const [leader, ...followers] = names as [string, ...string[]]
@@ -26,7 +29,8 @@ export function leaderCrashes(values: Values): () => Downtime {
     const cluster = clusterOf(random.below(2 ** 31))
     const servers = followers.map((name) => cluster.state(name) as Server)
     cluster.execute({ do: 'fire', node: leader, timer: { kind: 'heartbeat' } })
-    // It falls silent at once, or it would level the logs. The time counts from the moment drawn for its crash.
+    // Crash the leader immediately, so that it cannot make the logs equal. The downtime is measured from the random
+    // crash time below.
     cluster.execute({ do: 'crash', node: leader })
     const crash_us = random.below(fromMilliseconds(numberOf(values, 'timeout_ms') / 2))
     const isElected = runUntil(cluster, crash_us + fromMilliseconds(LONGEST_ms), () =>

@@ -7,19 +7,19 @@ import { type Cluster, clustersOf, runUntil, serverNames } from './cluster.ts'
 
 const CLIENT = 'A'
 const PUT = { do: 'request', asked: { do: 'put', key: 'x', value: '1' }, via: null } as const
-/** Within its patience a client gets around the largest cluster. */
+/** This many attempts let a client try every server of the largest cluster before its deadline. */
 const TRIES = 10
-/** Longest timeouts before the request, so that the first election is not what is measured. */
+/** The request is sent after this many maximum election timeouts, so that the initial election is not measured. */
 const WARM_UP = 5
 
-/** What a request found when it was sent, and how long it took if it was served. */
+/** The state of the cluster when a request was sent, and the request's latency if it was served. */
 export interface Probe {
   readonly hasMajority: boolean
   readonly hasLeader: boolean
   readonly time_ms: number | undefined
 }
 
-/** Each call sends one put to a cluster of its own, so that requests are independent trials. */
+/** Returns a function that sends one put to a new cluster, so that all requests are independent trials. */
 export function probes(values: Values): () => Probe {
   const of = (name: string) => numberOf(values, name)
   const clusterOf = clustersOf(values, { clients: [CLIENT], retry_ms: of('patience_ms') / TRIES })
@@ -42,7 +42,10 @@ export function probes(values: Values): () => Probe {
   }
 }
 
-/** `runUntil` while servers crash and are repaired after exponential times. They begin as they are in the long run. */
+/**
+ * Returns a variant of `runClusterUntil` in which servers crash and recover after exponentially distributed times.
+ * Their initial status is drawn from the steady state.
+ */
 function withOutages(
   cluster: Cluster,
   values: Values,

@@ -9,7 +9,7 @@ import { type Experiment, rests, type Values } from '../experiment.ts'
 import { unmetRequirement } from '../parameterFault.ts'
 import { count } from '../parameters.ts'
 
-/** About half a gigabyte. */
+/** This many states take about half a gigabyte of memory. */
 const MOST_STATES = 500_000
 
 function scenarioOf({ program: both, threads, rounds }: Values): ParseResult {
@@ -21,7 +21,7 @@ function scenarioOf({ program: both, threads, rounds }: Values): ParseResult {
   )
 }
 
-/** K8: what all interleavings of a program come to. */
+/** K8: counts the outcomes of all interleavings of a program. */
 export const orders: Experiment = {
   name: 'threads/orders',
   title: 'All interleavings of a program',
@@ -63,7 +63,7 @@ export const orders: Experiment = {
   ],
   faults(values) {
     if (scenarioOf(values).ok) return []
-    // The other parameters are valid by their own bounds.
+    // Only the number of threads can be invalid, because the other parameters are fully checked by their own bounds.
     const [program] = String(values.program).split('-')
     return [unmetRequirement('threads', formatThreadRange(PROGRAMS[program as ProgramName].threads), values.threads)]
   },

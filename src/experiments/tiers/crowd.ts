@@ -12,41 +12,41 @@ import { type Counts, countsOf, latencyOf } from '../../protocols/tiers/result.t
 import { SLOW_ms } from '../../protocols/tiers/times.ts'
 import { ascending, percentile } from '../statistics.ts'
 
-/** Many requests to one cloud. */
+/** The settings for sending many requests to one cloud service. */
 export interface Crowd {
   readonly config: TiersConfig
   readonly network: NetworkConfig
   readonly seed: number
   readonly requests: number
   readonly without?: readonly string[]
-  /** Down from the first request to the last. */
+  /** The nodes that are down for the whole test. */
   readonly down?: readonly Address[]
 }
 
-/** What has come of them so far. */
+/** The results of the requests so far. */
 export interface Tally extends Counts {
   readonly sent: number
   readonly answered: number
-  /** Never answered, which is known once all are over. */
+  /** The number of requests that were never answered. It is 0 until all requests have ended. */
   readonly lost: number
   readonly slow: number
   readonly incomplete: number
-  /** The 1st to the 100th; none before the first answer. */
+  /** The 1st to the 100th percentile of the latency. Empty before the first answer. */
   readonly percentiles_ms: readonly number[]
 }
 
 export const DATA_CENTRE: NetworkConfig = { latency_ms: 1, loss: 0, duplication: 0 }
 
-/** Users do not wait for each other: 50 requests a second, however long they take. */
+/** Requests are sent at 50 per second, without waiting for earlier requests to finish. */
 const GAP_us = 20_000
 
-/** The chance that at least one of k answers is slow. */
+/** Returns the probability that at least one of the `fanOut` replies is slow. */
 export const slowByFormula = ({ slow, fanOut }: Pick<TiersConfig, 'slow' | 'fanOut'>): number =>
   1 - (1 - slow) ** fanOut
 
-/** Plays a crowd through the kernel, with the roles that the page steps through. */
+/** Starts a load test in the simulation kernel, with the same roles as the lab uses. */
 export function startCrowd(crowd: Crowd): {
-  /** One more request; false once all are over. */ next(): boolean
+  /** Sends the next request. Returns false once all requests have ended. */ next(): boolean
   tally(): Tally
 } {
   const kernel = new Kernel(behaviour(crowd), crowd.network, crowd.seed)
@@ -86,7 +86,7 @@ function timesOf(operations: readonly Operation[]): Omit<Tally, keyof Counts | '
   }
 }
 
-/** Draws keys by Zipf's law. */
+/** Returns a function that draws keys according to Zipf's law. */
 function popularKeys({ config: { keys, skew }, seed }: Crowd): () => number {
   const random = new RandomStream(seed, 'workload')
   let total = 0

@@ -5,7 +5,7 @@ import { aboveLimit } from '../parameterFault.ts'
 import { amount, count, SEED } from '../parameters.ts'
 import { DATA_CENTRE, slowByFormula, startCrowd } from './crowd.ts'
 
-/** Greatest product of fan-out and requests. */
+/** The limit for the fan-out times the number of requests. */
 const MOST_WORK = 5e7
 const source = 'Dean and Barroso 2013, The Tail at Scale'
 const FAN_OUTS = [1, 3, 10, 30, 100, 300]
