@@ -3,14 +3,14 @@ import { isRoutine } from '../engine/record/step.ts'
 import type { Action } from '../engine/scenario/scenario.ts'
 
 /**
- * A run, cut up by the actions of its script: part 0 is what happens before the first action, part k begins with
- * the k-th. Each holds the steps that are worth a stop, in order.
+ * A run, split at its scripted actions. Part 0 precedes the first action, and part k begins with the k-th action. Each
+ * part lists its stops (the steps that are not background events) in order.
  */
 export type Parts = readonly (readonly number[])[]
 
 /**
- * Cuts a run up. Actions by hand (`at_step`) begin no part: they stand between the others, elsewhere in each run.
- * An action that no step comes of has an empty part.
+ * Splits a run at its scripted actions. User actions (`at_step`) do not begin a part, because they occur at different
+ * points in each run. An action that causes no step has an empty part.
  */
 export function partsOf(recording: Recording<unknown>, actions: readonly Action[]): Parts {
   const partOf = new Map<number, number>()
@@ -20,7 +20,7 @@ export function partsOf(recording: Recording<unknown>, actions: readonly Action[
   const parts = Array.from({ length: partOf.size + 1 }, (): number[] => [])
   let part = 0
   for (const step of recording.steps) {
-    // An action with a time begins while the one before goes on, so what comes of both may take turns.
+    // A timed action can start before the previous action ends, so their steps may interleave.
     part = Math.max(part, (step.action !== undefined && partOf.get(step.action)) || 0)
     if (!isRoutine(step)) parts[part]?.push(step.index)
   }
@@ -28,29 +28,32 @@ export function partsOf(recording: Recording<unknown>, actions: readonly Action[
 }
 
 /**
- * One timeline for several runs of the same script. A position is an action and a number of stops within it; a run
- * that has done the action waits there until the others have, too. Position 0 is the start.
+ * A shared timeline for several runs of the same script. A position identifies an action and a number of stops within
+ * that action. A run that finishes an action first waits for the other runs. Position 0 is the start.
  */
 export interface Alignment {
   /** The last position. */
   readonly length: number
-  /** For each part, the position before its first one. */
+  /** For each part, the position just before the part begins. */
   readonly starts: readonly number[]
-  /** The step that run number `run` stands at. */
+  /** Returns the step that run number `run` shows at a position. */
   cursorAt(run: number, position: number): number
-  /** Whether a run has done the action and stands still. */
+  /** Whether a run has finished the current action and is waiting for the other runs. */
   waitsAt(run: number, position: number): boolean
-  /** The first position at which a run has done `cursor` steps; the last one where that is beyond its stops. */
+  /**
+   * Returns the first position at which a run has reached step `cursor`, or the last position if that step is after the
+   * run's last stop.
+   */
   positionOf(run: number, cursor: number): number
-  /** The part that a position belongs to. */
+  /** Returns the part that contains a position. */
   partAt(position: number): number
-  /** How many positions a part takes. */
+  /** Returns the number of positions in a part. */
   widthOf(part: number): number
-  /** How many of them a run needs. */
+  /** Returns the number of stops that a run has in a part. */
   stopsIn(run: number, part: number): number
 }
 
-/** Lays runs of the same script side by side: they have the same number of parts. */
+/** Aligns runs of the same script on one timeline. All runs must have the same number of parts. */
 export function align(runs: readonly Parts[]): Alignment {
   const parts = Math.max(0, ...runs.map((run) => run.length))
   const widths = Array.from({ length: parts }, (_, part) =>
@@ -85,7 +88,7 @@ export function align(runs: readonly Parts[]): Alignment {
   }
 }
 
-/** For each part, the last stop before it; 0, the start, where there is none. */
+/** Returns the last stop before each part, or 0 (the start) if there is no earlier stop. */
 function stopsBefore(run: Parts): number[] {
   let last = 0
   return run.map((stops) => {
@@ -95,7 +98,10 @@ function stopsBefore(run: Parts): number[] {
   })
 }
 
-/** The first of 0..count-1 for which `holds`, which it does for all that follow; `count` where there is none. */
+/**
+ * Binary search: returns the first index below `count` that satisfies the predicate, or `count` if none does. The
+ * predicate must also be true for all later indices.
+ */
 function firstWhere(count: number, holds: (index: number) => boolean): number {
   let low = 0
   let high = count

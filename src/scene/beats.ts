@@ -4,18 +4,21 @@ import { resolveKeySteps } from '../engine/record/keySteps.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import type { Beat } from '../engine/scenario/scenario.ts'
 
-/** A beat of a recorded run. */
+/** A key step together with its step number in a recorded run. */
 export interface PlacedBeat {
   readonly step: number
   readonly beat: Beat
-  /** Chosen from the run rather than written in its file. Its claim is the narration of the step. */
+  /**
+   * Whether the key step was chosen automatically instead of written in the scenario file. Its claim is then the
+   * narration of the step.
+   */
   readonly isDerived?: boolean
 }
 
 /**
- * Where the beats are; those whose event is not in the run are left out.
+ * Finds the step number of each key step. Omits key steps whose event does not occur in the run.
  *
- * @param byEvent whether to look for events, too: all of them are named for it.
+ * @param byEvent whether to also search by event name, which requires naming every event of the run.
  */
 export function placeBeats(recording: Recording<unknown>, beats: readonly Beat[], byEvent: boolean): PlacedBeat[] {
   const steps = resolveKeySteps(recording, beats, byEvent)
@@ -27,7 +30,9 @@ export function placeBeats(recording: Recording<unknown>, beats: readonly Beat[]
     .sort((a, b) => a.step - b.step)
 }
 
-/** What a beat claims, with what it marks and the nodes that it names. */
+/**
+ * Parses the claim (headline) of a key step into a sentence: `*text*` is highlighted, and `[name]` refers to a node.
+ */
 export function claimSentence(claim: string, addresses: readonly Address[]): Sentence {
   return claim.split(/(\*[^*]+\*|\[[^\]]+\])/).flatMap((part): Segment[] => {
     if (part === '') return []
@@ -38,12 +43,12 @@ export function claimSentence(claim: string, addresses: readonly Address[]): Sen
   })
 }
 
-/** A claim without its marks. */
+/** Removes the asterisks and square brackets from a key step's claim. */
 export function plainClaim(claim: string): string {
   return claim.replace(/[*[\]]/g, '')
 }
 
-/** A claim in few words: up to its first colon. */
+/** Returns the plain text of a key step's claim up to its first colon. */
 export function shortClaim(claim: string): string {
   return plainClaim(claim).replace(/:\s.*$|\.$/s, '')
 }

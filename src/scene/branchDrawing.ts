@@ -1,20 +1,24 @@
 import { branchRows, type ForkedBranch } from './forks.ts'
 
-/** A branch as a line from left to right, in a row of its own. Places are 0..1, forks in the order of their steps. */
+/**
+ * A branch, drawn as a horizontal line in its own row. Horizontal positions are in 0..1, with forks ordered by step.
+ */
 export interface Twig {
   readonly id: number
-  /** Where it begins. */
+  /** The position at which the line begins. */
   readonly from: number
-  /** Where its children leave it. */
+  /** The positions at which child branches fork off. */
   readonly forks: readonly number[]
-  /** Lines that cross its row on their way down to later ones. */
+  /** The positions of vertical lines that cross this row to reach lower rows. */
   readonly passing: readonly number[]
 }
 
-/** The tree, row by row. The latest fork stands next to its parent, so that no lines cross. */
+/**
+ * Lays out the branch tree, one row per branch. The latest fork is placed next to its parent so that no lines cross.
+ */
 export function twigsOf(branches: readonly ForkedBranch[]): Twig[] {
   const stepOf = ({ origin }: ForkedBranch) => (origin ? (origin.action.at_step ?? 0) : -1)
-  // Who forks before its parent began leaves the line of an ancestor.
+  // A branch that forks before its parent begins is attached to an ancestor instead.
   const hung = branches.map((branch) => {
     let parent = branches[branch.origin?.parent ?? -1]
     while (parent?.origin && stepOf(parent) >= stepOf(branch)) parent = branches[parent.origin.parent]

@@ -7,7 +7,7 @@ export interface Breach {
   readonly step: number
 }
 
-/** Where each property that must always hold is first violated, the earliest first. */
+/** Returns the first violation of each safety (`always`) property, ordered by step. */
 export const breachesOf = (recording: Recording<unknown>, properties: readonly Property[]): Breach[] =>
   properties
     .flatMap((property, i) => {

@@ -2,8 +2,8 @@ import type { Curve, Point } from './geometry.ts'
 import { pointAt, section } from './geometry.ts'
 
 /**
- * How a drawing is looked at: places lie `k` times as far apart, and are moved by `x` and `y` pixels. Marks and
- * text keep their size.
+ * The zoom and pan of a figure: positions are scaled by `k` and shifted by `x` and `y` pixels. Shapes and text keep
+ * their size.
  */
 export interface Camera {
   readonly k: number
@@ -11,10 +11,10 @@ export interface Camera {
   readonly y: number
 }
 
-/** The whole drawing, as it is laid out. */
+/** Shows the whole figure, without zoom or pan. */
 export const HOME: Camera = { k: 1, x: 0, y: 0 }
 
-/** A part of a drawing, in pixels. */
+/** A rectangle given by its four edges, in pixels. */
 export interface Box {
   readonly left: number
   readonly top: number
@@ -22,7 +22,7 @@ export interface Box {
   readonly bottom: number
 }
 
-/** What is on screen of a drawing of this size, and `margin` pixels around it. */
+/** Returns the visible area of a figure of this size, extended by `margin` pixels on each side. */
 export function boxOf({ width, height }: { width: number; height: number }, margin = 0): Box {
   return { left: -margin, top: -margin, right: width + margin, bottom: height + margin }
 }
@@ -32,8 +32,8 @@ export function contains({ left, top, right, bottom }: Box, { x, y }: Point): bo
 }
 
 /**
- * The part of a quadratic curve from where it first enters a box to where it last leaves it: a message between
- * nodes that are far outside travels across what is on screen. Undefined where the curve stays outside.
+ * Returns the part of a quadratic curve from where it first enters `box` to where it last leaves, or undefined if the
+ * curve never enters. With this, a message between off-screen nodes moves across the visible area.
  */
 export function clipped(curve: Curve, box: Box): Curve | undefined {
   const cuts = [
@@ -52,7 +52,7 @@ export function clipped(curve: Curve, box: Box): Curve | undefined {
   return first[0] === 0 && last[1] === 1 ? curve : section(curve, first[0], last[1])
 }
 
-/** Where in (0, 1) a curve has this coordinate. */
+/** Returns the parameters t in (0, 1) at which the curve has the coordinate `at` on `axis`. */
 function crossings({ from, control, to }: Curve, axis: 'x' | 'y', at: number): number[] {
   const a = from[axis] - 2 * control[axis] + to[axis]
   const b = 2 * (control[axis] - from[axis])

@@ -3,44 +3,48 @@ import type { Curve, Point } from './geometry.ts'
 import { DEPTHS } from './ringPointers.ts'
 import { type Way, wayPoint } from './way.ts'
 
-/** Where on its way a capsule rests, the best place first; the others where part of the way is out of sight. */
+/**
+ * Candidate positions (0..1) of a message capsule along its path, best first. The fallback positions are used when
+ * these are occupied or off screen.
+ */
 const RESTS = [0.5, 0.42, 0.58, 0.34, 0.66] as const
 
 const FURTHER_RESTS = [0.26, 0.74, 0.18, 0.82, 0.9] as const
 
-/** Height of a capsule and width of one of its characters, in pixels before zoom. */
+/** The height, character width and padding of a message capsule, in pixels before zoom. */
 export const CAPSULE = { height: 28, character: 9.05, padding: 22 } as const
 
-/** A message to be drawn: its way at a depth, and the size of its capsule. */
+/** A message capsule to be placed: its path for a given depth of curvature, and its width. */
 export interface CapsuleRequest<W extends Way = Curve> {
   readonly curveAt: (depth: number) => W
   readonly width: number
 }
 
-/** Where a capsule rests, and on which curve. */
+/** The path chosen for a message capsule, and the capsule's position (0..1) on that path. */
 export interface CapsulePlace<W extends Way = Curve> {
   readonly curve: W
   readonly rest: number
-  /** There is no room for its words. */
+  /** Whether the capsule is drawn without its label, for lack of space. */
   readonly small: boolean
 }
 
-/** What capsules keep clear of. */
+/** The obstacles and bounds for placing message capsules. */
 export interface Surroundings {
   /** The height of a capsule. */
   readonly height: number
   readonly nodes: readonly { readonly at: Point; readonly radius: number }[]
-  /** Where they may rest, if that is not everywhere. */
+  /** The area in which capsules must stay. Undefined means no limit. */
   readonly area?: Box | undefined
-  /** The first one, too, loses its words rather than cover something. */
+  /** Whether even the first capsule drops its label rather than overlap something. */
   readonly neverCovers?: boolean
-  /** What they stay inside of where they can: the ring. */
+  /** A ring that capsules stay inside if possible. */
   readonly ring?: { readonly centre: Point; readonly radius: number } | undefined
 }
 
 /**
- * Rests each capsule where it covers no node, no other capsule and nothing of the ring: in the middle of its way, a
- * little off it, on a deeper way, or nearer to an end. Who comes first has the better place.
+ * Places each message capsule so that it overlaps no node, no other capsule and no part of the ring. Tries the middle
+ * of the path, then positions near the middle, then a deeper curve, then positions near the ends. Earlier requests get
+ * the better positions.
  */
 export function placeCapsules<W extends Way>(
   requests: readonly CapsuleRequest<W>[],

@@ -2,10 +2,10 @@ import { type Address, node, plain, type Sentence } from '../engine/kernel/role.
 import type { Frame } from '../engine/record/frame.ts'
 import { type Names, narrate } from '../engine/record/narrate.ts'
 
-/** Two lines of narration hold about this many characters. */
+/** The approximate number of characters that fit into two lines of narration. */
 const TWO_LINES = 140
 
-/** While the user predicts, the narration asks what will be shown next. */
+/** In Predict mode, appends a question about the next step if the question fits. */
 function withQuestion(told: Sentence, { next }: Frame<unknown>): Sentence {
   const question: Sentence =
     next?.kind === 'message'
@@ -18,7 +18,7 @@ function withQuestion(told: Sentence, { next }: Frame<unknown>): Sentence {
 }
 
 /**
- * What a scenario says before its first step: of its summary the sentences that fit into two lines, else its title.
+ * Returns the caption for step 0: as many sentences of the scenario's summary as fit into two lines, or else the title.
  */
 export function openingOf({ summary, title }: { readonly summary: string; readonly title: string }): string {
   let opening = ''
@@ -31,9 +31,9 @@ export function openingOf({ summary, title }: { readonly summary: string; readon
 }
 
 /**
- * The narration of a frame: what its last step did.
+ * Returns the narration of a frame, which describes its last step.
  *
- * @param opening the sentence at the start, before any step.
+ * @param opening the sentence to show before the first step.
  */
 export function captionOf(frame: Frame<unknown>, names: Names, opening: string): Sentence {
   if (frame.last === undefined) return [opening]

@@ -1,4 +1,7 @@
-/** About how wide characters of the interface's font are when bold, as parts of their size. Others: `USUAL`. */
+/**
+ * Approximate widths of bold characters in the UI font, as fractions of the font size. Other characters have
+ * `DEFAULT_CHARACTER_WIDTH`.
+ */
 const WIDTHS: readonly (readonly [characters: RegExp, width: number])[] = [
   [/[\p{M}\u200b-\u200f\u2066-\u2069]/u, 0],
   [/[ijlI.,:;'|!/()[\]· ]/, 0.3],
@@ -12,12 +15,12 @@ const USUAL = 0.61
 
 const widthOf = (character: string) => WIDTHS.find(([one]) => one.test(character))?.[1] ?? USUAL
 
-/** About how wide a text of a drawing is, in any script, without measuring it on a page. */
+/** Estimates the width of a text in any writing system, without measuring it in the DOM. */
 export function textWidth(text: string, fontSize: number): number {
   return Array.from(text).reduce((sum, character) => sum + widthOf(character), 0) * fontSize
 }
 
-/** A text as it fits into `width`; what is cut ends in an ellipsis. */
+/** Truncates a text with an ellipsis so that it fits into `width`. */
 export function fitText(text: string, width: number, fontSize: number): string {
   if (textWidth(text, fontSize) <= width) return text
   let left = width / fontSize - widthOf('…')

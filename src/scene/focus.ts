@@ -4,13 +4,16 @@ import { type Change, changesOf, type Step } from '../engine/record/step.ts'
 
 /** The event that a frame is about: its last step. The figure, the sentence and the code all describe this step. */
 export interface Focus {
-  /** The step that led here. */
+  /** The step that produced this frame. */
   readonly done: Step<unknown> | undefined
   /** The next step, if it is the arrival of a message and the user is not predicting it. */
   readonly coming: Step<unknown> | undefined
-  /** What the last step changed. */
+  /** The state changes made by the last step. */
   readonly changes: readonly Change[]
-  /** The nodes that take part, the most important first: receiver, sender, nodes that pointers change to. */
+  /**
+   * The nodes involved, most important first: the receiver, the sender, then the old and new targets of changed
+   * pointers.
+   */
   readonly nodes: readonly Address[]
 }
 
@@ -18,7 +21,7 @@ export function focusOf(frame: Frame<unknown>): Focus {
   const { last: done, next } = frame
   const arrives = next !== undefined && (next.kind === 'message' || next.kind === 'lost')
   const coming = arrives && frame.foretells ? next : undefined
-  // That a node exists now is seen on the figure; it is not a change of something that was.
+  // The creation of a node is already visible in the figure, so it is not listed as a change.
   const changes =
     done === undefined
       ? []
@@ -39,12 +42,14 @@ export function focusOf(frame: Frame<unknown>): Focus {
   return { done, coming, changes, nodes: [...nodes] }
 }
 
-/** What a step changed, without the protocol's bookkeeping: that a request waits for its answer is no news. */
+/**
+ * Returns the state changes of a step, except changes to the protocol's bookkeeping fields (such as pending requests).
+ */
 export function shownChanges(step: Step<unknown>, { bookkeeping }: Pick<Recorded<unknown>, 'bookkeeping'>): Change[] {
   return changesOf(step).filter(({ field }) => !bookkeeping.includes(field))
 }
 
-/** The change of one field of a node, when the frame is about it. */
+/** Returns the change to one field of a node, if the focused step changed that field. */
 export function changeOf(focus: Focus, node: Address, field: string): Change | undefined {
   return focus.changes.find((change) => change.node === node && change.field === field)
 }

@@ -1,17 +1,19 @@
-/** What must be known of a branch to place it: its number, and where it leaves its parent. */
+/** The data needed to lay out a branch: its id, and the step at which it forks from its parent. */
 export interface ForkedBranch {
   readonly id: number
   readonly origin: { readonly parent: number; readonly action: { readonly at_step?: number } } | undefined
 }
 
-/** A step of the current branch at which others begin, or it itself does. */
+/** A step of the current branch at which other branches, or the current branch itself, begin. */
 export interface Fork {
   readonly step: number
   /** The branches that begin here. */
   readonly branches: readonly number[]
 }
 
-/** The forks along a branch, by step: on its own part, and on the past that it shares with its ancestors. */
+/**
+ * Returns the fork points of a branch in step order, including those in the history that it shares with its ancestors.
+ */
 export function forksAlong(branches: readonly ForkedBranch[], current: number): Fork[] {
   const sharedUntil = new Map<number, number>()
   let until = Number.POSITIVE_INFINITY
@@ -31,14 +33,14 @@ export function forksAlong(branches: readonly ForkedBranch[], current: number): 
   return [...found].map(([step, ids]) => ({ step, branches: ids })).sort((a, b) => a.step - b.step)
 }
 
-/** A branch as a row of a tree. */
+/** A branch as one row of a tree view. */
 export interface BranchRow {
   readonly id: number
-  /** Number of its ancestors. */
+  /** The number of ancestors. */
   readonly depth: number
 }
 
-/** The branches, each after its parent, children in the order of their making. */
+/** Returns the branches in depth-first order, with siblings in order of creation. */
 export function branchRows(branches: readonly ForkedBranch[]): BranchRow[] {
   const children = new Map<number | undefined, number[]>()
   for (const { id, origin } of branches) {

@@ -2,19 +2,20 @@ import type { Future } from '../engine/explore/futures.ts'
 import type { Property } from '../engine/explore/property.ts'
 import { type Segment, type Sentence, wrong } from '../engine/kernel/role.ts'
 
-/** Orders that come to the same, as far as milestones and checks tell. */
+/** A group of delivery orders that reach the same milestones and violate the same properties. */
 export interface Outcome {
   readonly futures: readonly Future[]
-  /** What sets it apart from the others: milestones that not all of them have. */
+  /** The labels of the milestones that this outcome reaches and at least one other outcome does not. */
   readonly milestones: readonly string[]
-  /** The properties that are broken at its end, in the words on screen. */
+  /** The labels of the properties that are violated at the end. */
   readonly broken: readonly string[]
 }
 
 /**
- * What may come of a moment: first where nothing is broken, and of those what comes of most orders.
+ * Groups the results of all delivery orders by outcome. Outcomes with fewer violations come first, then outcomes with
+ * more orders.
  *
- * @param hidden names of properties that mean nothing for what runs.
+ * @param hidden the names of properties that do not apply to this scenario.
  */
 export function outcomesOf(
   futures: readonly Future[],
@@ -22,14 +23,14 @@ export function outcomesOf(
   hidden: readonly string[] = [],
 ): readonly Outcome[] {
   const labels = new Map(properties.map(({ name, label }) => [name, label]))
-  // What the protocol is working towards says something only where not all orders leave it undone.
+  // An `eventually` property that is false after every order does not distinguish the outcomes, so it is ignored.
   const undone = properties
     .filter(({ name, kind }) => kind === 'eventually' && futures.every(({ broken }) => broken.includes(name)))
     .map(({ name }) => name)
   const milestoneLabels = new Map(futures.flatMap(({ milestones }) => milestones.map(({ id, label }) => [id, label])))
   const groups = new Map<string, { futures: Future[]; milestones: string[]; broken: string[] }>()
   for (const future of futures) {
-    // What happens at all counts, not when or how often.
+    // Only the set of milestones matters, not their order or how often they occur.
     const milestones = [...new Set(future.milestones.map(({ id }) => id))].sort()
     const broken = future.broken.filter((name) => !hidden.includes(name) && !undone.includes(name))
     const key = JSON.stringify([milestones, broken])
@@ -50,7 +51,7 @@ export function outcomesOf(
     .sort((a, b) => a.broken.length - b.broken.length || b.futures.length - a.futures.length)
 }
 
-/** What an outcome is called among the others, in a few words. */
+/** Returns a short name that distinguishes an outcome from the others. */
 export function nameOf({ milestones, broken }: Outcome, all: readonly Outcome[]): string {
   if (milestones.length > 0) return milestones.join(', ')
   if (broken.length > 0)
@@ -59,7 +60,9 @@ export function nameOf({ milestones, broken }: Outcome, all: readonly Outcome[])
   return all.some((other) => other.broken.length > 0) ? 'no invariant is violated' : 'no notable event'
 }
 
-/** The heading of an outcome: the events that happen only here, or else the event that all its orders end with. */
+/**
+ * Returns the heading of an outcome: the events that distinguish it, or else the event that all its orders end with.
+ */
 export function headingOf(outcome: Outcome, all: readonly Outcome[]): string {
   const { milestones, futures, broken } = outcome
   if (milestones.length > 0) return milestones.join('; ')
@@ -76,13 +79,13 @@ export function formatOrderCount(count: number, total: number): string {
   return `${count} of the ${total} delivery orders ${count === 1 ? 'leads' : 'lead'} to this outcome.`
 }
 
-/** Letters of a name that a sentence of two lines has room for, beside another one. */
+/** Two outcome names of this many characters still fit in a two-line sentence. */
 const LONGEST_NAME = 40
 
 /**
- * What may come of a moment, as the sentence above the figure.
+ * Summarizes all outcomes in the sentence above the figure.
  *
- * @param moved of the messages in flight, how many change places; the others travel as they do in the run.
+ * @param moved the number of in-flight messages that are reordered. The other messages keep their delays.
  */
 export function sentenceOf(
   { moved, others, total }: { readonly moved: number; readonly others: number; readonly total: number },

@@ -2,7 +2,7 @@ import type { Address } from '../engine/kernel/role.ts'
 import { type LaneBand, laneHeights, type TaskBar } from './spaceTime.ts'
 import type { StepAxis } from './stepAxis.ts'
 
-/** A bar in the timeline. */
+/** A task bar with its position in the timeline's Gantt chart. */
 export interface BarMark extends TaskBar {
   readonly x1: number
   readonly x2: number
@@ -10,15 +10,15 @@ export interface BarMark extends TaskBar {
   readonly height: number
 }
 
-/** Space that neighbouring lanes keep between their bars. */
+/** The space between the bars of adjacent lanes, in pixels. */
 const GAP = 3.5
 const TALLEST = 16
-/** A bar is at least this wide, however short its work was. */
+/** Keeps even the shortest task visible, in pixels. */
 const NARROWEST = 3
 
 /**
- * Lays out the bars that lie in the axis' window on the shown lanes. Bars of one lane that overlap share its
- * height; one that overlaps no other has all of it.
+ * Lays out the bars that fall within the axis window on the visible lanes. Overlapping bars share the height of their
+ * lane; any other bar uses the full height.
  */
 export function layOutBars(
   bars: readonly TaskBar[],
@@ -47,17 +47,20 @@ export function layOutBars(
   })
 }
 
-/** Where a bar lies on its lane: row number `row` of `count`. */
+/** The vertical slot of a bar within its lane: row number `row` out of `count` rows. */
 export interface Row {
   readonly row: number
   count: number
 }
 
-/** For each bar the first row that is free when it begins; there are as many as the bars need that overlap with it. */
+/**
+ * Assigns each bar the first row that is free when the bar begins. `count` is the number of rows that its group of
+ * overlapping bars needs.
+ */
 export function rowsOf(bars: readonly Pick<TaskBar, 'from' | 'to'>[]): Row[] {
   const rows: Row[] = []
   const order = bars.map((_, i) => i).sort((a, b) => (bars[a]?.from ?? 0) - (bars[b]?.from ?? 0))
-  // Bars that overlap, one with the next, and for each row where it is free again.
+  // The current group of overlapping bars, and the point at which each row becomes free again.
   let group: Row[] = []
   let freeFrom: number[] = []
   for (const i of order) {

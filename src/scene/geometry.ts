@@ -1,10 +1,10 @@
-/** A point of a drawing, in pixels from its top left corner. */
+/** A point in pixels from the top left corner of a figure. */
 export interface Point {
   readonly x: number
   readonly y: number
 }
 
-/** A rectangle of a drawing, by its top left corner. */
+/** A rectangle given by its top left corner and its size, in pixels. */
 export interface Box {
   readonly x: number
   readonly y: number
@@ -12,7 +12,7 @@ export interface Box {
   readonly height: number
 }
 
-/** A quadratic Bézier curve; a cubic one where it has a second control point. */
+/** A quadratic Bézier curve, or a cubic one if it has a second control point. */
 export interface Curve {
   readonly from: Point
   readonly control: Point
@@ -28,14 +28,14 @@ export function distance(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y)
 }
 
-/** The point of `curve` at `t` in 0..1. */
+/** Returns the point of `curve` at `t` in 0..1. */
 export function pointAt({ from, control, control2, to }: Curve, t: number): Point {
   if (control2 === undefined) return lerp(lerp(from, control, t), lerp(control, to, t), t)
   const [a, b, c] = [lerp(from, control, t), lerp(control, control2, t), lerp(control2, to, t)]
   return lerp(lerp(a, b, t), lerp(b, c, t), t)
 }
 
-/** The part of `curve` between `start` and `end`, both in 0..1 (de Casteljau). */
+/** Returns the part of `curve` between `start` and `end`, both in 0..1 (de Casteljau's algorithm). */
 export function section(curve: Curve, start: number, end: number): Curve {
   if (curve.control2 !== undefined) return cubicSection(curve, curve.control2, start, end)
   const from = pointAt(curve, start)
@@ -44,7 +44,10 @@ export function section(curve: Curve, start: number, end: number): Curve {
   return { from, control, to }
 }
 
-/** A part of a cubic curve: its ends, with a third of the slope that the whole has there. */
+/**
+ * Returns a part of a cubic curve. Each new control point is offset from its endpoint by a third of the derivative
+ * there.
+ */
 function cubicSection(curve: Curve, control2: Point, start: number, end: number): Curve {
   const { control } = curve
   const from = pointAt(curve, start)
@@ -65,13 +68,13 @@ function cubicSection(curve: Curve, control2: Point, start: number, end: number)
   }
 }
 
-/** `curve` as the `d` of an SVG path. */
+/** Returns `curve` as the `d` attribute of an SVG path. */
 export function curvePath({ from, control, control2, to }: Curve): string {
   if (control2 !== undefined) return `M${pair(from)}C${pair(control)} ${pair(control2)} ${pair(to)}`
   return `M${pair(from)}Q${pair(control)} ${pair(to)}`
 }
 
-/** A coordinate pair of a path, to a tenth of a pixel: finer steps cannot be seen. */
+/** Formats a point for an SVG path. Rounds to a tenth of a pixel, because finer differences are invisible. */
 export function pair({ x, y }: Point): string {
   return `${round(x)} ${round(y)}`
 }
@@ -80,13 +83,13 @@ export function round(value: number): number {
   return Math.round(value * 10) / 10
 }
 
-/** The point `by` pixels before the end of the way from `from` to `to`. */
+/** Returns the point on the line from `from` to `to` that is `by` pixels before `to`. */
 export function shortOf(from: Point, to: Point, by: number): Point {
   const whole = distance(from, to)
   return whole <= by ? from : lerp(from, to, 1 - by / whole)
 }
 
-/** Slow at both ends: how a message travels. `t` and the result are in 0..1. */
+/** The easing of a moving message: slow at both ends. `t` and the result are in 0..1. */
 export function easeTravel(t: number): number {
   return t * t * (3 - 2 * t)
 }

@@ -1,60 +1,63 @@
 import { rowsOf } from './gantt.ts'
 
-/** Something that lasts from one step to another, on the lane of whoever waits for it. */
+/** An operation that lasts from one step to another, drawn on the lane of the client that waits for it. */
 export interface Interval {
   readonly id: number
   readonly lane: string
   readonly from: number
-  /** Infinity: it is not over. */
+  /** Infinity if the operation has not finished. */
   readonly to: number
-  /** What it needs, in pixels, for the words over it. */
+  /** The width of the label above the interval, in pixels. */
   readonly room: number
 }
 
-/** Where an interval is drawn. */
+/** The position of an interval in the diagram. */
 export interface IntervalMark {
   readonly id: number
   readonly x1: number
   readonly x2: number
-  /** Where its words begin: over its beginning, or further left where they would leave the drawing. */
+  /** The left edge of the label: the start of the interval, or further left if the label would overflow the diagram. */
   readonly words: number
-  /** The top of its row, from the top of the drawing. */
+  /** The top of the interval's row, measured from the top of the diagram. */
   readonly y: number
 }
 
-/** A lane, with as many rows as its intervals and their words overlap. */
+/** A lane, with enough rows that its intervals and their labels do not overlap. */
 export interface IntervalLane {
   readonly name: string
   readonly y: number
   readonly rows: number
 }
 
-/** Intervals over each other as histories are drawn: one lane for each client. */
+/** The layout of a history diagram, with one lane of intervals per client. */
 export interface IntervalLayout {
   readonly width: number
   readonly height: number
   readonly lanes: readonly IntervalLane[]
   readonly marks: ReadonlyMap<number, IntervalMark>
-  /** Where a step is. */
+  /** Returns the x coordinate of a step. */
   x(step: number): number
-  /** The place of a step among the ends of all intervals, counted from 0; in between, steps are shared out evenly. */
+  /**
+   * Returns the rank of a step among all interval endpoints, counted from 0. Steps between endpoints get fractional
+   * ranks.
+   */
   placeOf(step: number): number
-  /** Where such a place is. */
+  /** Returns the x coordinate of a rank. */
   xOfPlace(place: number): number
 }
 
-/** Between two ends, in pixels: so much that their order can be seen. */
+/** The minimum distance between two endpoints, in pixels, so that their order is visible. */
 const GAP = 14
-/** Before the first and after the last end. */
+/** The space before the first endpoint and after the last, in pixels. */
 const MARGIN = 10
 
-/** So many intervals have room for their ends beside each other, whatever is said over them. */
+/** Returns how many intervals fit side by side into a width, ignoring their labels. */
 export const intervalsWithin = (available: number) => Math.floor(((available - 2 * MARGIN) / GAP + 1) / 2)
 
 /**
- * Lays intervals out over an axis of steps. Only the order of their ends counts, so the axis is stretched where words
- * need room, and as a whole up to what is `available`. Where the words need more than that, they stand over each other
- * in rows of their own instead, as long as the ends themselves have room. Lanes are in the order of `names`.
+ * Lays out intervals on an axis of steps. Only the order of the endpoints matters, so the axis is stretched to fit the
+ * labels and to fill the `available` width. If the labels need more width than that, they are stacked in extra rows
+ * instead. Lanes are in the order of `names`.
  */
 export function layOutIntervals(
   intervals: readonly Interval[],
@@ -94,7 +97,7 @@ export function layOutIntervals(
   return { width, height: y, lanes, marks, placeOf, xOfPlace, x: (step) => xOfPlace(placeOf(step)) }
 }
 
-/** Where each end is, from left to right. */
+/** Returns the x coordinate of each endpoint, from left to right. */
 function spread(
   intervals: readonly Interval[],
   ends: readonly number[],
@@ -117,7 +120,7 @@ function spread(
   return needed <= 0 || needed >= room ? xs : xs.map((x) => MARGIN + ((x - MARGIN) * room) / needed)
 }
 
-/** The place of a step: between -1, which is step 0, and the number of ends, which is after all of them. */
+/** Returns the fractional rank of a step among `ends`: from -1 (step 0) to `ends.length` (after the last endpoint). */
 function placeAmong(ends: readonly number[], step: number): number {
   const after = ends.findIndex((end) => end > step)
   if (after < 0) return ends.at(-1) === step ? ends.length - 1 : ends.length
@@ -126,7 +129,7 @@ function placeAmong(ends: readonly number[], step: number): number {
   return after - 1 + share
 }
 
-/** The value at a place between those of a list. */
+/** Interpolates linearly between the values of a list at a fractional index. */
 function between(values: readonly number[], place: number): number {
   const low = Math.max(0, Math.min(values.length - 1, Math.floor(place)))
   const high = Math.min(values.length - 1, low + 1)

@@ -18,7 +18,10 @@ export interface InvariantCount {
   readonly count: number
 }
 
-/** Counts the invariants with the worst status. Those that cannot be checked are left out; undefined if that is all. */
+/**
+ * Counts the invariants with the worst status, ignoring those that cannot be checked. Returns undefined if none can be
+ * checked.
+ */
 export function countWorstStatus(
   invariants: readonly { readonly status: InvariantStatus; readonly verdict: Verdict }[],
 ): InvariantCount | undefined {

@@ -3,21 +3,21 @@ import type { Recording } from '../engine/record/recording.ts'
 import type { Step } from '../engine/record/step.ts'
 import type { StepWindow } from './stepAxis.ts'
 
-/** Which lanes are drawn, from top to bottom. */
+/** The timeline lanes that are drawn, from top to bottom. */
 export interface ShownLanes {
   readonly addresses: readonly Address[]
-  /** How many are not. */
+  /** The number of hidden lanes. */
   readonly folded: number
-  /** Whether nothing happens on those in the window. */
+  /** Whether all hidden lanes are idle within the window. */
   readonly foldedAreIdle: boolean
 }
 
-/** How many lanes there is room for. */
+/** The maximum number of lanes, and the rules for choosing them. */
 export interface LaneRoom {
   readonly lanes: number
-  /** Idle lanes are folded even where there is room. */
+  /** Whether to hide idle lanes even if they would fit. */
   readonly hideIdle: boolean
-  /** The nodes that have something to show on their lanes; without it, all that take part in the window's steps. */
+  /** The nodes that have something to show on their lanes. Defaults to all nodes involved in the window's steps. */
   readonly telling?: ReadonlySet<Address> | undefined
 }
 
@@ -26,7 +26,7 @@ export function nodeOfStep(recording: Recording<unknown>, { kind, node, messageI
   return kind === 'drop' && messageId !== null ? (recording.message(messageId)?.to ?? null) : node
 }
 
-/** The nodes that a step touches: its own, and the sender of its message. */
+/** Returns the nodes involved in a step: the node that takes the step, and the sender of the message. */
 function nodesOf(recording: Recording<unknown>, index: number): Address[] {
   const step = recording.step(index)
   if (step === undefined) return []
@@ -35,7 +35,7 @@ function nodesOf(recording: Recording<unknown>, index: number): Address[] {
   return node === null ? found : [node, ...found]
 }
 
-/** Everything that happens in a window: the nodes, those of steps near `cursor` first. */
+/** Returns the nodes involved in a window's steps, starting with the steps nearest to `cursor`. */
 function participants(recording: Recording<unknown>, window: StepWindow, cursor: number): Set<Address> {
   const found = new Set<Address>()
   const add = (index: number) => {
@@ -51,18 +51,18 @@ function participants(recording: Recording<unknown>, window: StepWindow, cursor:
   return found
 }
 
-/** The nodes of the steps before and after the cursor, which must be seen. */
+/** Returns the nodes of the current step and the next step. Their lanes must be visible. */
 function present(recording: Recording<unknown>, cursor: number): Set<Address> {
   return new Set([...nodesOf(recording, cursor), ...nodesOf(recording, recording.stopAfter(cursor))])
 }
 
 /**
- * Chooses the lanes of a window. All of them where there is room; else those whose nodes take part, nearest to
- * the cursor first. The lanes so far stay as long as they show the current steps, so that stepping does not
- * make them jump.
+ * Chooses the lanes to show for a window: all lanes if they fit, otherwise the lanes of the involved nodes, nearest to
+ * the cursor first. Keeps the previous lanes as long as they include the current steps, so that the lanes do not jump
+ * at every step.
  *
- * @param lanes every lane, from top to bottom.
- * @param held the lanes so far; the same object comes back when they still serve.
+ * @param lanes all lanes, from top to bottom.
+ * @param previous the lanes shown so far. The same object is returned if they are still suitable.
  */
 export function foldLanes(
   held: ShownLanes | undefined,
@@ -76,7 +76,7 @@ export function foldLanes(
   const taking = new Set([...participants(recording, window, cursor)].filter(tells))
   const active = lanes.filter((address) => taking.has(address))
   if (lanes.length <= room.lanes && !room.hideIdle) return sameOr(held, lanes, lanes, active)
-  // A picture without lanes says nothing, so an idle window shows the first of them.
+  // A timeline without lanes is useless, so an idle window shows the first few lanes.
   if (active.length === 0) return sameOr(held, lanes.slice(0, room.lanes), lanes, active)
   if (active.length <= room.lanes) {
     const filled = room.hideIdle ? active : fillUp(active, lanes, room.lanes)
@@ -93,7 +93,7 @@ export function foldLanes(
   )
 }
 
-/** The active lanes and as many idle ones as there is room for, in order. */
+/** Returns the active lanes plus as many idle lanes as fit, in their original order. */
 function fillUp(active: readonly Address[], lanes: readonly Address[], room: number): Address[] {
   const kept = new Set(active)
   for (const address of lanes) if (kept.size < room) kept.add(address)

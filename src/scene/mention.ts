@@ -4,26 +4,26 @@ import type { Names } from '../engine/record/narrate.ts'
 import type { MessageRecord, Step } from '../engine/record/step.ts'
 import { shownChanges } from './focus.ts'
 
-/** Something that a sentence names. */
+/** A node, call, key or changed value that a narration sentence refers to. */
 export interface Mention {
   readonly kind: 'node' | 'call' | 'key' | 'change'
   readonly text: string
 }
 
-/** Where a mention is found in figure, code and timeline. */
+/** The items in the figure, the code and the timeline that a mention refers to. */
 export interface Meant {
   readonly nodes: readonly string[]
   readonly messages: readonly MessageRecord[]
   readonly steps: readonly number[]
   readonly lines: readonly string[]
   readonly fields: readonly string[]
-  /** The step that is asked why; none for a node. */
+  /** The step that the Why panel explains for this mention. Undefined for a node. */
   readonly origin?: number | undefined
 }
 
 const hasWord = (text: string | undefined, word: string) => text?.split(/[\s,:()[\]]+/).includes(word) === true
 
-/** What a mention in the sentence of a frame stands for. */
+/** Finds the items that a mention in a frame's sentence refers to. */
 export function meantBy({ kind, text }: Mention, frame: Frame<unknown>, names: Names): Meant {
   const done = frame.last
   const told = done === undefined ? [] : [done]
@@ -38,7 +38,7 @@ export function meantBy({ kind, text }: Mention, frame: Frame<unknown>, names: N
     const steps = told.filter(({ node }) => String(node) === text).map(({ index }) => index)
     return { nodes: [text], messages: [], steps, lines, fields: [] }
   }
-  // A question names the message that is about to arrive.
+  // A Predict question refers to the message that is about to arrive.
   const asked = frame.foretells ? undefined : frame.inFlight.find(({ id }) => id === frame.next?.messageId)
   if (kind === 'call' && asked && names.label(asked.message) === text) {
     const { from, to, sentStep } = asked
@@ -54,7 +54,7 @@ export function meantBy({ kind, text }: Mention, frame: Frame<unknown>, names: N
   const step = done
   const handled = [...(step?.sent ?? []), step?.messageId ?? -1].flatMap((id) => frame.recording.message(id) ?? [])
   const named = handled.filter(({ message }) => names.label(message) === text || hasWord(names.label(message), text))
-  // A call that is no message's name, such as a user's get, stands for what it sends.
+  // A call that does not name a message, such as a user's get, refers to the messages that it sends.
   const messages =
     kind === 'change'
       ? []
@@ -72,13 +72,13 @@ export function meantBy({ kind, text }: Mention, frame: Frame<unknown>, names: N
   }
 }
 
-/** What is wrong is a value like any other that a step brings about. */
+/** Converts a sentence segment to a mention. A `wrong` value is treated like any other changed value. */
 export function mentionIn(segment: Exclude<Segment, string>): Mention {
   const kind = 'wrong' in segment ? 'change' : (Object.keys(segment)[0] as Mention['kind'])
   return { kind, text: String(Object.values(segment)[0]) }
 }
 
-/** Each once. */
+/** Returns the distinct mentions in a sentence. */
 export function mentionsIn(sentence: Sentence): Mention[] {
   const all = sentence.filter((segment) => typeof segment === 'object').map(mentionIn)
   return [...new Map(all.map((one) => [`${one.kind} ${one.text}`, one])).values()]

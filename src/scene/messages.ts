@@ -4,19 +4,19 @@ import { isRoutine, type MessageRecord } from '../engine/record/step.ts'
 import { wordOf } from '../engine/run/eventNames.ts'
 
 /**
- * How a message looks: the sentence speaks of it and it is vivid; it arrives next and has an outline; it waits its
- * turn; the last step lost it.
+ * The emphasis of a drawn message. `told`: the narration mentions it (full color). `next`: it arrives next (outlined).
+ * `waiting`: it arrives later. `lost`: it was lost in the last step.
  */
 export type MessageTone = 'told' | 'next' | 'waiting' | 'lost'
 
-/** What every view of a message must agree on. */
+/** The display state of a message, shared by all views. */
 export interface MessageLook {
   readonly tone: MessageTone
-  /** The next step ends its way: it goes on when that step is taken. */
+  /** Whether the next step ends the message's flight. The message moves on to its receiver during that step. */
   readonly arrives: boolean
-  /** The last step sent it: it sets out when that step is taken. */
+  /** Whether the last step sent the message. The message leaves its sender during that step. */
   readonly sentNow: boolean
-  /** It came as far as its receiver, which was down. */
+  /** Whether the message was lost because its receiver was down. */
   readonly lostAtReceiver: boolean
 }
 
@@ -25,7 +25,7 @@ export interface ShownMessage {
   readonly look: MessageLook
 }
 
-/** The messages that a frame shows, in the order of their sending: those on their way, then those just lost. */
+/** Returns the messages that a frame shows: those in flight, in sending order, followed by those just lost. */
 export function shownMessages(frame: Frame<unknown>): ShownMessage[] {
   const told = new Set(toldMessages(frame).map(({ id }) => id))
   const arriving = arrivingMessage(frame)
@@ -42,9 +42,9 @@ export function shownMessages(frame: Frame<unknown>): ShownMessage[] {
 }
 
 /**
- * The messages on their way of which the sentence speaks: what the last step says that it sent, and what it did
- * something to. A message whose arrival is routine is spoken of only where the sentence quotes a call, and it is of the
- * one kind that the step has sent: a round of probes, say.
+ * Returns the in-flight messages that the narration mentions: those that the last step reports sending, and the message
+ * that the step acted on. A message whose arrival is a background event counts only if the narration quotes a call and
+ * the step sent a single kind of message, such as a round of probes.
  */
 export function toldMessages({ last, inFlight, recording }: Frame<unknown>): MessageRecord[] {
   if (last === undefined) return []
@@ -59,15 +59,15 @@ export function toldMessages({ last, inFlight, recording }: Frame<unknown>): Mes
   })
 }
 
-/** The message whose way the next step ends, if it does. */
+/** Returns the message that arrives or is lost in the next step, if any. */
 export function arrivingMessage({ next }: Frame<unknown>): MessageId | undefined {
   const ends = next?.kind === 'message' || next?.kind === 'lost' || next?.kind === 'deliver'
   return ends ? (next.messageId ?? undefined) : undefined
 }
 
 /**
- * Orders messages by how much the frame is about them, the first above all: that gets the best place, stands over the
- * others, and keeps its words where the others lose theirs.
+ * Comparator that sorts the messages most relevant to the frame first. The first message gets the best position, is
+ * drawn on top, and keeps its label when space is short.
  */
 export function byImportance(a: MessageLook, b: MessageLook): number {
   return importance(b) - importance(a)

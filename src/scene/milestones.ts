@@ -2,32 +2,35 @@ import { numberMilestones } from '../engine/record/milestoneNames.ts'
 import type { RecordedMilestone } from '../engine/record/recording.ts'
 import { between, type StepAxis } from './stepAxis.ts'
 
-/** A milestone on the track. */
+/** A milestone with its position on the timeline track. */
 export interface PlacedMilestone {
   readonly step: number
   readonly text: string
   readonly x: number
-  /** Where its label begins; undefined when there is no room for it. */
+  /** The left edge of the label, or undefined if the label does not fit. */
   readonly labelX: number | undefined
   readonly labelWidth: number
 }
 
-/** The room that labels have, in pixels. */
+/** The space available for milestone labels, in pixels. */
 export interface LabelRoom {
   readonly left: number
   readonly right: number
-  /** At least this much lies between two labels. */
+  /** The minimum distance between two labels. */
   readonly gap: number
-  /** At least this much lies between two dots. */
+  /** The minimum distance between two dots. */
   readonly dotGap: number
-  /** Width of a label's text. */
+  /** Measures the text of a label. */
   readonly width: (text: string) => number
 }
 
-/** A label reaches at least this far beyond its dot, on either side: so it is seen to belong to it. */
+/** A label extends at least this many pixels to each side of its dot, so that it visibly belongs to the dot. */
 const OVERHANG = 2
 
-/** The milestones in a window of the trace, each with a name of its own. `milestones` is ordered by step. */
+/**
+ * Returns the milestones in a window of the trace, numbered so that their names are unique. `milestones` must be
+ * ordered by step.
+ */
 export function milestonesIn(
   milestones: readonly RecordedMilestone[],
   { first, last }: { readonly first: number; readonly last: number },
@@ -36,9 +39,9 @@ export function milestonesIn(
 }
 
 /**
- * Places milestones on an axis. As many labels as fit are kept, from the right on, because a run leads up to
- * its last one; each stands under its dot, as near to its middle as its neighbours allow. Labels never overlap
- * and never leave the room; one that cannot keep that is left out, and so is a dot that would cover another.
+ * Places milestones on an axis. Keeps as many labels as fit, starting from the right, because a run leads up to its
+ * last milestone. Each label is centered under its dot as far as its neighbors allow. Omits labels that would overlap
+ * or overflow, and dots that would cover another dot.
  */
 export function placeMilestones(
   milestones: readonly Pick<RecordedMilestone, 'step' | 'label'>[],
@@ -63,10 +66,10 @@ interface Candidate {
   readonly text: string
   readonly x: number
   readonly width: number
-  /** Where the label may begin. */
+  /** The range allowed for the left edge of the label. */
   readonly low: number
   readonly high: number
-  /** Where it begins. */
+  /** The chosen left edge of the label. */
   start: number
 }
 
@@ -77,7 +80,7 @@ function candidate(step: number, text: string, x: number, room: LabelRoom): Cand
   return { step, text, x, width, low, high, start: low }
 }
 
-/** Each label as far right as it goes: no other way fits more of them. */
+/** Places each label as far right as possible, which fits the largest number of labels. */
 function keepFitting(candidates: readonly Candidate[], gap: number): Candidate[] {
   const kept: Candidate[] = []
   let free = Number.POSITIVE_INFINITY
@@ -91,7 +94,7 @@ function keepFitting(candidates: readonly Candidate[], gap: number): Candidate[]
   return kept.reverse()
 }
 
-/** From the left, each label moves towards the middle under its dot, as far as the one before allows. */
+/** Going from left to right, centers each label under its dot as far as the previous label allows. */
 function centre(kept: readonly Candidate[], gap: number): void {
   let free = Number.NEGATIVE_INFINITY
   for (const label of kept) {
@@ -106,7 +109,7 @@ function thinDots(candidates: readonly Candidate[], labelled: ReadonlySet<number
   for (const dot of candidates) {
     const before = kept.at(-1)
     if (before === undefined || dot.x - before.x >= dotGap) kept.push(dot)
-    // A dot with a label is worth more than one without.
+    // A labeled dot takes priority over an unlabeled dot.
     else if (labelled.has(dot.step) && !labelled.has(before.step)) kept[kept.length - 1] = dot
     else if (labelled.has(dot.step)) kept.push(dot)
   }

@@ -1,6 +1,9 @@
 import type { LaneSource } from './spaceTime.ts'
 
-/** Where nodes are simply up or down: a lane for each that takes part in the run, in the order of their creation. */
+/**
+ * Timeline lanes for labs whose nodes are simply up or down: one lane per node involved in the run, in order of
+ * creation.
+ */
 export const plainLanes: LaneSource = {
   lanes(recording, length) {
     const taking = new Set(recording.steps.slice(0, length).flatMap(({ node, from }) => [node, from]))

@@ -1,29 +1,31 @@
 import type { LaneBand } from './spaceTime.ts'
 
-/** What the timeline shows beside lanes and track. */
+/** The height of the timeline, and the optional parts that it shows besides the lanes and the track. */
 export interface PlotParts {
   readonly height: number
-  /** A strip that shows the window in the whole trace. */
+  /** Whether to show a strip that locates the visible window in the whole trace. */
   readonly overview: boolean
-  /** A line above the lanes that says how many are folded. */
+  /** Whether to show the number of hidden lanes above the lanes. */
   readonly hint: boolean
-  /** Only the scrubber, as on a phone. */
+  /** Whether to show only the scrubber, as on a phone. */
   readonly scrubberOnly: boolean
-  /** The labels are pressed with fingers. */
+  /** Whether the labels must be large enough for touch input. */
   readonly touch: boolean
 }
 
-/** Heights of the parts of the timeline, from its top. */
+/** The vertical positions of the timeline's parts, measured from its top. */
 export interface PlotRows {
   readonly lanes: LaneBand
   readonly hintY: number
   readonly overviewY: number
   readonly trackY: number
-  /** Where the track can be taken hold of: clear of the lowest lane. */
+  /** The top of the track's draggable area, which is below the lowest lane. */
   readonly gripTop: number
 }
 
-/** Stacks the parts of the timeline from the bottom: labels, track, overview, then lanes in what is left. */
+/**
+ * Stacks the parts of the timeline from the bottom up: labels, track, overview, and then lanes in the remaining space.
+ */
 export function plotRows({ height, overview, hint, scrubberOnly, touch }: PlotParts): PlotRows {
   if (scrubberOnly) {
     const trackY = overview ? 29.5 : 21.5

@@ -1,24 +1,24 @@
 import { HOLDS, IN_BETWEEN, outcomeOf, type Property } from '../engine/explore/property.ts'
 import type { Recording } from '../engine/record/recording.ts'
 
-/** A step at which a property broke, was restored, or could not be judged any more. */
+/** A step at which a property became false, became true again, or could no longer be checked. */
 export interface Turn {
   readonly step: number
   readonly holds: boolean
-  /** From here on nobody can say. */
+  /** Set if the property cannot be checked from this step on. */
   readonly isUndecided?: true
 }
 
-/** Every turn of property number `index` in a recording, in order. */
+/** Returns all verdict changes of property number `index` in a recording, in order. */
 export function turnsOf(recording: Recording<unknown>, { kind }: Property, index: number): Turn[] {
   const turns: Turn[] = []
   let outcome = outcomeOf(recording.initialVerdicts[index] ?? HOLDS)
   for (const step of recording.judged) {
-    // Of many crashes at once only the last one is judged.
+    // When several nodes crash at once, properties are checked only after the last crash.
     if (step.verdicts[index] === IN_BETWEEN) continue
     const now = outcomeOf(step.verdicts[index] ?? HOLDS)
     if (now === outcome) continue
-    // The first thing to judge is no turn where it is as it should be, or where the protocol has yet to bring that about.
+    // The first verdict does not count as a change if the property holds, or if it only has to hold eventually.
     const isExpected = now === 'holds' || kind === 'eventually'
     const isFirst = outcome === 'undecided' && isExpected && turns.length === 0
     outcome = now
@@ -29,7 +29,7 @@ export function turnsOf(recording: Recording<unknown>, { kind }: Property, index
   return turns
 }
 
-/** The turn that a property's badge leads to: the next one after `cursor`, else the first. */
+/** Returns the change that a property's badge jumps to: the next change after `cursor`, or else the first. */
 export function nextTurn(turns: readonly Turn[], cursor: number): Turn | undefined {
   return turns.find((turn) => turn.step > cursor) ?? turns[0]
 }

@@ -10,17 +10,20 @@ const TICK_LABEL = 7.6
 
 const TICK_GAP = 12
 
-/** The radius of a node among few, in pixels before zoom. */
+/** The radius of a node on a sparse ring, in pixels before zoom. */
 const NODE = 18
 
-/** The ticks of a ring: on every `step`-th identifier, a long one with its label on every `labelled`-th of them. */
+/** The ticks of a ring. Every `step`-th identifier has a tick, and every `labelled`-th tick is long and has a label. */
 interface Ticks {
   readonly count: number
   readonly step: number
   readonly labelled: number
 }
 
-/** One tick an identifier up to 64, a label at every eighth; where the ring is spread, twice as many in the same room. */
+/**
+ * Chooses one tick per identifier, up to 64 ticks, with a label every eighth of the ring. The number of ticks doubles
+ * each time the zoom doubles.
+ */
 function ticksOf({ size, radius, home = radius }: RingLayout): Ticks {
   const fewest = Math.min(size, MAX_TICKS)
   const closer = 2 ** Math.max(0, Math.floor(Math.log2(radius / home)))
@@ -29,9 +32,9 @@ function ticksOf({ size, radius, home = radius }: RingLayout): Ticks {
 }
 
 /**
- * The ticks of the dial: one an identifier up to 64, longer at every eighth; and their labels.
- * No label is close to a `taken` identifier, or under a pointer of `crossed` (from, to), which lies outside.
- * @param pieces what of the ring is on screen.
+ * Returns the SVG path of the ring's ticks, and their labels. Omits labels that are close to a `taken` identifier or
+ * under one of the `crossed` (from, to) pointers outside the ring.
+ * @param pieces the visible arcs of the ring.
  */
 export function dial(
   layout: RingLayout,
@@ -43,7 +46,7 @@ export function dial(
   const inner = (BAND / 2 + 4) * layout.zoom
   let path = ''
   const labels: { id: number; at: Point }[] = []
-  // A label needs about 52 pixels of the circle for itself, more where identifiers are long.
+  // A label needs about 52 pixels of the circumference, or more for long identifiers.
   const digits = String(layout.size - 1).length
   const clearance = (Math.max(52, 9 * digits) * layout.zoom) / layout.radius
   const drawn = pieces.flatMap(({ from, to }) =>
@@ -65,14 +68,14 @@ export function dial(
   return { path, labels }
 }
 
-/** How far outside a ring of this size the labels of its ticks reach, in pixels before zoom. */
+/** Returns how far the tick labels extend beyond a ring with `size` identifiers, in pixels before zoom. */
 export function tickReach(size: number): number {
   return BAND / 2 + 4 + TICK_GAP + TICK_LABEL * String(size - 1).length
 }
 
 /** Whether the successor pointer between two nodes crosses a label at `id`, `offset` pixels outside the ring. */
 function passesAt(layout: RingLayout, from: number, to: number, id: number, offset: number): boolean {
-  // A pointer to the node itself stays beside the node, where no label of the dial is.
+  // A node's pointer to itself stays next to the node, where there are no tick labels.
   if (from === to) return false
   const { zoom } = layout
   const { start, sweep, offsetAt } = successorWay(layout, from, to, NODE * zoom, NODE * zoom)

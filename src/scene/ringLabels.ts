@@ -1,15 +1,18 @@
 import type { Point } from './geometry.ts'
 import { LETTERS, pointOf, polarOf, type RingLayout, spanOf } from './ring.ts'
 
-/** Width of a character and height of an identifier beside its node, in pixels before zoom. */
+/** The character width, height and spacing of a node's identifier label, in pixels before zoom. */
 const LABEL = { character: 9.4, height: 17, gap: 6 } as const
 
-/** Width of an identifier in pixels. */
+/** Returns the width of an identifier label in pixels. */
 export function labelWidth(id: number, zoom: number): number {
   return String(id).length * LABEL.character * zoom
 }
 
-/** Where the identifier of a node of radius `r` stands: outside the ring, clear of its node whatever its width. */
+/**
+ * Returns the label position for a node of radius `r`: outside the ring, and far enough that the label does not touch
+ * the node.
+ */
 export function labelPoint(layout: RingLayout, id: number, r: number): Point {
   const { zoom, lettered } = layout
   const { x, y } = polarOf(layout, id)
@@ -18,7 +21,7 @@ export function labelPoint(layout: RingLayout, id: number, r: number): Point {
   return pointOf(layout, id, Math.max(30 * zoom, r + LABEL.gap * zoom + reach))
 }
 
-/** Whether two identifiers would cover each other. */
+/** Whether two identifier labels would overlap. */
 export function collide(
   a: { readonly id: number; readonly at: Point },
   b: { readonly id: number; readonly at: Point },
@@ -31,9 +34,9 @@ export function collide(
 }
 
 /**
- * Which nodes have room for their identifiers beside them: going round from 0, each that is clear of the one before
- * that has. It depends on how far the ring is spread, not on what part of it is looked at, so labels stay when it is
- * moved. Each of `sorted` is ascending; returns a test by index.
+ * Chooses the nodes that get an identifier label: going clockwise from 0, each node whose label does not overlap the
+ * previous label. The choice depends only on the zoom, so labels do not change during panning. `sorted` holds the
+ * identifiers in ascending order. Returns a predicate on its indices.
  */
 export function roomForLabels(layout: RingLayout, sorted: readonly number[]): (index: number) => boolean {
   const { radius, zoom } = layout
@@ -46,7 +49,7 @@ export function roomForLabels(layout: RingLayout, sorted: readonly number[]): (i
       last = id
     }
   }
-  // The last one and the first one meet at the top.
+  // The last label may overlap the first label at the top of the ring.
   const [first, end] = [sorted[0], last]
   if (first !== undefined && end !== undefined && end !== first) {
     if (spanOf(layout, end, first) * radius < labelWidth(end, zoom) + LABEL.gap * zoom)
@@ -55,7 +58,9 @@ export function roomForLabels(layout: RingLayout, sorted: readonly number[]): (i
   return (index) => kept[index] === 1
 }
 
-/** How much of the circle an identifier needs: its width where the circle runs across, its height at the sides. */
+/**
+ * Returns the arc length that a label needs: its width at the top and bottom of the ring, and its height at the sides.
+ */
 function lengthOf(layout: RingLayout, id: number): number {
   const { zoom } = layout
   const { x, y } = polarOf(layout, id)

@@ -1,33 +1,33 @@
 import { type RingLayout, spanOf } from './ring.ts'
 
-/** From this many nodes on, circles do not hold their identifiers: nodes are dots. */
+/** With at least this many nodes, nodes are drawn as dots without an identifier inside. */
 const DENSE = 33
 
-/** Whether the nodes are drawn as dots, with the identifiers of a few beside them. */
+/** Whether the nodes are drawn as dots, with identifier labels next to only a few of them. */
 export function isDense(nodes: number): boolean {
   return nodes >= DENSE
 }
 
-/** How far nodes lie apart on average, in pixels. */
+/** Returns the average distance between adjacent nodes, in pixels. */
 export function meanGap({ radius }: RingLayout, nodes: number): number {
   return (2 * Math.PI * radius) / Math.max(1, nodes)
 }
 
-/** Dots that lie this far apart on average, in pixels before zoom, have room for their identifiers beside them. */
+/** The average spacing at which dots can have identifier labels next to them, in pixels before zoom. */
 export const SPREAD = 32
 
-/** A node that is too small to hold its identifier is at most this large, in pixels before zoom. */
+/** The maximum radius of a node that is too small to contain its identifier, in pixels before zoom. */
 const LARGEST_DOT = 8
 
-/** The least and the largest radius of a node with a letter beside it, in pixels before zoom. */
+/** The minimum and maximum radius of a node with a letter next to it, in pixels before zoom. */
 const LETTERED = [4, 6] as const
 
-/** The least radius of a circle that holds an identifier of this ring, in pixels before zoom. */
+/** Returns the minimum radius of a circle that can contain an identifier of this ring, in pixels before zoom. */
 function holding({ size }: RingLayout): number {
   return Math.max(9, 3.7 * String(size - 1).length)
 }
 
-/** Radius of the circle of node number `i`: smaller where neighbours are close, so that circles do not overlap. */
+/** Returns the radius of node number `i`. Nodes with close neighbors are smaller so that they do not overlap. */
 export function nodeRadius(layout: RingLayout, sorted: readonly number[], i: number): number {
   const { zoom, radius } = layout
   const count = sorted.length
@@ -47,11 +47,11 @@ export function nodeRadius(layout: RingLayout, sorted: readonly number[], i: num
   return Math.max(dot, Math.min(LARGEST_DOT * zoom, fits))
 }
 
-/** Whether a node of this radius holds its identifier. */
+/** Whether the identifier fits inside a node of this radius. */
 export function holdsName(layout: RingLayout, radius: number, nodes: number): boolean {
   if (layout.lettered) return false
   if (isDense(nodes)) return radius >= holding(layout) * layout.zoom
-  // Among few nodes a long identifier may reach over its circle, but not where circles crowd.
+  // On a sparse ring a long identifier may overflow its circle, except where nodes are close together.
   const crowded = Math.min(12, 3.7 * String(layout.size - 1).length - 3)
   return radius >= Math.max(8.5, crowded)
 }

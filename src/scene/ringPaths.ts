@@ -10,16 +10,16 @@ const smooth = line<Point>()
 
 const SAMPLES = 24
 
-/** Half of the height of a hop's number, with its line, in pixels before zoom. */
+/** Half the height of a hop's number label, including its outline, in pixels before zoom. */
 const NUMBER = 11
 
-/** A hop drawn clockwise outside the ring, and its highest point, where its number stands. */
+/** A hop drawn clockwise outside the ring. `crest` is its outermost point, where the hop's number appears. */
 export interface OuterHop {
   readonly path: string
   readonly crest: Point
 }
 
-/** The way of a hop outside the ring, between nodes of radius `rFrom` and `rTo`; higher the further it goes. */
+/** Lays out a hop outside the ring between nodes of radius `rFrom` and `rTo`. Longer hops arch higher. */
 export function outerHop(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): OuterHop {
   const { radius, size, zoom } = layout
   const span = spanOf(layout, from, to)
@@ -27,7 +27,7 @@ export function outerHop(layout: RingLayout, from: number, to: number, rFrom: nu
   const cut = (r: number) => Math.min((0.75 * r) / radius, span / 4) / span
   const [first, last] = [cut(rFrom + 1), 1 - cut(rTo + 5 * zoom)]
   const tallest = Math.max(rFrom, rTo) + (20 + 12 * Math.min(1, span / (Math.PI / 3))) * zoom
-  // The number on its crest stays in the drawing.
+  // Limit the height so that the hop's number stays inside the figure.
   const height = Math.min(tallest, roomAt(layout, angleOf(layout, from) + span / 2) - NUMBER * zoom)
   const at = (t: number) => {
     const lift = Math.sin(Math.PI * t) ** 0.7

@@ -2,7 +2,7 @@ import { curveBasis, line } from 'd3-shape'
 import { type Curve, curvePath, distance, lerp, type Point, round, shortOf } from './geometry.ts'
 import { angleOf, pointOf, polar, type RingLayout, spanOf } from './ring.ts'
 
-/** What a pointer's line takes beside its middle, in pixels. */
+/** The space that a pointer's stroke needs on each side of its center line, in pixels. */
 const LINE = 3
 
 const outside = line<Point>()
@@ -10,7 +10,10 @@ const outside = line<Point>()
   .y((p) => round(p.y))
   .curve(curveBasis)
 
-/** A successor pointer: clockwise, outside the ring, higher the further it reaches; to the node itself a small loop. */
+/**
+ * Returns the SVG path of a successor pointer: a clockwise arc outside the ring, higher for longer distances. A node's
+ * pointer to itself is a small loop.
+ */
 export function successorPath(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): string {
   if (from === to) return curvePath(selfLoop(layout, from, rFrom))
   const { start, sweep, offsetAt } = successorWay(layout, from, to, rFrom, rTo)
@@ -18,21 +21,24 @@ export function successorPath(layout: RingLayout, from: number, to: number, rFro
   return outside(points) ?? ''
 }
 
-/** The parts of a pointer's way at which it is drawn. */
+/** The positions (0..1) at which a pointer's arc is sampled. */
 const PARTS = Array.from({ length: 25 }, (_, i) => i / 24)
 
-/** Where a successor pointer to another node begins, how far it goes clockwise, and how far outside the ring it is at a part of its way. */
+/**
+ * Returns the arc of a successor pointer to another node: its start angle, its clockwise sweep, and its distance from
+ * the ring at each position in 0..1.
+ */
 export function successorWay(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number) {
   const span = spanOf(layout, from, to)
   const reach = reachOf(span)
-  // A long pointer meets its node from further outside than a short one, so that two do not share their ends.
+  // A long pointer arrives at a steeper angle than a short pointer, so that their ends do not coincide.
   const slant = Math.PI * (0.46 - 0.18 * reach)
   const leave = onCircle(layout, rFrom + 1, Math.PI * 0.2)
   const meet = onCircle(layout, rTo + 3 * layout.zoom, slant)
   const start = angleOf(layout, from) + Math.min(leave.angle, span / 3)
   const sweep = span - Math.min(leave.angle, span / 3) - Math.min(meet.angle, span / 3)
   const endsAt = (t: number) => (1 - t) * leave.offset + t * meet.offset
-  // As high as it may be where it has the least room: an arc with a flat side would not look like one.
+  // Lower the whole arc to fit its tightest spot. Clipping only that spot would flatten one side of the arc.
   const height = PARTS.reduce(
     (least, t) => {
       const shape = arcShape(t)
@@ -44,17 +50,18 @@ export function successorWay(layout: RingLayout, from: number, to: number, rFrom
   return { start, sweep, offsetAt: (t: number) => endsAt(t) + (height - endsAt(t)) * arcShape(t) }
 }
 
-/** How far the control points of a loop lie outside its node, and beside its middle, in pixels before zoom. */
+/** The radial and sideways offsets of a self-loop's control points from the node, in pixels before zoom. */
 const LOOP = { outside: 46, beside: 34 } as const
 
-/** The pointer of a node to itself: a small loop outside the ring, clockwise, beside the node's label. */
+/** Returns a node's pointer to itself: a small clockwise loop outside the ring, next to the node's label. */
 function selfLoop(layout: RingLayout, id: number, r: number): Curve {
   const angle = angleOf(layout, id)
   const { zoom } = layout
   const leave = onCircle(layout, r + 1, Math.PI * 0.2)
   const meet = onCircle(layout, r + 3 * zoom, Math.PI * 0.2)
   const height = r + LOOP.outside * zoom
-  // As far out as the drawing reaches: the middle of the curve is at three quarters of its control points.
+  // Keep the loop inside the figure. The middle of the curve reaches three quarters of the height of its control
+  // points.
   const most = (4 * roomAt(layout, angle) - leave.offset) / 3
   const control = Math.max(r, Math.min(height, most))
   const beside = (LOOP.beside * zoom) / layout.radius
@@ -66,42 +73,54 @@ function selfLoop(layout: RingLayout, id: number, r: number): Curve {
   }
 }
 
-/** How far a pointer reaches: 1 for an eighth of the ring, at most 2. */
+/** Returns the relative length of a pointer: 1 for an eighth of the ring, and at most 2. */
 function reachOf(span: number): number {
   return Math.min(span / (Math.PI / 4), 2)
 }
 
-/** How far outside the ring a pointer may be in a direction (clockwise from the top), so that it stays in the drawing. */
+/** Returns the distance from the ring to the top or bottom edge of the figure at `angle` (clockwise from the top). */
 export function roomAt({ centre, radius, height }: RingLayout, angle: number): number {
   const down = -Math.cos(angle)
   if (height === undefined || Math.abs(down) < 1e-6) return Number.POSITIVE_INFINITY
   return ((down > 0 ? height - centre.y : centre.y) - LINE) / Math.abs(down) - radius
 }
 
-/** A pointer's height along its way, as a part of that of its middle. */
+/** Returns a pointer's height at position `t`, as a fraction of its height in the middle. */
 function arcShape(t: number): number {
   return Math.sin(Math.PI * t) ** 0.75
 }
 
-/** A point `r` from a node, `slant` off the outward direction: how far outside, and how far along the ring. */
+/**
+ * Returns the radial and angular offset of a point that is `r` pixels from a node, at the angle `slant` from the
+ * outward direction.
+ */
 function onCircle(layout: RingLayout, r: number, slant: number): { offset: number; angle: number } {
   return { offset: r * Math.cos(slant), angle: (r * Math.sin(slant)) / layout.radius }
 }
 
-/** A predecessor pointer: inside the ring, nearly straight. */
+/** Returns the curve of a predecessor pointer, which runs inside the ring and is nearly straight. */
 export function predecessorCurve(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): Curve {
   return between(layout, from, to, rFrom + 2, rTo + 6 * layout.zoom, 0.22)
 }
 
-/** A finger: a chord of the ring, between the predecessors' pointers and the messages. */
+/**
+ * Returns the curve of a finger, which runs deeper inside the ring than predecessor pointers but not as deep as
+ * messages.
+ */
 export function fingerCurve(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): Curve {
   return between(layout, from, to, rFrom + 2, rTo + 4 * layout.zoom, 0.34)
 }
 
-/** How deep inside the ring messages travel; the next depth is taken where a capsule would cover something. */
+/**
+ * How far message paths curve toward the center of the ring. The next depth is tried if a message capsule would overlap
+ * something.
+ */
 export const DEPTHS = [0.72, 0.9, 1.1, 1.3] as const
 
-/** The way of a message: deepest inside. A message to oneself makes a loop towards the centre. */
+/**
+ * Returns the path of a message, which runs deeper inside the ring than any pointer. A node's message to itself loops
+ * toward the center.
+ */
 export function messageCurve(
   layout: RingLayout,
   from: number,
@@ -122,8 +141,9 @@ export function messageCurve(
 }
 
 /**
- * A curve between two nodes whose middle is pulled towards the centre by `depth` (0: straight, 1: to it). Where the
- * centre is far away, a short one is not pulled further than on the whole ring: it would be a spike.
+ * Returns a curve between two nodes whose control point is pulled toward the center by `depth` (0: straight, 1: at the
+ * center). When zoomed in, a short curve is pulled no further than on the unzoomed ring, because it would look like a
+ * spike.
  */
 function between(layout: RingLayout, a: number, b: number, cutFrom: number, cutTo: number, depth: number): Curve {
   const from = pointOf(layout, a)

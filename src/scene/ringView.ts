@@ -3,7 +3,7 @@ import { type Box, type Camera, contains } from './camera.ts'
 import { distance, type Point } from './geometry.ts'
 import { BAND, idAt, pointOf, type RingLayout } from './ring.ts'
 
-/** A ring as a camera sees it: its circle grows, what stands on it does not. */
+/** Applies a camera to a ring layout. The circle grows, but nodes and labels keep their size. */
 export function zoomedLayout(layout: RingLayout, { k, x, y }: Camera): RingLayout {
   if (k === 1 && x === 0 && y === 0) return layout
   const { centre, radius } = layout
@@ -11,7 +11,7 @@ export function zoomedLayout(layout: RingLayout, { k, x, y }: Camera): RingLayou
   return { ...layout, centre: moved, radius: radius * k, home: radius, height: undefined }
 }
 
-/** The camera that shows the point in the middle of one layout's box in the middle of another's. */
+/** Converts a camera from one layout to another so that the same point stays in the middle of the viewport. */
 export function carriedOver(
   { k, x, y }: Camera,
   before: { readonly layout: RingLayout; readonly middle: Point },
@@ -25,12 +25,15 @@ export function carriedOver(
   return { k, x: carried('x', x), y: carried('y', y) }
 }
 
-/** How near to the middle of the whole ring some of it stays, as a part of its radius: what is under the wheel may stay there. */
+/**
+ * The maximum distance from the unzoomed center to the nearest part of the zoomed ring, in unzoomed radii. It is above
+ * 1 so that a point of the ring can stay under the mouse pointer during zooming.
+ */
 const KEPT = 1.1
 
 /**
- * The camera with a part of the ring in sight: a ring is hollow, and one who looks closely at its middle sees nothing.
- * `layout` is that of the whole ring.
+ * Shifts the camera so that part of the ring is visible. Otherwise, zooming into the center would show an empty screen.
+ * `layout` is the unzoomed layout.
  */
 export function withRingInSight({ centre, radius }: RingLayout, camera: Camera): Camera {
   const { k, x, y } = camera
@@ -39,28 +42,28 @@ export function withRingInSight({ centre, radius }: RingLayout, camera: Camera):
   const most = radius * (k + KEPT)
   const least = radius * (k - KEPT)
   if (k <= 1 || (away >= least && away <= most)) return camera
-  // From the very middle there is no way out that is shorter than another: upwards.
+  // At the exact center all directions are equally near, so move to the top of the ring.
   const out = away < 1e-6 ? { x: 0, y: 1 } : { x: (from.x - centre.x) / away, y: (from.y - centre.y) / away }
   const by = (away < least ? least : most) - away
   return { k, x: x + out.x * by, y: y + out.y * by }
 }
 
-/** Room for a node with its identifier on the most crowded part of a ring that is looked at closely, in pixels. */
+/** The space for a node and its identifier label at maximum zoom, in pixels. */
 const ROOMY = 96
 const LEAST_ZOOM = 8
 
-/** How close one can look at a ring: until each node has room for itself. */
+/** Returns the maximum zoom factor, at which each node has enough space for its label. */
 export function closest({ radius }: RingLayout, nodes: number): number {
   return Math.max(LEAST_ZOOM, (ROOMY * nodes) / (2 * Math.PI * radius))
 }
 
-/** A piece of the circle of identifiers: `from` is in [0, size), `to` may lie beyond size. Not whole numbers. */
+/** A range of fractional identifiers on the ring. `from` is in [0, size), and `to` may exceed size. */
 export interface Piece {
   readonly from: number
   readonly to: number
 }
 
-/** The pieces of the ring that lie in a box, clockwise. */
+/** Returns the arcs of the ring that are inside `box`, in clockwise order. */
 export function piecesIn(layout: RingLayout, box: Box): Piece[] {
   const { centre, radius, size } = layout
   const cuts: number[] = []
@@ -91,8 +94,8 @@ export function piecesIn(layout: RingLayout, box: Box): Piece[] {
 }
 
 /**
- * Which of the nodes lie on pieces of the ring, as indices, and one more at each end of a piece: its arc may reach
- * into it. `sorted` is ascending.
+ * Returns the indices of the nodes on the given arcs. Includes one more node at each end of an arc, because that node's
+ * key range may extend into the arc. `sorted` must be ascending.
  */
 export function indicesOn(pieces: readonly Piece[], sorted: readonly number[], size: number): number[] {
   const count = sorted.length
@@ -108,7 +111,7 @@ export function indicesOn(pieces: readonly Piece[], sorted: readonly number[], s
 
 const { center: nearestIndex } = bisector((id: number) => id)
 
-/** The node that is nearest to a point, if it is within `reach` pixels of it or on the band beside it. */
+/** Returns the node nearest to a point, if the node is within `reach` pixels. */
 export function nodeNear(layout: RingLayout, sorted: readonly number[], at: Point, reach: number): number | undefined {
   const away = Math.abs(distance(at, layout.centre) - layout.radius)
   if (sorted.length === 0 || away > Math.max(reach, (BAND / 2) * layout.zoom)) return undefined

@@ -4,19 +4,19 @@ import type { Names } from '../engine/record/narrate.ts'
 import type { Step } from '../engine/record/step.ts'
 import { toldMessages } from './messages.ts'
 
-/** A message that was delivered, on the way of a request. */
+/** One delivered message on the route of a request. */
 export interface Hop {
   readonly from: Address
   readonly to: Address
 }
 
-/** More hops than this are not drawn: the oldest are left out. */
+/** The maximum number of hops drawn. The oldest hops are omitted. */
 const MOST_HOPS = 64
 
 /**
- * The way that a request has come so far: messages that say the same, each sent because of the one before,
- * oldest first. It stays while the request's answer is on its way and when that has arrived. A request that
- * was not passed on has no route.
+ * Returns the route of the current request so far, oldest hop first: a chain of messages with the same label, each
+ * caused by the previous one. The route remains while the reply is in flight and when the reply arrives. A request that
+ * was never forwarded has no route.
  */
 export function routeOf(frame: Frame<unknown>, names: Names): Hop[] {
   const { last } = frame
@@ -42,7 +42,7 @@ function isMessage(step: Step<unknown>): boolean {
   return step.kind === 'message' || step.kind === 'lost'
 }
 
-/** The step that sent a message. Where it sent it again after a timeout, the one that set the timer. */
+/** Returns the step that sent a message. For a retry after a timeout, returns the step that set the timer. */
 function askedBy({ recording }: Frame<unknown>, sentStep: number | null | undefined): Step<unknown> | undefined {
   const found = sentStep == null ? undefined : recording.step(sentStep)
   if (found?.kind !== 'timer' || found.causedBy === null) return found

@@ -8,7 +8,7 @@ const LIST = new Intl.ListFormat('en-US')
 
 const formatCount = (count: number, noun: string) => `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
 
-/** A lab's exceptions to the summary. */
+/** Lab-specific options for the summary. */
 interface SummaryOptions {
   /** The names of the properties that do not apply to a configuration. */
   hiddenProperties?(config: unknown): readonly string[]

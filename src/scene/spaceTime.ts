@@ -7,56 +7,58 @@ import { shownChanges } from './focus.ts'
 import { distance, type Point, pair, shortOf } from './geometry.ts'
 import { between, type StepAxis, type StepWindow } from './stepAxis.ts'
 
-/** How a node stands, for the look of its lane. */
+/** The status of a node, which determines how its lane is drawn. */
 export type LaneState = 'member' | 'joining' | 'down' | 'absent'
 
-/** A stretch of work on the lane of a node, for a lab whose timeline is a Gantt chart. */
+/** A period of work on a node's lane, for labs whose timeline is a Gantt chart. */
 export interface TaskBar {
-  /** Names the bar among all of a recording. */
+  /** Unique within a recording. */
   readonly id: string
-  /** The lane that it lies on. */
+  /** The lane that contains the bar. */
   readonly address: Address
   /** The step in which the work began. */
   readonly from: number
-  /** The step in which it ended; Infinity where it goes on at the end of what is recorded. */
+  /** The step in which the work ended, or Infinity if it is still running at the end of the recording. */
   readonly to: number
   readonly label: string
   /** For a bar that is too short for its label, longest first. Without them, the label's first word is used. */
   readonly shortLabels?: readonly string[]
-  /** `plain` work, one of the identities, work that failed, or work that is done again. */
+  /** The bar's style: ordinary work, one of the five category colors, failed work, or repeated work. */
   readonly tone: 'plain' | 'cat-1' | 'cat-2' | 'cat-3' | 'cat-4' | 'cat-5' | 'failed' | 'again'
 }
 
-/** A step that touches the word that the user follows. */
+/** A step that involves the word that the user is following. */
 export interface LaneTouch {
   readonly step: number
   readonly address: Address
-  /** Where the word came from, and how thick its way is. */
+  /** The step and lane that the word came from, and the width of the connecting line. */
   readonly source?: { readonly step: number; readonly address: Address; readonly width: number }
 }
 
-/** What a lab says about its lanes. */
+/** Defines the timeline lanes of a lab. */
 export interface LaneSource {
-  /** The lanes of the space-time diagram, top to bottom. */
+  /** Returns the lanes of the space-time diagram, from top to bottom. */
   lanes(recording: Recording<unknown>, length: number): readonly Address[]
-  /** How a node stands in a frame. */
+  /** Returns the status of a node in a frame. */
   laneState(frame: Frame<unknown>, address: Address): LaneState
   /** The label of a lane, if the node's name needs a noun other than "node". */
   formatLane?(address: Address, recording: Recording<unknown>): string
-  /** Where a lane stands for many nodes. Such lanes are few, and never folded. */
+  /** Set if each lane represents many nodes. There are few such lanes, and they are never hidden. */
   readonly shared?: {
     laneOf(node: Address, input: unknown): Address
     stateAt(recording: Recording<unknown>, step: number, lane: Address): LaneState
   }
-  /** The work on the lanes. A run that has it gets a Gantt chart in the place of the messages. */
+  /** Returns the task bars. A run that has bars is drawn as a Gantt chart instead of with message arrows. */
   bars?(recording: Recording<unknown>, length: number): readonly TaskBar[] | undefined
-  /** The steps that touch a word that the user follows, in a run of this configuration. */
+  /** Returns the steps that involve the word that the user is following. */
   touches?(recording: Recording<unknown>, length: number, config: unknown, word: string): readonly LaneTouch[]
-  /** The names of the properties that mean nothing for a configuration: the track does not mark them. */
+  /**
+   * Returns the names of the properties that do not apply to a configuration. The track does not show their violations.
+   */
   hiddenProperties?(config: unknown): readonly string[]
 }
 
-/** The lane on which a node takes a message, timer or command. */
+/** Returns the lane on which a node handles a message, timer or command. */
 export function laneOf(
   source: Pick<LaneSource, 'shared'> | undefined,
   node: Address | null | undefined,
@@ -65,10 +67,13 @@ export function laneOf(
   return node == null ? null : (source?.shared?.laneOf(node, input) ?? node)
 }
 
-/** Where things stand: in the past they are ink, now they are vivid, to come they are pale. */
+/**
+ * The time of an item relative to the cursor. Past items use the text color, current items are highlighted, and future
+ * items are pale.
+ */
 export type Tense = 'past' | 'now' | 'future'
 
-/** The line of a node. */
+/** The horizontal line of one node in the space-time diagram. */
 export interface Lane {
   readonly address: Address
   readonly y: number
@@ -84,84 +89,90 @@ export interface LaneStretch {
   readonly x2: number
 }
 
-/** What an event looks like: a dot, a clock face, an open circle, a cross, a dashed circle. */
+/** The symbol of an event: a dot, a clock face, an open circle, a cross, or a dashed circle (`back`, a recovery). */
 export type Glyph = 'dot' | 'clock' | 'ring' | 'cross' | 'back'
 
 /** An event on the lane of its node. */
 export interface EventMark extends Point {
   readonly step: number
   readonly glyph: Glyph
-  /** It changed its node's state, bookkeeping aside. */
+  /** Whether the event changed its node's state, ignoring bookkeeping fields. */
   readonly changed: boolean
 }
 
-/** An event of the network as a whole, across all lanes. */
+/** An event that affects the whole network, drawn across all lanes. */
 export interface WorldMark {
   readonly step: number
   readonly kind: 'partition' | 'heal'
   readonly x: number
 }
 
-/** A message from the lane of its sender to that of its receiver. */
+/** A message, drawn from the sender's lane to the receiver's lane. */
 export interface MessageMark {
   readonly id: MessageId
   readonly sentStep: number
   readonly endStep: number
   readonly lost: boolean
   readonly from: Point
-  /** Where it arrives, or where it is lost. */
+  /** The point at which the message arrives or is lost. */
   readonly to: Point
-  /** How far it swings out above its lane: only a message that stays on it does. */
+  /** The height of the arc above the lane. Zero unless the sender and the receiver share a lane. */
   readonly bump: number
-  /** The line, as the `d` of a path. */
+  /** The SVG path of the line. */
   readonly line: string
-  /** The arrow head or the cross at its end. */
+  /** The SVG path of the arrowhead, or of the cross for a lost message. */
   readonly head: string
 }
 
-/** What a window of the trace looks like. It does not depend on the cursor: only the tense of a mark does. */
+/**
+ * The space-time diagram of a window of the trace. The layout does not depend on the cursor; only the `CursorTense` of
+ * each item does.
+ */
 export interface SpaceTime {
   readonly lanes: readonly Lane[]
   readonly events: readonly EventMark[]
   readonly world: readonly WorldMark[]
   readonly messages: readonly MessageMark[]
-  /** How large marks are drawn: 1, or less where steps stand close together. */
+  /** The scale of the markers: 1, or less if the steps are close together. */
   readonly scale: number
 }
 
-/** Where the lanes lie, from the top of the drawing. */
+/** The vertical range that the lanes occupy, measured from the top of the diagram. */
 export interface LaneBand {
   readonly top: number
   readonly bottom: number
 }
 
-/** How much of the trace there is to draw. */
+/** How much of the run has been recorded. */
 export interface Extent {
-  /** The last step to look at. */
+  /** The last recorded step. */
   readonly recorded: number
-  /** More steps are being recorded: where a message ends beyond this is not known yet. */
+  /** Whether recording is still in progress. If so, message arrivals after `recorded` are not known yet. */
   readonly recordingOn: boolean
 }
 
-/** No window draws more lines than this: a thicket says nothing and costs a lot. */
+/** More arrows than this in one window would be unreadable and slow to draw. */
 const MOST_MESSAGES = 400
 const WIDEST_SPACING = 19
-/** Steps nearer than this leave no room for marks of full size, in pixels. */
+/** Markers shrink if steps are closer together than this, in pixels. */
 const ROOMY = 14
 const CLOSE_SCALE = 0.66
-/** An arrow ends this far from the middle of what it points to. */
+/** The distance from the end of an arrow to the center of its target dot, in pixels. */
 const SHORT_OF_DOT = 5.5
-/** A message that is lost on the way gets this far. */
+/** The fraction of the distance that a message covers before it is lost in transit. */
 const LOST_AFTER = 0.7
 
-/** Height of each lane: in the middle of the band, evenly spaced, on half pixels so that the lines are sharp. */
+/**
+ * Returns the y coordinate of each lane. Lanes are evenly spaced, centered in the band, and on half pixels so that the
+ * lines are sharp.
+ */
 export function laneHeights(count: number, { top, bottom }: LaneBand): number[] {
   const spacing = count > 1 ? Math.min(WIDEST_SPACING, (bottom - top) / (count - 1)) : 0
   const first = (top + bottom - spacing * (count - 1)) / 2
   return Array.from({ length: count }, (_, i) => Math.floor(first + i * spacing) + 0.5)
 }
 
-/** Lays out what happens in the axis' window on the given lanes. What touches no shown lane is left out. */
+/** Lays out the events and messages in the axis window on the given lanes. Omits those that need a hidden lane. */
 export function layOutSpaceTime(
   recording: Recording<unknown>,
   extent: Extent,
@@ -179,7 +190,7 @@ export function layOutSpaceTime(
   const messages = messagesIn(recording, axis)
     .filter(({ sentStep, endStep }) => sentStep <= extent.recorded && !isRoutineAt(recording, endStep))
     .flatMap((record) => messageMark(record, extent, heightOf, axis, spacing, scale) ?? [])
-    // What stays on a shared lane would hide its events.
+    // Messages within a shared lane would hide the lane's events.
     .filter(({ bump, lost }) => source.shared === undefined || bump === 0 || lost)
     .slice(0, MOST_MESSAGES)
   const lineOf = new Map(messages.map((message) => [message.id, message]))
@@ -206,39 +217,42 @@ export function layOutSpaceTime(
   return { lanes, events, world, messages, scale }
 }
 
-/** Whether a step changed its node's state. That the node went down or came back has a glyph of its own. */
+/**
+ * Whether a step changed its node's state. Status changes are ignored, because crashes and recoveries have their own
+ * glyphs.
+ */
 function isChange(step: Step<unknown>, recording: Recording<unknown>): boolean {
   return step.before !== step.after && shownChanges(step, recording).some(({ field }) => field !== 'status')
 }
 
-/** Whether a message ends in a step without news: it is not worth a line. */
+/** Whether a step is a background event. Messages that arrive in such steps are not drawn. */
 function isRoutineAt(recording: Recording<unknown>, index: number): boolean {
   const step = recording.step(index)
   return step !== undefined && isRoutine(step)
 }
 
-/** The messages of which something lies in a window: those on their way at its start, then those sent in it. */
+/** Returns the messages that overlap a window: those in flight at its start, followed by those sent within it. */
 export function messagesIn(recording: Recording<unknown>, { first, last }: StepWindow): MessageRecord[] {
   const before = recording.inFlightAt(Math.min(first, recording.length)).filter(({ sentStep }) => sentStep < first)
   return [...before, ...between(recording.messages, first, last, ({ sentStep }) => sentStep)]
 }
 
-/** Whether a message that was sent in `sentStep` and ended in `endStep` is over, on its way or to come. */
+/** Returns whether a message has ended, is in flight, or has not been sent yet at `cursor`. */
 export function tenseOf({ sentStep, endStep }: MessageMark, cursor: number): Tense {
   if (sentStep > cursor) return 'future'
   return endStep <= cursor ? 'past' : 'now'
 }
 
-/** The point of a message's line at `x`; its ends for an `x` beyond them. */
+/** Returns the point of a message's arrow at `x`, clamped to the ends of the arrow. */
 export function pointOnLine({ from, to, bump }: MessageMark, x: number): Point {
   const t = to.x === from.x ? 1 : Math.max(0, Math.min(1, (x - from.x) / (to.x - from.x)))
   return { x: from.x + (to.x - from.x) * t, y: from.y + (to.y - from.y) * t - bump * 4 * t * (1 - t) }
 }
 
-/** What a pointer at a place of the diagram means. */
+/** The event or message under the mouse pointer in the space-time diagram. */
 export type Target = { readonly event: number } | { readonly message: MessageId }
 
-/** The mark that is nearest to a point, if one is within `reach`. Events come before lines. */
+/** Returns the event or message nearest to a point, within `reach` pixels. Events take priority over messages. */
 export function nearestMark({ events, messages }: SpaceTime, at: Point, reach: number): Target | undefined {
   let nearest: Target | undefined
   let least = reach
@@ -269,7 +283,7 @@ function distanceToLine(message: MessageMark, at: Point): number {
   return distance({ x: from.x + (to.x - from.x) * t, y: from.y + (to.y - from.y) * t }, at)
 }
 
-/** A lost arrival has no glyph: the cross at the end of its line says it. */
+/** Returns the glyph of a step. A lost message has no glyph, because its line already ends in a cross. */
 function glyphOf(step: Step<unknown>): Glyph | undefined {
   switch (step.kind) {
     case 'timer':
@@ -290,7 +304,7 @@ function glyphOf(step: Step<unknown>): Glyph | undefined {
   }
 }
 
-/** What is done to a message by hand stands on its line. */
+/** Returns the y coordinate of a user action on a message, which is drawn on the message's line. */
 function heightOnLine(
   step: Step<unknown>,
   lineOf: ReadonlyMap<MessageId, MessageMark>,
@@ -312,7 +326,7 @@ function messageMark(
   const y2 = heightOf(record.to, record.message)
   if (y1 === undefined || y2 === undefined) return undefined
   const { id, sentStep } = record
-  // An end that is not recorded may still move; the line points to the first step that is not there.
+  // An arrival that is not recorded yet may still change, so the line points to the first unrecorded step.
   const endStep = recordingOn && record.endStep > recorded ? Number.POSITIVE_INFINITY : record.endStep
   const arrival = Number.isFinite(endStep) ? endStep : Math.max(recorded, sentStep) + 1
   const from = { x: axis.x(sentStep), y: y1 }
@@ -329,7 +343,9 @@ function messageMark(
   }
 }
 
-/** Where a message is lost between two lanes: on its way, or right at the step that drops it. */
+/**
+ * Returns the point between two lanes at which a message is lost: partway to its arrival, or at the step that drops it.
+ */
 function partOfWay(from: Point, to: Point, atItsEnd: boolean): Point {
   return {
     x: atItsEnd ? to.x : from.x + (to.x - from.x) * LOST_AFTER,
@@ -344,7 +360,7 @@ function linePath({ from, to, bump, lost }: Pick<MessageMark, 'from' | 'to' | 'b
   return `M${pair(from)}L${pair(lost ? to : shortOf(from, to, (SHORT_OF_DOT + 3) * scale))}`
 }
 
-/** A filled triangle that ends at the edge of the arrival's dot. */
+/** Returns the SVG path of an arrowhead whose tip touches the arrival dot. */
 function headPath({ from, to, bump }: Pick<MessageMark, 'from' | 'to' | 'bump'>, scale: number): string {
   const origin = bump > 0 ? { x: (from.x + to.x) / 2, y: from.y - 2 * bump } : from
   const length = distance(origin, to)
@@ -360,7 +376,7 @@ function headPath({ from, to, bump }: Pick<MessageMark, 'from' | 'to' | 'bump'>,
   return `M${pair(tip)}L${wing(1)}L${wing(-1)}Z`
 }
 
-/** A cross around a point. */
+/** Returns the SVG path of an X centered on a point. */
 export function crossPath({ x, y }: Point, size: number): string {
   return `M${pair({ x: x - size, y: y - size })}l${2 * size} ${2 * size}m0 ${-2 * size}l${-2 * size} ${2 * size}`
 }

@@ -11,7 +11,10 @@ type AnyRecording = Recording<unknown>
 /** A search looks at no more steps than this on each side of the cursor, so that it never blocks the page. */
 const MAX_SEARCHED_STEPS = 400
 
-/** The first result of `find` from the cursor on, or else from the start of the run. Background events are skipped. */
+/**
+ * Returns the first result of `find`, searching from the cursor and then from the start of the run. Skips background
+ * events.
+ */
 export function findFromCursor<Found>(
   recording: AnyRecording,
   cursor: number,
@@ -29,12 +32,12 @@ export function findFromCursor<Found>(
   return undefined
 }
 
-/** A message between two nodes that the sentence of this step mentions. */
+/** Returns a message between two different nodes that the narration of this step mentions. */
 export function messageToDrop(frame: Frame<unknown>): MessageId | undefined {
   return toldMessages(frame).find(({ from, to }) => from !== to)?.id
 }
 
-/** One of `lines` in the procedure that runs in this step. */
+/** Returns one of `lines` that belongs to the running procedure and ran in this step. */
 export function lineToDisable(
   { last }: Frame<unknown>,
   listing: readonly Procedure[],
@@ -45,7 +48,7 @@ export function lineToDisable(
   return procedure?.lines.find(({ id }) => lines.includes(id) && last?.notes.some(({ line }) => line === id))?.id
 }
 
-/** The cursor, or the middle of the run if too little follows the cursor to show the effect of a fault. */
+/** Returns the cursor, or the middle of the run if too few steps follow the cursor to show the effect of a fault. */
 export function stepWithFuture(recording: AnyRecording, cursor: number): number {
   const next = recording.stopAfter(cursor)
   if (cursor > 0 && recording.stopAfter(next) > next) return cursor

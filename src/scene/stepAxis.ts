@@ -1,21 +1,21 @@
-/** The steps that an axis shows, both ends included; step 0 is the start. */
+/** The range of steps that an axis shows, including both ends. Step 0 is the start. */
 export interface StepWindow {
   readonly first: number
   readonly last: number
 }
 
-/** The greatest number of steps that one axis shows: more would stand too close to be told apart. */
+/** With more steps on one axis, the steps would be too close together to distinguish. */
 export const WINDOW_STEPS = 120
-/** How near to an end of its window the cursor may come before the window turns over. */
+/** The window moves when the cursor is fewer than this many steps from one of its ends. */
 const MARGIN = 8
-/** How far into the next window the cursor stands when it has turned over. */
+/** The number of steps between the cursor and the trailing edge of the window after the window moves. */
 const LEAD = 20
 
 /**
- * The window that shows the cursor. It stays where it is as long as the cursor is well inside, and turns over
- * like a page when it is not: a window that followed the cursor would move everything at each step.
+ * Returns a window that contains the cursor. The window stays fixed while the cursor is well inside, and then jumps by
+ * a page. Scrolling continuously would move everything at every step.
  *
- * @param held the window so far; the same object comes back when it still serves.
+ * @param previous the current window. The same object is returned if it is still suitable.
  */
 export function followWindow(held: StepWindow | undefined, cursor: number, length: number): StepWindow {
   if (length <= WINDOW_STEPS) return sameOr(held, { first: 0, last: length })
@@ -23,7 +23,7 @@ export function followWindow(held: StepWindow | undefined, cursor: number, lengt
   return sameOr(held, windowFrom(firstOfPage(held, cursor), length))
 }
 
-/** The window of a long trace that begins at `first`, moved inside the trace. */
+/** Returns the full-size window that begins at `first`, shifted to stay within the trace. */
 function windowFrom(first: number, length: number): StepWindow {
   const start = Math.max(0, Math.min(first, length - WINDOW_STEPS))
   return { first: start, last: Math.min(length, start + WINDOW_STEPS) }
@@ -36,7 +36,10 @@ function serves({ first, last }: StepWindow, cursor: number, length: number): bo
   return cursor >= low && cursor <= high
 }
 
-/** Stepping on leaves most of the window ahead, stepping back most of it behind; a far jump stands in the middle. */
+/**
+ * Returns the first step of a new window. The window extends mostly in the direction of stepping, or is centered on the
+ * cursor after a long jump.
+ */
 function firstOfPage(held: StepWindow | undefined, cursor: number): number {
   if (held === undefined || cursor > held.last + MARGIN || cursor < held.first - MARGIN) {
     return cursor - WINDOW_STEPS / 2
@@ -48,14 +51,17 @@ function sameOr(held: StepWindow | undefined, wanted: StepWindow): StepWindow {
   return held?.first === wanted.first && held.last === wanted.last ? held : wanted
 }
 
-/** Where steps stand: those that are worth a stop one unit apart, routine between them. A recording says it. */
+/**
+ * Maps steps to axis positions. Stops (the steps that → visits) are one unit apart, and background events fall between
+ * them. `Recording` implements this interface.
+ */
 export interface StepPlaces {
   placeOf(step: number): number
-  /** The step that is worth stop number `number`. */
+  /** Returns the step of stop number `number`. */
   stopAt(number: number): number
 }
 
-/** Maps steps to pixels. Steps at equal times must not fall together, so the axis counts steps, not time. */
+/** Maps steps to pixels. The axis counts steps instead of time, so that simultaneous steps do not overlap. */
 export interface StepAxis extends StepWindow {
   readonly width: number
   /** Pixels between two key steps, if the axis spaces them evenly. */
@@ -63,24 +69,22 @@ export interface StepAxis extends StepWindow {
   /** Pixels between two stops. */
   readonly spacing: number
   readonly x: (step: number) => number
-  /** The stop nearest to `x`, within the window. */
+  /** Returns the stop nearest to `x` within the window. */
   readonly stepAt: (x: number) => number
-  /** Where the ticks are, every so many stops. */
+  /** Returns the x coordinates of ticks that are `every` stops apart. */
   readonly ticks: (every: number) => number[]
 }
 
-/** Every step is worth a stop. */
+/** Treats every step as a stop. */
 const EVERY_STEP: StepPlaces = { placeOf: (step) => step, stopAt: (number) => number }
 
-/**
- * @param openEnd leaves room for one step after the last: messages are still in flight there.
- */
+/** @param openEnd whether to leave space for one more step, for messages that are still in flight at the end. */
 export function stepAxis(
   { first, last }: StepWindow,
   width: number,
   openEnd = false,
   places: StepPlaces = EVERY_STEP,
-  /** The place of the last step; it moves while routine is recorded after it. */
+  /** The position of the last step, which changes while background events are recorded after it. */
   lastPlace = places.placeOf(last),
 ): StepAxis {
   const start = places.placeOf(first)
@@ -104,7 +108,7 @@ export function stepAxis(
   }
 }
 
-/** Index of the first item whose key is at least `key`, in a list ordered by key. */
+/** Returns the index of the first item whose key is at least `key`. The list must be sorted by key. */
 function firstAtLeast<I>(items: readonly I[], key: number, keyOf: (item: I) => number): number {
   let low = 0
   let high = items.length
@@ -116,7 +120,10 @@ function firstAtLeast<I>(items: readonly I[], key: number, keyOf: (item: I) => n
   return low
 }
 
-/** The items with a key between `first` and `last`, both included; its cost does not grow with the list. */
+/**
+ * Returns the items with a key from `first` to `last`, inclusive. Uses binary search, so the list must be sorted by
+ * key.
+ */
 export function between<I>(items: readonly I[], first: number, last: number, keyOf: (item: I) => number): readonly I[] {
   return items.slice(firstAtLeast(items, first, keyOf), firstAtLeast(items, last + 1, keyOf))
 }

@@ -1,9 +1,14 @@
-/** The terms of a lab and what they mean. A term's other spellings follow it after `|`; an ending in s needs none. */
+/**
+ * Maps a lab's terms to their definitions. A key may list alternative spellings separated by `|`. Plurals that end in s
+ * match automatically.
+ */
 export type Glossary = Readonly<Record<string, string>>
 
 export const nameOfTerm = (term: string): string => term.split('|')[0] as string
 
-/** A text in pieces; those that are a term have its entry of the glossary. The longest term wins. */
+/**
+ * Splits a text into pieces. A piece that is a glossary term has its glossary key in `term`. The longest match wins.
+ */
 export function withTerms(
   text: string,
   glossary: Glossary,

@@ -2,17 +2,17 @@ import { isBroken, type Property, type Verdict } from '../engine/explore/propert
 import type { Recording } from '../engine/record/recording.ts'
 import type { StepWindow } from './stepAxis.ts'
 
-/** A run of steps after which something that must always hold did not. */
+/** A range of consecutive steps in which a safety property is violated. */
 export interface Violation {
   readonly from: number
   readonly to: number
 }
 
 /**
- * The violations in a window, in a run of this configuration. Only what must always hold counts: what holds
- * eventually may well not hold yet.
+ * Returns the violations in a window. Only safety properties count, because a property that holds eventually may be
+ * false for a while.
  *
- * @param hidden names of properties that mean nothing for what runs.
+ * @param hidden the names of the properties that do not apply to this run.
  */
 export function violationsIn(
   recording: Recording<unknown>,

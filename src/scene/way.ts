@@ -1,28 +1,28 @@
 import { type Curve, curvePath, distance, lerp, type Point, pair, pointAt, section, shortOf } from './geometry.ts'
 
-/** A way of straight parts, whose corners are rounded where it is drawn. */
+/** A path of straight segments that is drawn with rounded corners. */
 export interface Bends {
   readonly corners: readonly Point[]
 }
 
-/** A curve that leaves a drawing at one edge and comes back at the opposite one. */
+/** A curve that leaves the figure at one edge and re-enters at the opposite edge. */
 export interface Wrapped {
-  /** Each is the whole curve, moved to where its part from `start` to `end` is seen. */
+  /** Copies of the whole curve, each shifted so that its part from `start` to `end` is visible. */
   readonly pieces: readonly { readonly curve: Curve; readonly start: number; readonly end: number }[]
 }
 
-/** What a message moves along. */
+/** The path that a drawn message follows. */
 export type Way = Curve | Bends | Wrapped
 
 const ROUNDING = 14
 
-/** The point of a way at `t` in 0..1. */
+/** Returns the point of a path at `t` in 0..1. */
 export function wayPoint(way: Way, t: number): Point {
   if ('pieces' in way) return pointAt(way.pieces.findLast(({ start }) => start <= t)?.curve as Curve, t)
   return 'corners' in way ? (along(way.corners, 0, t).at(-1) as Point) : pointAt(way, t)
 }
 
-/** The part of a way between `start` and `end`, both in 0..1, as the `d` of an SVG path. */
+/** Returns the part of a path between `start` and `end`, both in 0..1, as the `d` attribute of an SVG path. */
 export function wayPath(way: Way, start = 0, end = 1): string {
   if ('pieces' in way)
     return way.pieces
@@ -32,7 +32,7 @@ export function wayPath(way: Way, start = 0, end = 1): string {
   return 'corners' in way ? bentPath(along(way.corners, start, end)) : curvePath(section(way, start, end))
 }
 
-/** The corners between two places of a bent way, with the places themselves. */
+/** Returns the points of a polyline from `start` to `end` (both in 0..1), including both endpoints. */
 function along(corners: readonly Point[], start: number, end: number): Point[] {
   const lengths = corners.slice(1).map((corner, i) => distance(corners[i] as Point, corner))
   const whole = lengths.reduce((sum, length) => sum + length, 0)

@@ -6,7 +6,7 @@ import { shownChanges } from '../focus.ts'
 import { parseCondition } from './condition.ts'
 import { type Asker, nodeChoice, occasionOf, procedureOf, sentBy, type Trace } from './question.ts'
 
-/** Wrong choices are what happens in so many steps before and after. */
+/** Wrong choices are taken from the events within this many steps before and after the question. */
 const NEAR = 12
 
 const stepsNear = ({ index }: Step<unknown>, { recording }: Trace) =>
@@ -17,7 +17,7 @@ const byName = new Intl.Collator('en', { numeric: true })
 export const askReceiver: Asker = (step, trace) => {
   if (step.sendsMore) return undefined
   const receivers = new Set(sentBy(step, trace).map(({ to }) => to))
-  // A message that names the receiver has answered already.
+  // Skip the question if the incoming message's label already reveals the receiver.
   const named = step.kind === 'message' ? trace.names.label(step.input).split(/\W+/) : []
   if (named.some((word) => receivers.has(word))) return undefined
   const others = trace.recording
@@ -53,7 +53,8 @@ export const askLine: Asker = (step, trace) => {
   const last = lines.findIndex(({ id }) => id === runningLine(step))
   const outermost = lines[0]?.indent ?? 0
   const ran = new Set(step.notes.map(({ line }) => line))
-  // A line may run without a note. Offered are those that other steps end in, and that this one can have passed by.
+  // A line can run without leaving a note. A wrong choice must therefore be a line at which a nearby step ends and that
+  // this step could have skipped.
   const ends = new Set(stepsNear(step, trace).map(runningLine))
   const offered = lines.filter(
     ({ id, indent }, i) => i === last || (ends.has(id) && !ran.has(id) && (i > last || indent > outermost)),
@@ -71,7 +72,7 @@ export const askValue: Asker = (step, trace) => {
   const valuesOf = ({ notes }: Step<unknown>) =>
     notes.flatMap((note) => (note.line === line.id && note.outcome === undefined ? (note.value ?? []) : []))
   const found = valuesOf(step)
-  // What the question itself says is not worth asking.
+  // Skip the question if its own text already contains the answer.
   if (found.some((value) => plain(occasionOf(step, trace)).includes(value))) return undefined
   const seen = [...new Set(stepsNear(step, trace).flatMap(valuesOf))].sort(byName.compare)
   return {

@@ -1,4 +1,4 @@
-/** What a line of pseudo-code tests, or waits for. */
+/** The condition that a line of pseudocode tests or waits for. */
 export interface Condition {
   readonly keyword: 'if' | 'wait'
   readonly text: string
@@ -7,8 +7,8 @@ export interface Condition {
 const IF = /^(?:else )?if /
 
 /**
- * Parses a line of pseudo-code. `if`, `else if` and `wait` are keywords of the listings: a line that begins otherwise
- * has no condition to ask about. `test/unit/scene/condition.test.ts` notices when a line loses its keyword.
+ * Parses the condition of a pseudocode line. Only lines that begin with the keywords `if`, `else if` or `wait` have a
+ * condition. `test/unit/scene/condition.test.ts` fails if a line loses its keyword.
  */
 export function parseCondition(line: string): Condition | undefined {
   const keyword = IF.test(line) ? 'if' : line.startsWith('wait') ? 'wait' : undefined

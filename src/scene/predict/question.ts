@@ -5,41 +5,41 @@ import type { Step } from '../../engine/record/step.ts'
 import type { Procedure } from '../../engine/run/protocol.ts'
 import type { FieldLabels } from '../fieldNames.ts'
 
-/** One answer that can be given. */
+/** One possible answer to a Predict question. */
 export interface Choice {
-  /** No other choice of its question has it. */
+  /** The text of the choice, unique within its question. */
   readonly label: string
-  /** Each choice is held against the step by itself. */
+  /** Whether the choice matches the step. Each choice is checked independently. */
   readonly isRight: boolean
-  /** What is known of it before the step: "now 58". */
+  /** Extra information that is known before the step, such as "now 58". */
   readonly detail?: string
-  /** The marks of the figure that stand for it, as a selector. */
+  /** A CSS selector for the shapes in the figure that represent this choice. */
   readonly marks?: string
-  /** The line of the listing that it is. */
+  /** The id of the pseudocode line, if the choice is a line. */
   readonly line?: string
-  /** What to tell who chose it, if it is wrong. */
+  /** The explanation that is shown if the user picks this choice and it is wrong. */
   readonly whyNot?: string
 }
 
-/** What is asked before a step. */
+/** A proposed question about the next step. It is used only if exactly one choice is correct. */
 export interface Draft {
   readonly kind: string
   readonly asks: Sentence
-  /** What one must know to answer, where the figure does not show it. */
+  /** Information that the user needs for the answer and that the figure does not show. */
   readonly given?: string
-  /** In an order that does not depend on which one is right. */
+  /** The order of the choices must not depend on which choice is correct. */
   readonly choices: readonly Choice[]
-  /** Why, where the step's own sentence and conditions do not say it. */
+  /** The explanation of the correct answer, if the step's narration and conditions do not already give it. */
   readonly reason?: string
 }
 
-/** A draft with exactly one right choice. */
+/** A Predict question with exactly one correct choice. */
 export interface Question extends Draft {
   readonly step: number
   readonly right: Choice
 }
 
-/** What questions are made from. */
+/** The run data from which Predict questions are generated. */
 export interface Trace {
   readonly recording: Recording<unknown>
   readonly names: Names & { readonly fieldLabels?: FieldLabels }
@@ -50,7 +50,7 @@ export interface Trace {
 /** A step that runs on a node. */
 export type NodeStep = Step<unknown> & { readonly node: Address }
 
-/** Makes one kind of question; undefined for a step that it has nothing to ask of. */
+/** Generates one kind of question about a step. Returns undefined if that kind does not apply to the step. */
 export type Asker = (step: NodeStep, trace: Trace) => Draft | undefined
 
 export function nodeChoice(address: Address, isRight: boolean): Choice {
@@ -58,12 +58,12 @@ export function nodeChoice(address: Address, isRight: boolean): Choice {
   return { label, isRight, marks: `[data-node=${JSON.stringify(label)}]` }
 }
 
-/** The procedure that a step begins in: where it ends would tell what it decides. */
+/** Returns the procedure in which a step begins. Showing the procedure in which it ends could reveal the answer. */
 export function procedureOf(step: Step<unknown>, { listing }: Trace): Procedure | undefined {
   return findLine(listing, step.notes.find(({ line }) => line !== undefined)?.line ?? '')?.procedure
 }
 
-/** What sets a step off, without what comes of it. */
+/** Describes the event that triggers a step, without revealing the step's result. */
 export function occasionOf(step: NodeStep, trace: Trace): Sentence {
   if (step.kind === 'message' && step.from !== null && step.from !== step.node)
     return say`${node(step.node)} receives ${call(trace.names.label(step.input))} from ${node(step.from)}.`
@@ -77,10 +77,14 @@ export function sentBy(step: Step<unknown>, { recording }: Trace) {
   return step.sent.flatMap((id) => recording.message(id) ?? [])
 }
 
-/** The right choice among wrong ones, `most` in all, in their own order and the same in every window. */
+/**
+ * Returns at most `max` choices, including the correct choice, in their original order. The selection is deterministic,
+ * so every window shows the same choices.
+ */
 export function narrowed(choices: readonly Choice[], most: number, step: number): readonly Choice[] {
   if (choices.length <= most) return choices
-  // Neighbours in the list are the likeliest mistakes. Which of them is right must not follow from its place.
+  // Neighbors in the list are the most plausible wrong answers. Hashing the step number keeps the position of the
+  // correct choice unpredictable.
   const place = (Math.imul(step, 0x9e3779b1) >>> 16) % most
   const first = choices.findIndex(({ isRight }) => isRight) - place
   return choices.filter((_, i) => (i - first + choices.length) % choices.length < most)

@@ -7,11 +7,14 @@ export interface Answer {
   readonly choice: Choice
 }
 
-/** Why the right choice is right: the lab's reason, else the step's last condition. Without both, its sentence says it. */
+/**
+ * Explains the correct answer with the lab's reason, or else with the step's last condition. Returns an empty string if
+ * neither exists, because the narration then explains the step.
+ */
 export function reasonOf({ step: index, kind, reason }: Question, { recording, listing }: Trace): string {
   const step = recording.step(index)
   if (reason !== undefined || step === undefined) return reason ?? ''
-  // An answer goes to who has asked, however the condition comes out.
+  // A reply goes to the sender of the request regardless of the condition, so the condition explains nothing.
   if (kind === 'receiver' && step.sent.some((id) => recording.message(id)?.to === step.from)) return ''
   const condition = step.notes.findLast(({ outcome, value }) => outcome !== undefined && value !== undefined)
   if (condition === undefined) return ''
@@ -19,7 +22,7 @@ export function reasonOf({ step: index, kind, reason }: Question, { recording, l
   return `${line === undefined ? '' : `“${line}”: `}${condition.value}? ${condition.outcome ? 'Yes' : 'No'}.`
 }
 
-/** One row an answer (RFC 4180). */
+/** Formats the answers as CSV (RFC 4180), with one row per answer. */
 export function csvOfAnswers(title: string, answers: readonly Answer[], trace: Trace): string {
   const rows = answers.map(({ question, choice }) => [
     quoted(title),
@@ -31,5 +34,5 @@ export function csvOfAnswers(title: string, answers: readonly Answer[], trace: T
   return `${['scenario,step,question,answer,right_answer,points,reason', ...rows].join('\r\n')}\r\n`
 }
 
-/** Names come from scenarios: a spreadsheet must not take one for a formula. */
+/** Names come from untrusted scenarios, so escape any text that a spreadsheet would treat as a formula. */
 const quoted = (text: string) => `"${text.replace(/^\s*[=+@-]/, "'$&").replaceAll('"', '""')}"`

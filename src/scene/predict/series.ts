@@ -3,12 +3,12 @@ import { type Asker, type NodeStep, narrowed, type Question, type Trace } from '
 
 const MOST_CHOICES = 12
 const SERIES = 8
-/** Of these, so many at most are the lab's own. */
+/** The maximum number of questions in a quiz that come from the lab's own generators. */
 const OWN = 6
-/** A series is about the first stops of a long run: to look at a step runs its handler again. */
+/** A quiz covers only the beginning of a long run, because inspecting a step runs its handler again. */
 const STOPS = 300
 
-/** Taken in turn, so that like steps are not asked about alike. */
+/** The orders are used in rotation, so that similar steps get different kinds of questions. */
 const ORDERS = [
   [askLine, askCondition, askValue, askReceiver, askChange],
   [askCondition, askValue, askLine, askChange, askReceiver],
@@ -30,15 +30,15 @@ function firstFit(index: number, trace: Trace, askers: readonly Asker[]): Questi
   return undefined
 }
 
-/** What is asked before a step: the lab's own question if it has one, else one that every trace answers. */
+/** Returns the question for a step: the lab's own question if there is one, otherwise a generic question. */
 export function questionOf(index: number, trace: Trace, own: readonly Asker[]): Question | undefined {
   const kind = trace.recording.step(index)?.kind
-  // What the script does next follows from nothing that a student could know.
+  // A student cannot predict the scenario's next scripted action, so such steps get no generic question.
   if (kind !== 'message' && kind !== 'timer') return firstFit(index, trace, own)
   return firstFit(index, trace, [...own, ...(ORDERS[index % ORDERS.length] ?? [])])
 }
 
-/** The steps that a series asks about, in order. */
+/** Returns the steps that the quiz asks about, in ascending order. */
 export function seriesOf(trace: Trace, own: readonly Asker[]): number[] {
   const { recording } = trace
   const stops: number[] = []

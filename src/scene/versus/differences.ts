@@ -10,13 +10,13 @@ export interface Standing {
   readonly words: string
 }
 
-/** What is not the same in two frames. */
+/** The differences between the frames of two runs. */
 export interface Differences {
-  /** Of those that both runs have. */
+  /** The invariants that both runs check and whose status differs. */
   readonly checks: readonly { readonly label: string; readonly standings: Both<Standing> }[]
   readonly nodes: readonly Address[]
   readonly values: readonly (DifferingValue & { readonly node: Address })[]
-  /** Whether there are more values than these, or more nodes than were looked at. */
+  /** Whether some values or nodes were left out because of the size limits. */
   readonly isPartial: boolean
 }
 
@@ -40,13 +40,13 @@ export function differencesOf(runs: Both<ComparedRun>, frames: Both<Frame<unknow
   return {
     checks: differingChecks(runs, frames),
     nodes: [...new Set(found.map(({ node }) => node))],
-    // Few rows are in sight: every node has its first one before any has a second.
+    // Only a few rows are visible, so list the first difference of every node before any second difference.
     values: found.toSorted((a, b) => a.rank - b.rank).slice(0, MOST_VALUES),
     isPartial: isPartial || found.length > MOST_VALUES,
   }
 }
 
-/** States of two labs have nothing in common but whether a node of the same name is up. */
+/** Yields the differences of one node. For runs of two different labs, only the node's status can be compared. */
 function* ofNode(
   node: Address,
   frames: Both<Frame<unknown>>,

@@ -1,10 +1,11 @@
-/** Places in two lists that have the same entry. */
+/** The indexes of an equal entry in two lists. */
 export type Match = readonly [number, number]
 
 /**
- * A longest common subsequence.
+ * Returns a longest common subsequence as pairs of indexes.
  *
- * @param mostCells of the table that finds it: lists that need more are matched only as far as they begin alike.
+ * @param maxCells the size limit of the dynamic programming table. For larger inputs, only the common prefix is
+ * matched.
  */
 export function matches(a: readonly string[], b: readonly string[], mostCells: number): Match[] {
   const found: Match[] = []

@@ -11,26 +11,26 @@ export const both = <T, U>([a, b]: Both<T>, make: (one: T, side: 0 | 1) => U): B
 
 export interface ComparedRun {
   readonly protocol: AnyProtocol
-  /** With all that was done by hand. */
+  /** The scenario, including all user actions. */
   readonly scenario: Scenario
   readonly recording: Recording<unknown>
 }
 
-/** Two runs on one timeline. */
+/** Two runs aligned on one timeline. */
 export interface Pairing {
   readonly alignment: Alignment
-  /** Where both begin the same action. */
+  /** The positions at which both runs start the same action. */
   readonly actions: readonly { readonly position: number; readonly label: string }[]
-  /** The stretches of positions at which they do different things, both ends included. */
+  /** The ranges of positions (inclusive) in which the runs have different events. */
   readonly apart: readonly { readonly from: number; readonly to: number }[]
 }
 
-/** For all matching of two runs together: some hundredths of a second. */
+/** The total table size for matching two runs. This takes some tens of milliseconds. */
 const MOST_CELLS = 4_000_000
 
 /**
- * Runs meet at the actions that both have, known by their marks, whatever their labs. Between two of these they meet at
- * the same events, so that one step more on one side does not make all later ones differ.
+ * Aligns two runs, even from different labs, at the actions that they share, identified by their marks. Between two
+ * such actions, it aligns equal events, so that one extra step on one side does not make all later steps differ.
  */
 export function pair(runs: Both<ComparedRun>): Pairing {
   const stops = both(runs, ({ recording }) => recording.steps.filter((step) => !isRoutine(step)))
@@ -55,7 +55,7 @@ export function pair(runs: Both<ComparedRun>): Pairing {
   return { alignment, actions, apart: stretchesApart(alignment, deeds) }
 }
 
-/** The stops at which the runs meet: those of the actions, and the same events between them. */
+/** Returns the index pairs at which the runs are aligned: the shared actions and the equal events between them. */
 function meetings(events: Both<readonly string[]>, actions: readonly Match[]): Match[] {
   const ends = [...actions, both(events, ({ length }) => length)]
   return ends.flatMap((end, i) => {
@@ -88,7 +88,9 @@ interface Beginning {
   readonly label: string
 }
 
-/** The first stop of each action. What was done by hand without a mark is an event like others. */
+/**
+ * Returns the first non-background step of each action. A user action without a mark is treated as an ordinary event.
+ */
 function beginnings(stops: readonly Step<unknown>[], actions: readonly Action[]): Beginning[] {
   const found = new Map<Action, Beginning>()
   stops.forEach((step, stop) => {

@@ -8,12 +8,15 @@ export interface DifferingValue {
   readonly values: Both<string>
 }
 
-/** Numbers of timers and readings of the clock differ as soon as anything does, and explain nothing. */
+/** Timer IDs and clock readings differ as soon as anything else does, so they explain nothing. */
 const INCIDENTAL = /timer|_us$/i
 const MOST_ENTRIES = 8
 const DEEPEST = 3
 
-/** The innermost parts in which two values differ, each by the way to it. A list of plain values is one part. */
+/**
+ * Yields the innermost parts in which two values differ, each with its field path. A short list of primitives counts as
+ * one part.
+ */
 export function* differingValues(
   a: unknown,
   b: unknown,

@@ -6,7 +6,7 @@ import type { Asking } from './story.ts'
 
 type Run = Pick<Asking, 'causes' | 'recording' | 'names'> & { readonly actions: Scenario['actions'] }
 
-/** The short answer to "Why this step?": the earlier event that led to it most directly. */
+/** Returns the short answer to "Why this step?": the earlier event that led to the step most directly. */
 export function directCause(step: Step<unknown> | undefined, run: Run): Sentence {
   if (step === undefined) return ['The run has not started yet. Step forward to see the first event and its cause.']
   const cause = causeOf(step, run)
@@ -40,11 +40,14 @@ function timerFired({ node, input }: Step<unknown>): Sentence {
   return node === null ? [`${timer} fired.`] : say`${timer} fired at ${named(node)}.`
 }
 
-/** The step that lost the message, sent it or set the timer. Failing that, the latest step that changed the outcome. */
+/**
+ * Returns the step that lost the message, sent it or set the timer. If there is none, returns the latest step that
+ * changed the outcome.
+ */
 export function causeOf(step: Step<unknown>, { causes, recording }: Run): Step<unknown> | undefined {
   const cause = causes.obstacle(step) ?? causes.trigger(step) ?? causes.sendingCommand(step)
   if (cause !== undefined || step.kind !== 'message') return cause
-  // A background step, such as a heartbeat, is a useful answer only if it has a sentence and is no mere reply.
+  // A background step, such as a heartbeat, is a useful answer only if it has narration and is not just a reply.
   const sender = recording.step(step.causedBy ?? 0)
   const isNarrated = sender?.kind !== 'message' && sender?.notes.some(({ says, sends }) => says ?? sends)
   return isNarrated ? sender : causes.writers(step)[0]?.step

@@ -12,41 +12,49 @@ import { valueWords } from './values.ts'
 
 type AnyStep = Step<unknown>
 
-/** A step in an answer to "Why?" or to "What follows?". */
+/** One step in a chain of causes or effects in the "Why?" panel. */
 export interface Link {
   readonly step: number
-  /** The step of the answer that it hangs on. */
+  /** The step in the chain that this step is attached to. */
   readonly of?: number | undefined
-  /** By a message or a timer, by what a node remembers, or by a message that did not come. */
+  /**
+   * The kind of connection: a message or timer (`chain`), a node's state (`state`), or a message that did not arrive
+   * (`missed`).
+   */
   readonly kind: 'chain' | 'state' | 'missed'
-  /** How it hangs there, in a few words. */
+  /** A short description of the connection to the parent step. */
   readonly how: string
   readonly sentence: Sentence
-  /** What its lines of code found. */
+  /** The pseudocode lines that the step evaluated, with their results. */
   readonly found?: readonly { readonly line: string; readonly result: string }[]
-  /** What would have been said if it had been different. */
+  /** The narration that the affected step would have had without this cause. */
   readonly otherwise?: Sentence | undefined
 }
 
-/** A run that is asked. */
+/** The run data needed to trace causes and effects. */
 export interface Asking {
   readonly causes: Causes
   readonly recording: Recording<unknown>
   readonly names: Names
   readonly fieldLabels?: FieldLabels | undefined
   readonly listing: readonly Procedure[]
-  /** The last step that may be told, while the user predicts. */
+  /** The last step that may be revealed while the user is predicting. */
   readonly horizon?: number | undefined
 }
 
-/** Links as they are found; `undefined` between them lets who asks take a rest. */
+/** A lazy sequence of links. An `undefined` entry lets the consumer pause during a long search. */
 export type Story = Iterable<Link | undefined>
 
 const MOST_FOUND = 2
-/** The latest ones: that each of a hundred agents has registered explains no offer. */
+/**
+ * Only the latest writers are listed. For example, the registrations of a hundred agents would not explain an offer.
+ */
 const MOST_WRITERS = 3
 
-/** The chain of messages that led to a step, backwards, each step followed by what else decided it. */
+/**
+ * Yields the chain of messages that led to a step, latest first. Each step is followed by the other steps that
+ * influenced it.
+ */
 export function* causesOf(run: Asking, asked: AnyStep, hanging: Partial<Link> = {}): Story {
   const { causes } = run
   const chain: AnyStep[] = []
@@ -85,14 +93,15 @@ export function* causesOf(run: Asking, asked: AnyStep, hanging: Partial<Link> = 
           `Without this change, in step ${formatStepNumber(run.recording, step.index)}: `,
         ),
       } as const
-      // Where no message leads further back, as in a thread, the one step that it builds on does.
+      // If no message leads further back, as in a thread, continue from the only earlier step of this node that the
+      // step depends on.
       if (step === chain.at(-1) && own.length === 1 && writer === own[0]) yield* causesOf(run, writer.step, hangs)
       else yield { ...linkOf(run, writer.step), ...hangs }
     }
   }
 }
 
-/** The later steps that a step sets off or decides, and those that they do. */
+/** Yields the later steps that a step triggers or influences, directly or indirectly. */
 export function* effectsOf(run: Asking, asked: AnyStep): Story {
   const { causes, recording } = run
   const reached = new Set<AnyStep | undefined>([asked])
@@ -131,7 +140,7 @@ export function* effectsOf(run: Asking, asked: AnyStep): Story {
 function* missedBy(run: Asking, step: AnyStep): Story {
   for (const { record, otherwise: notes } of run.causes.missed(step)) {
     const otherwise = instead(run, step, notes, 'If this message had arrived first: ')
-    // What a message in flight would do is what the user may be about to predict.
+    // Do not reveal the effect of an in-flight message that the user may be about to predict.
     if (otherwise === undefined || record.endStep > (run.horizon ?? Infinity)) continue
     const fate = wrong(record.endStep < step.index ? 'was lost' : 'is still in flight')
     yield {
@@ -179,7 +188,7 @@ function written({ recording, fieldLabels }: Asking, { paths, state }: Writer, r
   return value === undefined ? field : `${field} (now ${value})`
 }
 
-/** Other notes of a step as a sentence, where that is another one. */
+/** Narrates a step with alternative notes. Returns undefined if the result equals the actual narration. */
 function instead(
   { names }: Asking,
   step: AnyStep,

@@ -6,7 +6,7 @@ import type { Frame } from '../../engine/record/frame.ts'
 const LONGEST = 28
 const DEEPEST = 2
 
-/** A value in a few letters; undefined where it takes more. */
+/** Formats a value as short text. Returns undefined if the value is too long or too complex. */
 export function valueWords(value: unknown): string | undefined {
   if (value === null || value === undefined) return 'nil'
   if (isCompound(value) && (!Array.isArray(value) || value.some(isCompound))) return undefined
@@ -16,7 +16,7 @@ export function valueWords(value: unknown): string | undefined {
   return words.length > LONGEST ? undefined : words || 'none'
 }
 
-/** The values of a node that the run has changed so far. */
+/** Returns the paths of the values in a node's state that differ from the initial state. */
 export function changedValues(frame: Frame<unknown>, node: Address): Path[] {
   const differing = (first: unknown, now: unknown, path: Path): Path[] => {
     if (isSameData(first, now)) return []
@@ -29,7 +29,10 @@ export function changedValues(frame: Frame<unknown>, node: Address): Path[] {
   )
 }
 
-/** Where a field of the page stands in a state: by its name, or as `copy K14` does, by its last word one level down. */
+/**
+ * Finds the state path of a displayed field. Tries the field's name, and then looks one level down for the part after
+ * the first space (`K14` in `copy K14`).
+ */
 export function pathOfField(state: unknown, name: string): Path | undefined {
   if (!isCompound(state)) return undefined
   const last = name.slice(name.indexOf(' ') + 1)
