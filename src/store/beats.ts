@@ -9,7 +9,7 @@ import { runsAs } from './editedWords.ts'
 import { isEmbedded } from './embedded.ts'
 import { builtInNameOf, type Opened } from './opened.ts'
 
-/** A run with more steps than this opens in key steps. */
+/** A run with more steps than this opens in Key steps mode. */
 export const MAX_SHORT_RUN = 25
 const MIN_KEY_STEPS = 6
 const DEFAULT_KEY_STEPS = 8
@@ -32,7 +32,10 @@ export function hasKeySteps(opened: Opened): boolean {
   return Boolean(opened.scenario.beats?.length) || (canDerive(opened) && opened.length > MAX_SHORT_RUN)
 }
 
-/** The key steps of a run, as far as it is recorded: those of its file, or derived ones for the user's own input. */
+/**
+ * Returns the key steps in the recorded part of a run: those from the scenario file, or derived ones for the user's own
+ * input.
+ */
 export function beatsOf(opened: Opened): readonly PlacedBeat[] {
   if (!hasKeySteps(opened)) return NONE
   const { scenario, recording, length, recordingOn } = opened
@@ -103,7 +106,7 @@ export function claimAt(opened: Opened): Sentence | undefined {
   const found = beatsOf(opened).find(({ step }) => step === cursor)
   if (found === undefined || found.isDerived) return undefined
   if (!claimHolds(found.beat, factsOf(protocol, frame))) return undefined
-  // It may name a node that is still to come.
+  // The claim may name a node that does not exist yet at this step.
   return claimSentence(found.beat.claim, recording.addressesAt(recording.length))
 }
 

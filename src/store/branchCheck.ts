@@ -1,23 +1,26 @@
 import type { Action, Scenario } from '../engine/scenario/scenario.ts'
 import type { BranchOrigin, FoundWay } from './branches.ts'
 
-/** The greatest number of branches beside the trunk that a link carries, and of later actions on each. */
+/**
+ * The maximum number of branches in a link, not counting the original run. Also limits the later actions of each
+ * branch.
+ */
 const MAX_BRANCHES = 200
 
-/** A fork further on than this is in no recording. */
+/** No recording has more steps than this. */
 const MAX_FORK = 600_000
 
-/** Actions that are checked for all branches together: about a second. */
+/** The maximum number of actions to validate across all branches, which takes about a second. */
 const MAX_CHECKED_ACTIONS = 400_000
 
-/** Whether the branches are few enough to be checked on this scenario. */
+/** Whether there are few enough branches and actions to validate them quickly for this scenario. */
 export function checkIsBounded(scenario: Scenario, branches: readonly BranchOrigin[]): boolean {
   const byHand = branches.reduce((sum, { later = [] }) => sum + 1 + later.length, 0)
   const longest = scenario.actions.length + byHand
   return branches.length <= MAX_BRANCHES && branches.length * longest <= MAX_CHECKED_ACTIONS
 }
 
-/** The origins of branches as they stand in a link, or what is wrong with their shape. */
+/** Parses the branch origins in a link. Returns an error message if they are malformed. */
 export function readOrigins(found: unknown): readonly BranchOrigin[] | string {
   if (!Array.isArray(found)) return 'The link is damaged: its list of branches (alternative runs) cannot be read.'
   if (found.length > MAX_BRANCHES)

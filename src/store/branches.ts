@@ -3,59 +3,64 @@ import type { Recording } from '../engine/record/recording.ts'
 import { type Action, actionsUpTo, type Scenario } from '../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../protocols/registry.ts'
 
-/** Numbers the branches of a tree; 0 is the scenario as it was opened. */
+/** The index of a branch in its tree. Branch 0 is the original run of the opened scenario. */
 export type BranchId = number
 
-/** What makes a branch: an intervention, right after a step of another branch. */
+/** The definition of a branch: a user action that is applied right after a step of the parent branch. */
 export interface BranchOrigin {
   readonly parent: BranchId
-  /** The intervention; its `at_step` is the fork. */
+  /** The user action. Its `at_step` is the step at which the branch forks. */
   readonly action: Action
-  /** What was done at the end of the branch since, each at its own `at_step`. */
+  /** Actions that the user added at the end of the branch later, each with its own `at_step`. */
   readonly later?: readonly Action[]
-  /** Where it goes a way that an exploration has found, in which nothing else happens. */
+  /** Set if the branch replays a counterexample from the model checker. No other events happen in such a branch. */
   readonly way?: FoundWay
 }
 
 export interface FoundWay {
-  /** How many actions of the script have begun before; no other does. */
+  /**
+   * The number of scripted actions that start before the counterexample. The remaining scripted actions are omitted.
+   */
   readonly begun: number
-  /** What nodes choose from the start on, where they choose. */
+  /** The nondeterministic choices that nodes make from the start of the run, if any. */
   readonly choices?: readonly number[]
-  /** When it ends, where the scenario would end sooner. */
+  /** The end time of the run, if the scenario would otherwise end too early. */
   readonly until_ms?: number
 }
 
 export interface Branch {
   readonly id: BranchId
-  /** Undefined for the trunk. */
+  /** Undefined for the original run (branch 0). */
   readonly origin: BranchOrigin | undefined
-  /** The opened scenario with every intervention that leads to this branch. */
+  /** The opened scenario plus all user actions that lead to this branch. */
   readonly scenario: Scenario
-  /** The branch that it has its past from, as that was then, and how many steps of it; undefined: its past is its own. */
+  /**
+   * The branch version whose first `steps` steps this branch shares. Undefined if the branch is recorded from the
+   * start.
+   */
   readonly past: { readonly branch: Branch; readonly steps: number } | undefined
 }
 
 type AnyRecorder = Recorder<unknown, unknown, unknown, unknown>
 
 /**
- * The actions of a branch: those of its parent, then the intervention. What was done by hand after the fork
- * belongs to the parent's future, which the branch does not share.
+ * Returns the actions of a new branch: the parent's actions, followed by `intervention`. Omits the parent's user
+ * actions after the fork.
  *
- * @param begun how many actions of the script the branch has; without it, all.
+ * @param begun the number of scripted actions to keep. Defaults to all.
  */
 export function branchedActions(parent: Scenario, intervention: Action, begun?: number): Action[] {
   return [...actionsUpTo(parent, intervention.at_step ?? 0, begun), intervention]
 }
 
 /**
- * The runs that grow out of one scenario: each intervention opens a branch, and every branch is kept. A branch
- * is described by its scenario alone; it is recorded when it is first looked at.
+ * The alternative runs of one scenario. Each user action in the middle of a run creates a branch, and all branches are
+ * kept. A branch is fully defined by its scenario and is recorded when it is first shown.
  */
 export class BranchTree {
   readonly branches: readonly Branch[]
   readonly #protocol: AnyProtocol
-  /** Of every version of a branch: what is undone need not be recorded again. */
+  /** Has an entry for every version of a branch, so that undo does not need to record the run again. */
   readonly #recorders: WeakMap<Branch, AnyRecorder>
 
   private constructor(protocol: AnyProtocol, branches: readonly Branch[], recorders: WeakMap<Branch, AnyRecorder>) {
@@ -64,13 +69,15 @@ export class BranchTree {
     this.#recorders = recorders
   }
 
-  /** A tree that is only a trunk. */
+  /** Creates a tree that contains only the original run. */
   static of(protocol: AnyProtocol, scenario: Scenario): BranchTree {
     const trunk = { id: 0, origin: undefined, scenario, past: undefined }
     return new BranchTree(protocol, [trunk], new WeakMap())
   }
 
-  /** A tree with one more branch; its id is the last. Throws a RangeError when there is no such parent. */
+  /**
+   * Returns a tree with one more branch, which gets the highest id. Throws a RangeError if the parent does not exist.
+   */
   grow(origin: BranchOrigin): BranchTree {
     const parent = this.branch(origin.parent)
     const { action, later = [], way } = origin
@@ -80,13 +87,14 @@ export class BranchTree {
       id: this.branches.length,
       origin,
       scenario: { ...parent.scenario, actions, ...(choices && { choices }), ...(until_ms && { until_ms }) },
-      // Who takes part may follow from the script: a way that lacks some of it is recorded from its start.
+      // The set of nodes may depend on the script. A counterexample omits part of the script, so it is recorded from
+      // the start.
       past: way === undefined ? { branch: parent, steps: action.at_step ?? 0 } : undefined,
     }
     return this.#with([...this.branches, branch])
   }
 
-  /** A tree in which a branch goes on with what is done at its end. Throws a RangeError for the trunk. */
+  /** Returns a tree in which `actions` are appended to a branch. Throws a RangeError for the original run. */
   extend(id: BranchId, actions: readonly Action[]): BranchTree {
     const before = this.branch(id)
     if (before.origin === undefined)
@@ -106,12 +114,12 @@ export class BranchTree {
     return branch
   }
 
-  /** What makes each of the branches beside the trunk. */
+  /** The origins of all branches except the original run. */
   get origins(): readonly BranchOrigin[] {
     return this.branches.flatMap(({ origin }) => (origin === undefined ? [] : [origin]))
   }
 
-  /** The recorder of a branch; it shares its past with its parent when that is recorded as far as the fork. */
+  /** Returns the recorder of a branch. Reuses the parent's steps if the parent is recorded up to the fork. */
   recorder(id: BranchId): AnyRecorder {
     const branch = this.branch(id)
     const known = this.#recorders.get(branch)
@@ -125,17 +133,19 @@ export class BranchTree {
     return recorder
   }
 
-  /** The recording of a branch that has been looked at. */
+  /** Returns the recording of a branch, or undefined if the branch has not been shown yet. */
   recording(id: BranchId): Recording<unknown> | undefined {
     return this.#recorders.get(this.branch(id))?.recording
   }
 
-  /** The same branches, to be recorded anew when they are looked at: recordings take memory. */
+  /**
+   * Returns the same branches without their recordings, to free memory. Each branch is recorded again when it is shown.
+   */
   unrecorded(): BranchTree {
     return new BranchTree(this.#protocol, this.branches, new WeakMap())
   }
 
-  /** The same branches for views that read their scenarios in other words. It is not to be recorded. */
+  /** Returns the same branches with transformed scenarios, for display only. The result must not be recorded. */
   seenAs(reword: (scenario: Scenario) => Scenario): BranchTree {
     return this.#with(this.branches.map((branch) => ({ ...branch, scenario: reword(branch.scenario) })))
   }

@@ -11,7 +11,7 @@ export type Loaded =
 
 const loaded = new Map<string, Scenario>()
 
-/** Loads a built-in scenario by its name. The address is relative to the page's, wherever that is served. */
+/** Loads a built-in scenario by name. The URL is relative to the page, so the app can be served from any path. */
 export async function loadBuiltIn(name: string): Promise<Loaded> {
   const known = loaded.get(name)
   if (known !== undefined) return { ok: true, scenario: known }
@@ -20,7 +20,7 @@ export async function loadBuiltIn(name: string): Promise<Loaded> {
   return result
 }
 
-/** A built-in scenario, if it has been loaded: that which an edited one is based on, by its `basedOn`. */
+/** Returns a built-in scenario if it is already loaded. Used to find the original (`basedOn`) of an edited scenario. */
 export const builtInNamed = (name: string | undefined): Scenario | undefined =>
   name === undefined ? undefined : loaded.get(name)
 

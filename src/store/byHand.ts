@@ -13,25 +13,25 @@ import { inWords, runsAs, valuesOf } from './editedWords.ts'
 import type { Opened, Snapshot, Source } from './opened.ts'
 import { isSameDeed, scriptOf, withWholeScript } from './script.ts'
 
-/** What comes of something that the user does, or why it cannot be done. */
+/** The session state that results from a user's action or edit, or the errors that prevent the change. */
 export type Outcome =
   | {
       readonly ok: true
       readonly next: Snapshot
-      /** Whether something was done to messages that do not exist any more. */
+      /** Set if actions were removed because the messages that they apply to no longer exist. */
       readonly leftOut?: LeftOut | undefined
     }
   | { readonly ok: false; readonly faults: readonly Fault[] }
 
-/** Whose it was: what a user did to a message, or all or some of what the scenario does. */
+/** Which actions on messages an edit removed: the user's actions, or all or some of the scenario's scripted actions. */
 export type LeftOut = 'byHand' | 'allOfScript' | 'someOfScript'
 
 /**
- * Actions after the current step. They make longer what the user looks at the end of: the scenario, if it is the
- * user's own, or the branch. Anywhere else they open a branch.
+ * Applies actions after the current step. At the end of the user's own scenario or of a branch, the actions are
+ * appended there. Anywhere else, they create a new branch.
  *
- * @param actions done in this order, each when the one before has settled.
- * @param steps of how many steps the first consists: the last of them is shown.
+ * @param actions applied in order, each after the previous action has settled.
+ * @param steps the number of steps that the first action takes. The last of these steps is shown.
  */
 export function act(opened: Opened, actions: readonly Action[], steps: number): Outcome {
   const { protocol, frame, cursor } = opened
@@ -48,7 +48,7 @@ export function act(opened: Opened, actions: readonly Action[], steps: number): 
   const goesOn = isAtEndOfBranch(opened)
   const { scenario } = opened.tree.branch(opened.branch)
   const placed = named({ ...first, at_step: cursor }, opened.recording)
-  // The schema judges what the user asked for, as it would in a file, and what it makes of it is run.
+  // Validate the action as if it were in a scenario file, and run the parsed version, which includes defaults.
   const checked = withAction(scenario, goesOn ? scenario.actions : branchedActions(scenario, placed), placed)
   if (!checked.ok) return checked
   if (objections.length > 0) return { ok: false, faults: objections }
@@ -59,7 +59,7 @@ export function act(opened: Opened, actions: readonly Action[], steps: number): 
   return others.length === 0 ? { ok: true, next } : actWhenSettled(next, others)
 }
 
-/** Adds actions to the end of a branch, each after the step with which the one before has settled. */
+/** Appends actions to a branch, each at the step at which the previous action has settled. */
 function actWhenSettled(next: Snapshot, actions: readonly Action[]): Outcome {
   const { protocol, branch } = next
   let { tree } = next
@@ -82,7 +82,7 @@ function actWhenSettled(next: Snapshot, actions: readonly Action[]): Outcome {
   return { ok: true, next: { ...next, tree } }
 }
 
-/** The action as the schema reads it in its place, defaults included. */
+/** Validates an action in the context of the actions before it, and returns it with defaults filled in. */
 function withAction(
   scenario: Scenario,
   before: readonly Action[],
@@ -94,10 +94,10 @@ function withAction(
 }
 
 /**
- * The branch on screen as a scenario of the user's own, changed. What was done by hand stays with its event and its
- * message, whatever numbers these have now.
+ * Turns the current branch into the user's own scenario and applies `change` to it. User actions stay attached to their
+ * events and messages, even if the step and message numbers change.
  *
- * @param cursor the step to show; without it the number stays.
+ * @param cursor the step to show. Defaults to the current step number.
  */
 export function edit(opened: Opened, change: (scenario: Scenario) => Scenario, cursor?: number): Outcome {
   const { protocol, recording, tree, branch, source } = opened
@@ -121,14 +121,15 @@ export function edit(opened: Opened, change: (scenario: Scenario) => Scenario, c
     branch: 0,
     cursor: cursor ?? opened.cursor,
   })
-  // What was missing before is no news where the values stay: somebody goes on with the run, or renames it.
+  // If the parameters are unchanged (the user only extended or renamed the run), do not report actions that were
+  // already missing.
   const isNews =
     valuesOf(scenario) !== valuesOf(shown) || gone.some((one) => actions.some((old) => isSameDeed(old, one)))
   const leftOut = gone.length > 0 && isNews ? whoseIs(gone, scenario, script, tree) : undefined
   const { basedOn } = scenario
   const original = builtInNamed(basedOn)
   if (original === undefined) return { ok: true, next: next(scenario, { builtIn: undefined }), leftOut }
-  // With all values as they were, it is the original again, and says what that says.
+  // If all values match the original again, restore the original with its title and summary.
   if (runsAs(scenario, original)) return { ok: true, next: next(original, { builtIn: basedOn }) }
   // Generated key steps describe one run. Inherited ones are adapted to any run.
   const isOutdated = withGeneratedKeySteps.has(basedOn) && changed.beats === shown.beats && !runsAs(scenario, shown)
@@ -136,7 +137,9 @@ export function edit(opened: Opened, change: (scenario: Scenario) => Scenario, c
   return { ok: true, next: next(inWords(protocol, edited, original), { builtIn: undefined }), leftOut }
 }
 
-/** @param script what the built-in scenario does; without one, what the user did is in the branches. */
+/**
+ * @param script the actions of the built-in scenario. If it is empty, the user's actions are taken from the branches.
+ */
 function whoseIs(
   gone: readonly Action[],
   { actions }: Scenario,
@@ -154,7 +157,10 @@ export function snapshotOf({ source, protocol, scenario, tree, branch, cursor }:
   return { source, protocol, scenario, tree, branch, cursor }
 }
 
-/** Whether the user made the scenario, and looks at what comes of its last action. A challenge stays as it was set. */
+/**
+ * Whether the scenario is the user's own and the cursor is at or after its last action. Always false for a challenge,
+ * which must not change.
+ */
 function isAtEndOfScenario({ source, tree, recording, recordingOn, cursor, scenario }: Opened): boolean {
   const isOwn = source.builtIn === undefined && scenario.until_ms === undefined && scenario.goal === undefined
   if (!isOwn || tree.branches.length > 1 || recordingOn || !recording.complete) return false
@@ -162,15 +168,18 @@ function isAtEndOfScenario({ source, tree, recording, recordingOn, cursor, scena
   return cursor >= lastAction
 }
 
-/** What happens by itself, without an action. */
+/** The kinds of steps that happen without an action. */
 const GOES_ON: readonly StepKind[] = ['message', 'lost', 'timer']
 
-/** Whether the user looks at the last step of a branch: nothing of it is lost when it goes on otherwise. */
+/** Whether the cursor is at the last stop of a branch, so that appending an action discards nothing. */
 function isAtEndOfBranch({ branch, recording, cursor }: Opened): boolean {
   return branch !== 0 && recording.complete && recording.stopAfter(cursor) <= cursor
 }
 
-/** An action after everything else. Where time goes on by itself, the last one may have settled long before. */
+/**
+ * Schedules an action at the current point after all other actions. If timers keep the clock running, the previous
+ * action may have settled much earlier, so the time is set explicitly.
+ */
 function atTheEnd(action: Action, { protocol, frame, cursor, recording }: Opened): Action {
   if (cursor < recording.length) return named({ ...action, at_step: cursor }, recording)
   return protocol.unfinished === undefined ? action : { ...action, at_ms: Math.ceil(frame.now_us / 1000) }

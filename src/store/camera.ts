@@ -2,33 +2,36 @@ import { create } from 'zustand'
 import { type Camera, HOME } from '../scene/camera.ts'
 import type { Point } from '../scene/geometry.ts'
 
-/** How many times closer a press of a key or button goes. */
+/** The factor by which one key press or button click zooms in. */
 export const CLOSER = 2
 
-/** What can be asked of the figure on screen. */
+/** The zoom and pan commands of the visible figure. */
 export interface CameraControls {
-  /** So many times closer, or further away where it is below 1; what is in the middle stays there. */
+  /** Zooms around the center of the viewport. A factor below 1 zooms out. */
   zoomBy(factor: number): void
-  /** Shows all of it. */
+  /** Shows the whole figure. */
   home(): void
-  /** Moves a point of the whole drawing into sight, to `place` on screen; a point that is in sight stays. */
+  /**
+   * Pans so that `point` (in unzoomed coordinates) appears at the screen position `place`. Does nothing if the point is
+   * already visible.
+   */
   reveal(point: Point, place: Point): void
 }
 
 interface CameraStore {
   readonly camera: Camera
-  /** How close one can look; 1: the figure on screen cannot be looked at more closely. */
+  /** The maximum zoom factor. 1 means that the visible figure cannot be zoomed. */
   readonly closest: number
   readonly controls: CameraControls | undefined
-  /** Whether the node of the event is kept in sight. */
+  /** Whether the camera keeps the node of the current event visible. */
   readonly following: boolean
   move: (camera: Camera) => void
-  /** The figure on screen that can be looked at more closely, if there is one. */
+  /** Registers the controls of the visible figure. Pass undefined if no zoomable figure is visible. */
   attach: (controls: CameraControls | undefined, closest: number) => void
   follow: (on: boolean) => void
 }
 
-/** How the figure on screen is looked at; not part of the run. */
+/** The zoom and pan state of the visible figure. This state is not part of the run. */
 export const useCamera = create<CameraStore>()((set) => ({
   camera: HOME,
   closest: 1,

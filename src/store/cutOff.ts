@@ -2,7 +2,10 @@ import type { Address } from '../engine/kernel/role.ts'
 import { useNotices } from './notices.ts'
 import { perform } from './perform.ts'
 
-/** Cuts some nodes off from the rest, as a form lists them: with commas. Returns whether it was done. */
+/**
+ * Partitions the nodes in `side` (a comma-separated list from a form) from all other nodes. Returns whether it
+ * succeeded.
+ */
 export function cutOff(all: readonly Address[], side = ''): boolean {
   const chosen = side === '' ? [] : side.split(',')
   const rest = all.filter((name) => !chosen.includes(String(name)))

@@ -1,7 +1,7 @@
 import type { Action } from '../engine/scenario/scenario.ts'
 import type { Snapshot } from './opened.ts'
 
-/** Something that the user did by hand to what is open: it can be undone. */
+/** A user's action or edit that can be undone. */
 export interface Deed {
   /** The actions, or the name of the parameter that was changed. */
   readonly what: readonly Action[] | string
@@ -10,7 +10,7 @@ export interface Deed {
   readonly done_ms: number
 }
 
-/** What was done since the scenario was opened. Those from `at` on are undone. */
+/** The user's changes since the scenario was opened. The entries from `position` on have been undone. */
 export interface Deeds {
   readonly list: readonly Deed[]
   readonly at: number
@@ -18,23 +18,25 @@ export interface Deeds {
 
 export const NO_DEEDS: Deeds = { list: [], at: 0 }
 
-/** More are not remembered. */
 const MAX_DEEDS = 100
 
-/** A change of the same parameter sooner after the one before belongs to it: a slider makes many. */
+/**
+ * Changes to the same parameter within this time merge into one undo entry, because dragging a slider causes many
+ * changes.
+ */
 export const ONE_CHANGE_ms = 1000
 
-/** What was done last, and is not undone. */
+/** Returns the latest entry that has not been undone. */
 export function lastDeed({ list, at }: Deeds): Deed | undefined {
   return list[at - 1]
 }
 
-/** What was undone last. */
+/** Returns the most recently undone entry. */
 export function nextDeed({ list, at }: Deeds): Deed | undefined {
   return list[at]
 }
 
-/** With one more; what was undone before cannot be done again. */
+/** Returns the history with a new entry. Discards the entries that could have been redone. */
 export function withDeed(deeds: Deeds, deed: Deed): Deeds {
   const last = lastDeed(deeds)
   const isGoingOn =
@@ -44,7 +46,7 @@ export function withDeed(deeds: Deeds, deed: Deed): Deeds {
   return { list, at: list.length }
 }
 
-/** Where the user has been: the state before the first deed, then that after each. */
+/** Returns the state before the first entry, followed by the state after each entry. */
 export function statesOf({ list }: Deeds): readonly Snapshot[] {
   const [first] = list
   return first === undefined ? [] : [first.before, ...list.map(({ after }) => after)]

@@ -9,7 +9,7 @@ import { usePlayer } from './player.ts'
 import { sayWhatIsLeftOut, useSession } from './session.ts'
 import { goToLessonStart } from './steppingMode.ts'
 
-/** A run beside the session, and who gets what an edit makes of it. */
+/** A run outside the session, with a callback that receives its edited version. */
 interface Borrower {
   readonly opened: Opened
   take(next: Snapshot): void
@@ -17,7 +17,9 @@ interface Borrower {
 
 let borrower: Borrower | undefined
 
-/** Parameters change another run than the session's, until the function is called that this returns. */
+/**
+ * Applies parameter edits to another run instead of the session's run. Returns a function that ends the redirection.
+ */
 export function lendEdits(to: Borrower): () => void {
   borrower = to
   return () => {
@@ -25,7 +27,7 @@ export function lendEdits(to: Borrower): () => void {
   }
 }
 
-/** The run that parameters change. */
+/** Returns the run that parameter edits currently apply to. */
 export const editedRun = (): Opened | undefined => (borrower ?? useSession.getState()).opened
 
 function editBorrowed({ opened, take }: Borrower, change: (scenario: Scenario) => Scenario): readonly Fault[] {
@@ -37,10 +39,10 @@ function editBorrowed({ opened, take }: Borrower, change: (scenario: Scenario) =
 }
 
 /**
- * Changes a parameter and runs the scenario again; says what is wrong when the value is not possible.
+ * Changes a parameter and runs the scenario again. Shows an error notice if the value is invalid.
  *
- * @param cursor the step to go to; without it the step number stays where it exists. In Key steps mode the edited run
- *   starts at its first key step instead.
+ * @param cursor the step to show. By default the step number is kept if that step exists; in Key steps mode, the edited
+ * run starts at its first key step.
  */
 export function editScenario(what: string, change: (scenario: Scenario) => Scenario, cursor?: number): void {
   const opened = editedRun()
@@ -70,11 +72,11 @@ export function editScenario(what: string, change: (scenario: Scenario) => Scena
 }
 
 /**
- * What a scenario says of its run, and expects of it, was written for its own values. An edited version of a built-in
- * one gets words of its own (`inWords`); the title of a user's own scenario is the user's.
+ * Clears the summary and the expectations, because they were written for the old parameters. An edited built-in
+ * scenario later gets a new title and summary (`withEditDescription`). The user's own scenario keeps its title.
  */
 function asEdited(old: Scenario, changed: Scenario, builtIn: string | undefined): Scenario {
-  // Another text brings its own words.
+  // An edit that sets a new title, such as choosing another input text, supplies its own description.
   if (changed.title !== old.title) return changed
   const basedOn = builtIn ?? changed.basedOn
   return { ...changed, summary: '', expect: [], ...(basedOn === undefined ? {} : { basedOn }) }

@@ -4,10 +4,10 @@ import type { AnyProtocol } from '../protocols/registry.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
 
-/** The longest title that a scenario may have, as its schema has it. */
+/** Must match the limit in the scenario schema. */
 const MAX_TITLE = 120
 
-/** A change of a parameter: what it is now, and what it was; a parameter that was not there before has been nothing. */
+/** The new and old value of a parameter, as text. `before` is undefined if the original did not have the parameter. */
 interface Change {
   /** The parameter's name, or the id of a line of the listing. */
   readonly name: string
@@ -16,8 +16,8 @@ interface Change {
 }
 
 /**
- * An edited scenario with a title and a summary that are true of it: they say what was changed. What the original says
- * of its own run is not repeated, because nobody can know whether it holds for this one.
+ * Gives an edited scenario a title and a summary that list the changes. The original summary is dropped, because it may
+ * not be true of the edited run.
  */
 export function inWords(protocol: AnyProtocol, edited: Scenario, original: Scenario): Scenario {
   const changes = [...changesBetween(protocol, edited, original), ...putBack(protocol, edited, original)]
@@ -37,14 +37,14 @@ export function inWords(protocol: AnyProtocol, edited: Scenario, original: Scena
   }
 }
 
-/** "with 3 servers and seed 2, and without “…”". */
+/** Formats changes as, for example, "with 3 servers and seed 2, and without “…”". */
 function withAndWithout(changes: readonly Change[], { without = [] }: Scenario): string {
   const lacking = changes.filter(({ name }) => without.includes(name)).map(changeText)
   const having = changes.filter(({ name }) => !without.includes(name)).map(changeText)
   return [having.length > 0 && `with ${LIST.format(having)}`, LIST.format(lacking)].filter(Boolean).join(', and ')
 }
 
-/** Lines that the original leaves out or bends, and that are as written again. */
+/** Returns the lines of code that the original disables or mutates and that the edit has restored. */
 function putBack(protocol: AnyProtocol, edited: Scenario, original: Scenario): Change[] {
   const bent = bentLines(protocol, edited)
   return Object.keys(bentLines(protocol, original))
@@ -63,7 +63,7 @@ export function changesBetween(protocol: AnyProtocol, edited: Scenario, original
   )
 }
 
-/** What a user can set of a scenario, by name: the lab's own parameters, and those that every run has. */
+/** Returns the text for each parameter that a user can set: the lab's parameters and those common to all runs. */
 function parametersOf(protocol: AnyProtocol, scenario: Scenario): Readonly<Record<string, string>> {
   const { latency_ms: delay } = scenario.network
   const mean = typeof delay === 'number' ? delay : delay.kind === 'exponential' ? delay.mean : undefined
@@ -75,7 +75,7 @@ function parametersOf(protocol: AnyProtocol, scenario: Scenario): Readonly<Recor
   }
 }
 
-/** Lines that are left out or have another form: "without “succ.notify(n)”". */
+/** Returns the text for each disabled or mutated line of code, such as "without “succ.notify(n)”". */
 function bentLines(protocol: AnyProtocol, { without = [], instead = {}, ...whole }: Scenario): Record<string, string> {
   const bends = protocol.format.bends ?? []
   if (without.length + Object.keys(instead).length === 0) return {}
@@ -88,7 +88,10 @@ function bentLines(protocol: AnyProtocol, { without = [], instead = {}, ...whole
   return Object.fromEntries([...gone, ...bent])
 }
 
-/** "W = 3 instead of 1", "4 agents instead of 3", "a leader instead of quorums of W and R". */
+/**
+ * Formats a change as, for example, "W = 3 instead of 1", "4 agents instead of 3" or "a leader instead of quorums of W
+ * and R".
+ */
 function changeText({ now, before }: Change): string {
   if (before === undefined) return now
   const [words, others] = [now.split(' '), before.split(' ')]
@@ -96,7 +99,10 @@ function changeText({ now, before }: Change): string {
   return `${now} instead of ${/^\d/.test(other) ? other : before}`
 }
 
-/** Whether a scenario runs as the original does: its values are the same, and its actions too. Marks are words. */
+/**
+ * Whether a scenario has the same parameters and actions as the original. Ignores the actions' `mark` labels, which are
+ * only text.
+ */
 export function runsAs(scenario: Scenario, original: Scenario): boolean {
   return (
     valuesOf(scenario) === valuesOf(original) &&
@@ -105,11 +111,16 @@ export function runsAs(scenario: Scenario, original: Scenario): boolean {
   )
 }
 
-/** Scenarios are plain data, read by the same schema: equal JSON is equal data. */
+/**
+ * Serializes the parameters for comparison. Scenarios are plain data parsed by one schema, so equal data gives equal
+ * JSON.
+ */
 export const valuesOf = ({ seed, network, config, until_ms, without = [], instead = {} }: Scenario) =>
   JSON.stringify([seed, network, config, until_ms, without, instead])
 
-/** What an action does, without the numbers and names of steps and messages, which another run has moved. */
+/**
+ * Serializes an action for comparison. Omits the numbers and names of steps and messages, which differ between runs.
+ */
 function deedOf(action: Action): string {
   const {
     mark: _mark,

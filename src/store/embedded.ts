@@ -6,17 +6,17 @@ const asked =
   null
 
 /**
- * Whether the page shows the run alone: it stands in a frame of another one, with `?embed` before the `#`, or is a file
- * by itself, which says so in its root element.
+ * Whether the page shows only the run. This is the case in an iframe, with `?embed` before the `#`, and in an exported
+ * HTML file, with `data-embed` on the root element.
  */
 export const isEmbedded = asked !== null
 
-/** The theme that a page opens with. `?embed=light` is for slides that are white on every machine. */
+/** The theme at page load. `?embed=light` forces the light theme, for slides that are always white. */
 export const firstTheme = asked === 'light' || asked === 'dark' ? asked : 'system'
 
 const NOWHERE: StateStorage = { getItem: () => null, setItem() {}, removeItem() {} }
 
-/** Where a store is kept: an embedded page keeps nothing, and takes nothing over from the whole one. */
+/** Returns the storage for a persisted store. An embedded page neither saves state nor reads the full app's state. */
 export function keptIn<State>(storage: () => StateStorage): PersistStorage<State> | undefined {
   return createJSONStorage(() => (isEmbedded ? NOWHERE : storage()))
 }

@@ -5,10 +5,13 @@ import type { Point } from '../scene/geometry.ts'
 import { usePlayer } from './player.ts'
 import { useSession } from './session.ts'
 
-/** What can be taken hold of in a figure. A grip is a mark of a lab's own, named by its `data-grip`. */
+/**
+ * An item in a figure that the user can drag. A `grip` is a lab-specific drag handle, identified by its `data-grip`
+ * attribute.
+ */
 export type Thing = { readonly message: MessageId } | { readonly node: Address } | { readonly grip: string }
 
-/** Where a pointer took hold and where it is, in the pixels of the drawing. */
+/** The start position and the current position of a drag, in figure pixels. */
 export interface Pull {
   readonly from: Point
   readonly to: Point
@@ -16,16 +19,16 @@ export interface Pull {
 
 interface Hand {
   readonly thing: Thing | undefined
-  /** Undefined where keys and buttons move the thing. */
+  /** Undefined if the item is moved with keys or buttons instead of a pointer. */
   readonly pull: Pull | undefined
 }
 
 const EMPTY: Hand = { thing: undefined, pull: undefined }
 
-/** What the user holds. Nothing of it is in the run before it is let go. */
+/** The drag in progress. The run does not change until the item is dropped. */
 export const useHand = create<Hand>()(() => EMPTY)
 
-/** The run stands still under the hand. */
+/** Starts dragging an item, and pauses playback. */
 export function takeHold(thing: Thing, pull?: Pull): void {
   usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
   useHand.setState({ thing, pull })

@@ -6,34 +6,34 @@ import { useNotices } from './notices.ts'
 import { usePlayer } from './player.ts'
 import { useSession } from './session.ts'
 
-/** A place that a lecture stops at. */
+/** A run or page in a lecture's guided tour. */
 export interface LectureStop {
-  /** Its address in the page, such as `/chord/chord-join-50`. */
+  /** The URL path after the `#`, such as `/chord/chord-join-50`. */
   readonly path: string
   readonly question: string
-  /** Those of a page: a run knows its own. */
+  /** The key steps, if the stop is a page. A run defines its own key steps. */
   readonly beats?: readonly StopBeat[]
 }
 
-/** Values of a page that a lecture stops at. */
+/** A key step of a page. Its `path` contains the page's parameter values. */
 export interface StopBeat extends Pick<Beat, 'claim' | 'question' | 'notes'> {
   readonly path: string
 }
 
 export interface FollowedLecture {
-  /** Its word in the address; undefined when no lecture is given. */
+  /** The lecture's id in the URL. Undefined if no lecture is in progress. */
   readonly lecture: string | undefined
-  /** The stops of the lecture that is given, as far as they have a page. */
+  /** The stops of the current lecture that have a page. */
   readonly stops: readonly LectureStop[]
-  /** Where it is. */
+  /** The index of the current stop. */
   readonly at: number
-  /** The beat of a page that was gone to last: its values may have been changed since. */
+  /** The index of the page key step that was opened last. The user may have changed the page's values since. */
   readonly beat: number
 }
 
 const NONE: FollowedLecture = { lecture: undefined, stops: [], at: 0, beat: 0 }
 
-/** The lecture that somebody goes through in this window; a reload goes on with it. */
+/** The lecture in progress in this browser tab. The state survives a reload. */
 export const useLecture = create<FollowedLecture>()(
   persist(() => NONE, {
     name: 'clusterscope.lecture',
@@ -41,7 +41,7 @@ export const useLecture = create<FollowedLecture>()(
   }),
 )
 
-/** Goes through a lecture from one of its stops on: beat by beat, and at the end of a run into the next. */
+/** Starts a lecture at stop number `at`, in Key steps mode. Stepping past the end of a run opens the next stop. */
 export function followLecture(lecture: string, stops: readonly LectureStop[], at: number): void {
   usePlayer.getState().setPace('beats')
   useLecture.setState({ lecture, stops, at, beat: 0 })
@@ -52,21 +52,23 @@ export function leaveLecture(): void {
   useLecture.setState(NONE)
 }
 
-/** The stop before or after the one that is shown; undefined where it is the last one, or no lecture is given. */
+/**
+ * Returns the previous (-1) or next (1) stop. Returns undefined if there is no such stop or no lecture is in progress.
+ */
 export function besideStop(side: -1 | 1): LectureStop | undefined {
   const { stops, at } = useLecture.getState()
   return shownStop() && stops[at + side]
 }
 
-/** Whether the lecture that is given ends with the stop that is shown. */
+/** Whether the page shows the last stop of the current lecture. */
 export function isLastStop(): boolean {
   return shownStop() !== undefined && besideStop(1) === undefined
 }
 
-/** Whether the page shows a stop of the lecture that is being given. */
+/** Whether the page shows a stop of the current lecture. */
 export const isInLecture = (): boolean => shownStop() !== undefined
 
-/** Who went elsewhere by hand is in no lecture there. */
+/** Returns the current stop, or undefined if the user has navigated away from it. */
 function shownStop(): LectureStop | undefined {
   const { stops, at } = useLecture.getState()
   const stop = stops[at]
@@ -75,7 +77,10 @@ function shownStop(): LectureStop | undefined {
   return path === stop.path || path.startsWith(`${stop.path}/`) ? stop : undefined
 }
 
-/** The beats of the page that is shown and where it is among them; undefined where a lecture does not go by them. */
+/**
+ * Returns the key steps of the current page and the index of the current key step. Returns undefined outside a lecture
+ * page, and in All messages mode.
+ */
 export function pageBeats(): { readonly beats: readonly StopBeat[]; readonly now: number } | undefined {
   const beats = shownStop()?.beats
   if (beats === undefined || usePlayer.getState().pace === 'events') return undefined
@@ -88,11 +93,11 @@ export function goToPageBeat(beat: number): void {
   if (path === undefined) return
   useLecture.setState({ beat })
   useNotices.getState().leaveStep()
-  // As stepping through a run, it leaves no entry in the history.
+  // Like stepping through a run, this adds no browser history entry.
   location.replace(`#${path}`)
 }
 
-/** The beat of the page that is before or after the one that is shown. */
+/** Returns the previous (-1) or next (1) key step of the current page. */
 export function besidePageBeat(side: -1 | 1): StopBeat | undefined {
   const page = pageBeats()
   return page?.beats[page.now + side]
@@ -100,7 +105,10 @@ export function besidePageBeat(side: -1 | 1): StopBeat | undefined {
 
 export const LECTURE_ENDS = 'End of the lecture'
 
-/** Goes on with the next beat of a page, or the next stop, or says that there is none; back to the beat before, or the end of the stop before. */
+/**
+ * Moves to the page's next (1) or previous (-1) key step, or else to the adjacent stop. Shows a notice at the end of
+ * the lecture.
+ */
 export function goOn(side: -1 | 1): void {
   const page = pageBeats()
   if (page?.beats[page.now + side]) goToPageBeat(page.now + side)
@@ -109,7 +117,7 @@ export function goOn(side: -1 | 1): void {
   else goToStop(side)
 }
 
-/** Goes to the next stop, or to the end of the one before. */
+/** Goes to the start of the next stop (1) or to the end of the previous stop (-1). */
 export function goToStop(side: -1 | 1): void {
   const stop = besideStop(side)
   if (stop === undefined) return
@@ -123,7 +131,7 @@ function open(stop: LectureStop | undefined, beat: number): void {
   if (stop !== undefined) location.hash = stop.beats?.[beat]?.path ?? stop.path
 }
 
-/** Who goes back comes from what follows the end of a run. */
+/** Jumps to the end of the next run that opens, because stepping backward enters a run from its end. */
 function showEndOfNext(): void {
   const before = useSession.getState().opened?.scenario
   const stop = useSession.subscribe(({ opened }) => {

@@ -4,25 +4,31 @@ import type { Action } from '../engine/scenario/scenario.ts'
 import type { Opened } from './opened.ts'
 import type { PaneId } from './paneId.ts'
 
-/** Shows one layer of a run in another lab. The session keeps the whole run: whatever is done, is done to that. */
+/**
+ * Shows one layer of a run with the views of another lab. The session keeps the whole run, and all actions apply to the
+ * whole run.
+ */
 export interface Lens {
-  /** Its word in the address. */
+  /** The layer's id in the URL. */
   readonly id: string
   readonly title: string
-  /** The lab whose views draw it. */
+  /** The lab whose views draw the layer. */
   readonly lab: string
   readonly part: Part
-  /** The panes of that lab that are shown, besides the checks. */
+  /** The panes of that lab to show, in addition to the invariants. */
   readonly panes: readonly PaneId[]
-  /** Whether the timeline has that lab's bars of tasks, rather than messages. */
+  /** Whether the timeline shows that lab's task bars instead of messages. */
   readonly hasBars: boolean
-  /** The properties of the whole run that are about other layers. */
+  /** The names of the run's properties that concern other layers. */
   readonly hidden: readonly string[]
-  /** Those of all layers, itself among them. */
+  /** Returns the lenses of all layers, including this lens. */
   all(): readonly Lens[]
-  /** The same step as that lab knows it; of one `whole` always the same object. */
+  /**
+   * Converts the whole run to the form that the layer's lab expects. Always returns the same object for the same
+   * `whole`.
+   */
   project(whole: Opened): Opened
-  /** What can be done at one of its nodes, as actions of the whole run. */
+  /** Returns the actions available at one of the layer's nodes, expressed as actions of the whole run. */
   actionsAt(
     node: Address,
     whole: Opened,

@@ -12,43 +12,54 @@ import type { Source } from './opened.ts'
 import { pack, unpack } from './pack.ts'
 import type { Pace } from './stops.ts'
 
-/** The longest link that is written or read, in characters. */
+/** The maximum length of a link that is written or read, in characters. */
 export const MAX_LINK = 200_000
 
-/** A scenario with more characters than this hardly fits into a link, and packing it would hold the page up. */
+/**
+ * A scenario with more characters than this is unlikely to fit into a link, and compressing it would block the page.
+ */
 const MAX_PACKED = 2_000_000
 
-/** The version of what links carry packed. In the first one, steps are named by number alone. */
+/** The format version of the compressed data in links. Version 1 identifies steps only by number. */
 const VERSION = 2
 
-/** The last part of a link that names its stepping mode. */
+/** The final URL segment for each stepping mode. */
 const PACE_WORDS = { beats: 'key-steps', events: 'all-messages' } as const satisfies Record<Pace, string>
 
-/** Which scenario a link opens: the lab's first, a built-in file by its name, or one that it carries. */
+/**
+ * The scenario that a link opens: the lab's first scenario, a named built-in scenario, or a scenario embedded in the
+ * link.
+ */
 export type LinkedScenario =
   | { readonly kind: 'first' }
   | { readonly kind: 'builtIn'; readonly name: string }
   | { readonly kind: 'own'; readonly scenario: Scenario }
 
-/** A place that a link names: `/LAB/SCENARIO/STEP[/EVENT]` or `/LAB/SCENARIO/STEP/BRANCHES`, which hold the event. `/in-LAYER` and a stepping mode may follow. */
+/**
+ * The contents of a link: `/LAB/SCENARIO/STEP[/EVENT]`, or `/LAB/SCENARIO/STEP/BRANCHES`, where BRANCHES includes the
+ * event. `/in-LAYER` and a stepping mode may follow.
+ */
 export interface Link {
   /** Undefined for the empty link. */
   readonly lab: string | undefined
   readonly scenario: LinkedScenario
   readonly cursor: number
-  /** The mark of the event of that step, which may have another number by now. */
+  /**
+   * The hash of the event at `cursor`. It finds the event even if its step number has changed since the link was
+   * created.
+   */
   readonly event: string | undefined
   readonly branches: readonly BranchOrigin[]
   readonly branch: BranchId
-  /** Whether its numbers are those of the first release. */
+  /** Whether the link's step and message numbers are those of the first release. */
   readonly isOld: boolean
-  /** The layer that is zoomed into. */
+  /** The layer to open. */
   readonly layer?: string
   /** The stepping mode, if the link names one. */
   readonly pace?: Pace
 }
 
-/** Why a link cannot be opened, in words for a notice. */
+/** The reason that a link cannot be opened, as text for a notice. */
 export interface LinkProblem {
   readonly kind: 'truncated' | 'newer' | 'invalid' | 'tooLarge'
   readonly title: string
@@ -59,18 +70,18 @@ export type LinkResult =
   | { readonly ok: true; readonly link: Link }
   | { readonly ok: false; readonly problem: LinkProblem }
 
-/** What of a session goes into a link. */
+/** The parts of a session that are stored in a link. */
 export interface Linkable {
   readonly source: Source
   readonly scenario: Scenario
   readonly tree: { readonly branches: readonly { readonly origin: BranchOrigin | undefined }[] }
   readonly branch: BranchId
   readonly cursor: number
-  /** The run that the step is of; without it the number alone is written. */
+  /** The run that contains the step. If omitted, the link has a step number but no event hash. */
   readonly recording?: Traced | undefined
 }
 
-/** The path of a place; undefined when its scenario or its branches are too large for a link. */
+/** Returns the URL path for a session state, or undefined if the scenario or the branches are too large for a link. */
 export function formatLink(place: Linkable, layer?: string, pace?: Pace): string | undefined {
   const { source, scenario, tree, branch, cursor, recording } = place
   const name = source.builtIn ?? packedScenario(scenario)
@@ -85,9 +96,9 @@ export function formatLink(place: Linkable, layer?: string, pace?: Pace): string
 }
 
 /**
- * Reads a path. Links come from anywhere, so nothing in them is believed: whatever is wrong comes back as a
- * problem. The protocol of the lab that it names must be loaded. The branches can be judged only beside the
- * scenario with the files that it names: see `checkBranches`.
+ * Parses the URL path of a link. Links are untrusted input, so any defect is returned as a `LinkError`. The protocol of
+ * the link's lab must already be loaded. Branches can be fully validated only with the scenario and its files: see
+ * `resolveLink`.
  */
 export function parseLink(path: string): LinkResult {
   if (path.length > MAX_LINK) {
@@ -116,7 +127,7 @@ class Refusal extends Error {
   }
 }
 
-/** Throws a Refusal. */
+/** Parses a path without its layer and stepping mode. Throws a `LinkParseException` if the path is invalid. */
 function read(path: string): LinkResult {
   const [before, lab, name, step, last, ...rest] = path.split('/')
   if (before !== '' || rest.length > 0)
@@ -139,9 +150,9 @@ function place(
   return { ok: true, link: { lab, scenario, cursor, event, branches, branch, isOld } }
 }
 
-/** `isOld`: a number beside it is one of the first release, as far as can be told. */
+/** Parses the scenario segment. Also returns whether the link's step number appears to be from the first release. */
 function readScenario(lab: string, name: string): { scenario: LinkedScenario; isOld: boolean } {
-  // Some programs write the tilde of a link as %7E.
+  // Some programs encode the tilde in a link as %7E.
   const packed = /^(?:~|%7E)(.*)$/i.exec(name)?.[1]
   if (packed === undefined) {
     if (!/^[a-z0-9][a-z0-9-]{0,99}$/i.test(name)) {
@@ -184,7 +195,10 @@ function readBranches(packed: string): Pick<Link, 'branches' | 'branch' | 'event
   }
 }
 
-/** The fields of a packed part. Throws a Refusal unless they are `v`, `fields` and perhaps `optional`, and `v` is known. */
+/**
+ * Decompresses a link segment. Throws a `LinkParseException` unless it has a known version `v`, all `fields`, and no
+ * other fields except `optional` ones.
+ */
 function readPacked(
   packed: string,
   part: string,
@@ -211,7 +225,7 @@ function readPacked(
   return found
 }
 
-/** Few faults are enough: nobody repairs a link by hand. */
+/** A few errors are enough, because nobody repairs a link manually. */
 const MAX_FAULTS = 5
 
 const TITLES = {
@@ -239,13 +253,13 @@ function refuse(kind: LinkProblem['kind'], ...found: readonly string[]): LinkRes
   return { ok: false, problem: problem(kind, ...found) }
 }
 
-// Packing takes long for a large scenario, and the link is written at every step.
+// A cache, because compressing a large scenario is slow and the link is rewritten at every step.
 const packedScenarios = new WeakMap<Scenario, { readonly name: string | undefined }>()
 
 function packedScenario(scenario: Scenario): string | undefined {
   const known = packedScenarios.get(scenario)
   if (known !== undefined) return known.name
-  // An edited run has the beats of its original, and finds them there: a link is to be short enough for a code.
+  // Omit key steps that are inherited from the original scenario, to keep the link short enough for a QR code.
   const { beats: _, ...rest } = documentOf(scenario)
   const document = inheritsKeySteps(scenario) ? rest : documentOf(scenario)
   const isLarge = JSON.stringify(document).length > MAX_PACKED

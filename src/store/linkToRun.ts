@@ -1,7 +1,7 @@
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { formatLink } from './link.ts'
 
-/** The address at which a scenario opens in its lab; undefined where it is too large for one. */
+/** Returns the URL fragment that opens a scenario in its lab, or undefined if the scenario is too large for a link. */
 export function linkToRun(scenario: Scenario): string | undefined {
   const path = formatLink({
     source: { builtIn: undefined },

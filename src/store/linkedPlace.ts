@@ -10,28 +10,31 @@ import { type BranchId, type BranchOrigin, BranchTree } from './branches.ts'
 import { eventMark } from './eventMark.ts'
 import { type Link, type LinkProblem, problem } from './link.ts'
 
-/** Steps that are run to find the places of branches: about a second. Those beyond are left at their numbers. */
+/**
+ * The maximum number of steps to simulate to locate forks, which takes about a second. Any remaining forks keep their
+ * step numbers.
+ */
 const MAX_STEPS = 1_000_000
 
-/** The place that a link means, in the run as it is now. */
+/** The position that a link refers to, in the run that the current code produces. */
 export interface LinkedPlace {
-  /** The scenario of the link; what was done by hand stands in it after the same events as when the link was made. */
+  /** The link's scenario, with each user action placed after the same event as when the link was created. */
   readonly scenario: Scenario
   readonly tree: BranchTree
   readonly branch: BranchId
   readonly cursor: number
-  /** The mark of the event to show; `cursor` is where it was. */
+  /** The hash of the event to show. `cursor` is the step number that the event had when the link was created. */
   readonly event: string | undefined
-  /** Whether something of it does not happen any more, and stays at its number. */
+  /** Whether an action refers to an event that no longer occurs. Such an action keeps its step number. */
   readonly hasStrays: boolean
 }
 
 /**
- * Finds the place of a link in its scenario. What was done by hand is judged as in a file, and stands after the same
- * events as when the link was made.
+ * Finds the position of a link in its scenario. User actions are validated as in a scenario file, and placed after the
+ * same events as when the link was created.
  *
- * @param written the scenario as the link has it.
- * @param builtIn the name of the scenario, if it is a built-in one.
+ * @param written the scenario as stored in the link.
+ * @param builtIn the name of the scenario, if it is built in.
  */
 export async function placeOf(
   link: Link,
@@ -54,7 +57,10 @@ export async function placeOf(
   }
 }
 
-/** A link of the first release gets the names of its events, as far as these are in the run of the scenario itself. */
+/**
+ * Adds event names to a link from the first release, which has only step numbers. Only events of the original run can
+ * be named.
+ */
 export async function withNames(
   link: Link,
   builtIn: string | undefined,
@@ -84,14 +90,14 @@ export async function withNames(
   }
 }
 
-/** How many steps a branch shares with the trunk. */
+/** Returns the number of steps that a branch shares with the original run. */
 function stepsOfTrunk(branches: readonly BranchOrigin[], id: BranchId): number {
   const origin = branches[id - 1]
   if (origin === undefined) return Number.POSITIVE_INFINITY
   return Math.min(origin.action.at_step as number, stepsOfTrunk(branches, origin.parent))
 }
 
-/** How much later a step of a branch is now that nothing names: as much as the branch begins later. */
+/** Returns how far to move a step that has no event name: as far as the fork of its branch has moved. */
 function shift(before: readonly BranchOrigin[], { branches }: BranchTree, id: BranchId, step: number): number {
   const [was, is] = [before[id - 1]?.action.at_step, branches[id]?.origin?.action.at_step]
   return was === undefined || is === undefined || step <= was ? 0 : is - was
@@ -128,7 +134,7 @@ function grow(
   return { tree, hasStrays }
 }
 
-/** The number of steps of a run, counted no further than `max`. */
+/** Returns the number of steps in a run, up to `max`. */
 function lengthOf(scenario: Scenario, max: number): number {
   const run = new Run(protocolOf(scenario.lab), scenario)
   run.toEnd(max)

@@ -3,7 +3,10 @@ import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
 import { useSession } from './session.ts'
 
-/** A menu that Try it opens for the user. Of `nodes`, the first one that the figure shows gets the menu. */
+/**
+ * A menu that the "Try it" pane opens for the user. With `nodes`, the menu opens on the first node that the figure
+ * shows.
+ */
 export type MenuRequest = {
   /** Tells the user what to do next. It appears at the top of the menu. */
   readonly instruction: string

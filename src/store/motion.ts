@@ -1,7 +1,10 @@
-/** Which part of a step is on screen: a message lands, its node changes, what that sends sets out. */
+/**
+ * The phase of a step's animation: a message arrives (`landing`), the node's state changes (`changing`), and new
+ * messages leave (`settingOut`). `rest` means no animation.
+ */
 export type Phase = 'rest' | 'landing' | 'changing' | 'settingOut'
 
-/** Where the motion stands; written once a frame, outside React. */
+/** The progress of a step's animation. It is updated on every animation frame, outside React. */
 export interface Motion {
   readonly phase: Phase
   /** 0..1 within the phase. */
@@ -12,7 +15,7 @@ const REST: Motion = { phase: 'rest', progress: 1 }
 let motion: Motion = REST
 const listeners = new Set<(motion: Motion) => void>()
 
-/** Calls `listener` at every frame of a motion and at its end. Returns how to stop it. */
+/** Calls `listener` on every animation frame and when the animation ends. Returns a function that unsubscribes. */
 export function onMotion(listener: (motion: Motion) => void): () => void {
   listeners.add(listener)
   return () => {
@@ -25,7 +28,7 @@ export function currentMotion(): Motion {
 }
 
 function publish(next: Motion): void {
-  // For what style sheets move.
+  // Expose the phase to CSS animations.
   if (next.phase !== motion.phase) document.documentElement.dataset.motion = next.phase
   motion = next
   for (const listener of listeners) listener(next)
@@ -33,7 +36,7 @@ function publish(next: Motion): void {
 
 let frameRequest = 0
 
-/** Runs one phase for `duration` and then `after`. */
+/** Animates one phase for `duration` milliseconds, then calls `after`. */
 export function runPhase(phase: Exclude<Phase, 'rest'>, duration: number, after: () => void): void {
   if (phase === 'changing') document.documentElement.style.setProperty('--t-changing', `${duration}ms`)
   const start = performance.now()
@@ -47,7 +50,7 @@ export function runPhase(phase: Exclude<Phase, 'rest'>, duration: number, after:
   frameRequest = requestAnimationFrame(tick)
 }
 
-/** What moves stands still at once, where it is going. */
+/** Stops the animation and jumps to its final state. */
 export function endMotion(): void {
   cancelAnimationFrame(frameRequest)
   publish(REST)

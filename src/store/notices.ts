@@ -1,15 +1,20 @@
 import { create } from 'zustand'
 
-/** Something that the user must know. It stays until it is dismissed or replaced, or its place is left. */
+/**
+ * A notification for the user. It stays until it is dismissed or replaced, or until the user leaves the page or step
+ * that it refers to.
+ */
 export interface Notice {
   readonly id: number
   readonly kind: 'error' | 'info'
   readonly title: string
-  /** What is wrong, where, and what to do: one line each. */
+  /** The details, one per line: the problem, its location and the remedy. */
   readonly lines: readonly string[]
-  /** Whether it says something of the place that is shown, and nothing once that is left. */
+  /** Whether the notice is removed when another scenario or page opens. */
   readonly ofPlace?: boolean
-  /** Whether it says something of the step that is shown, such as why an action was refused there. */
+  /**
+   * Whether the notice is removed when the step changes, such as the reason that an action was rejected at this step.
+   */
   readonly ofStep?: boolean
   /** Whether an info notice stays until it is dismissed, instead of disappearing after a few seconds. */
   readonly isPersistent?: boolean
@@ -20,11 +25,11 @@ interface Notices {
   readonly notices: readonly Notice[]
   show: (notice: Omit<Notice, 'id'>) => void
   dismiss: (id: number) => void
-  /** Another scenario or page is shown: what was said of the one before goes. */
+  /** Removes the notices about the previous scenario or page. */
   leavePlace: () => void
-  /** Another step is shown, or something was done. */
+  /** Removes the notices about the previous step. Called when the step changes or the user performs an action. */
   leaveStep: () => void
-  /** Takes away what was said of a refused action, for the form that says it itself. */
+  /** Removes and returns the notice about a rejected action, so that a form can show the error itself. */
   takeRefusal: () => Notice | undefined
 }
 
@@ -32,7 +37,7 @@ let count = 0
 
 export const useNotices = create<Notices>()((set, get) => ({
   notices: [],
-  // A later notice of the same title replaces the earlier one: repeating a mistake does not pile them up.
+  // A new notice replaces an older notice with the same title, so that repeated mistakes do not pile up.
   show: (notice) =>
     set(({ notices }) => ({
       notices: [...notices.filter((other) => other.title !== notice.title), { ...notice, id: ++count }].slice(-3),

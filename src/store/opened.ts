@@ -5,10 +5,10 @@ import type { Scenario } from '../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../protocols/registry.ts'
 import type { BranchId, BranchTree } from './branches.ts'
 
-/** Where the scenario came from: a built-in file by its name, or the user's own. */
+/** The origin of a scenario: the name of a built-in scenario, or undefined for the user's own scenario. */
 export type Source = { readonly builtIn: string } | { readonly builtIn: undefined }
 
-/** One scenario, its branches, and the step that is looked at. */
+/** A scenario, its branches, and the current branch and step. */
 export interface Snapshot {
   readonly source: Source
   readonly protocol: AnyProtocol
@@ -18,13 +18,13 @@ export interface Snapshot {
   readonly cursor: number
 }
 
-/** What a session shows. */
+/** The run that a session shows, with its recording and current frame. */
 export interface Opened extends Snapshot {
   readonly listing: readonly Procedure[]
   readonly recording: Recording<unknown>
   /** Number of steps recorded so far. */
   readonly length: number
-  /** Whether recording goes on. */
+  /** Whether recording is still in progress. */
   readonly recordingOn: boolean
   readonly frame: Frame<unknown>
 }

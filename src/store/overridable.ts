@@ -1,7 +1,7 @@
 import { type Context, use } from 'react'
 import { type StoreApi, useStore } from 'zustand'
 
-/** A store of which a part of the page may see other values than the rest. `getState` always has the page's own. */
+/** Wraps a store so that a React context can override its values for a subtree. `getState` ignores the overrides. */
 export function overridable<State>(store: StoreApi<State>, Override: Context<Partial<State> | undefined>) {
   function useSelected<Selected>(select: (state: State) => Selected): Selected {
     const override = use(Override)

@@ -1,27 +1,29 @@
 import { Inflate, zlibSync } from 'fflate'
 
-/** What a packed text holds, or why it cannot be had. */
+/** The decompressed value, or the reason that decompression failed. */
 export type Unpacked =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly reason: 'truncated' | 'invalid' | 'tooLarge' }
 
 const HEADER_bytes = 2
 const CHECKSUM_bytes = 4
-/** Deflate grows at most a thousandfold, so one piece makes about a million bytes before the size is looked at. */
+/**
+ * Deflate expands data at most about 1,000 times, so one chunk yields at most about 1 MB before the size is checked.
+ */
 const PIECE_bytes = 1024
 
-/** A value as JSON, compressed in the zlib format, in characters that stand in a URL as they are. */
+/** Serializes a value as JSON, compresses it with zlib, and encodes the result as URL-safe base64. */
 export function pack(value: unknown): string {
   return toBase64Url(zlibSync(new TextEncoder().encode(JSON.stringify(value)), { level: 9 }))
 }
 
 /**
- * Reads what `pack` wrote. The text may come from anywhere: nothing is inflated past `maxBytes`, and the
- * checksum of the zlib format must fit, so that a text that was cut or changed never passes for another one.
+ * Reverses `compressForUrl`. The text is untrusted: decompression stops after `maxBytes`, and the zlib checksum is
+ * verified to detect truncated or altered text.
  */
 export function unpack(text: string, maxBytes: number): Unpacked {
   if (!/^[\w-]*$/.test(text)) return { ok: false, reason: 'invalid' }
-  // No number of whole bytes leaves one character over.
+  // The length of valid base64 text is never 1 more than a multiple of 4.
   if (text.length % 4 === 1) return { ok: false, reason: 'truncated' }
   const bytes = fromBase64Url(text)
   if (bytes.length <= HEADER_bytes + CHECKSUM_bytes) return { ok: false, reason: 'truncated' }
@@ -42,7 +44,9 @@ export function unpack(text: string, maxBytes: number): Unpacked {
   }
 }
 
-/** The inflated bytes; undefined when they are more than `maxBytes`. Throws on bytes that are not deflated. */
+/**
+ * Returns the inflated bytes, or undefined if they exceed `maxBytes`. Throws if the input is not valid deflate data.
+ */
 function inflate(bytes: Uint8Array, maxBytes: number): Uint8Array | undefined {
   const pieces: Uint8Array[] = []
   let size = 0
@@ -63,18 +67,18 @@ function inflate(bytes: Uint8Array, maxBytes: number): Uint8Array | undefined {
   return whole
 }
 
-/** Method 8, no preset dictionary, and both bytes together a multiple of 31. */
+/** A zlib header has compression method 8 and no preset dictionary, and its two bytes form a multiple of 31. */
 function isZlibHeader(bytes: Uint8Array): boolean {
   const [method, flags] = bytes as unknown as [number, number]
   return (method & 15) === 8 && (flags & 32) === 0 && (method * 256 + flags) % 31 === 0
 }
 
-/** fflate numbers its errors; 0 is that the data ends too early. */
+/** In fflate, error code 0 means that the data ended too early. */
 function isUnexpectedEnd(error: unknown): boolean {
   return error instanceof Error && (error as { code?: unknown }).code === 0
 }
 
-/** The checksum of the zlib format; fflate writes it and does not look at it. */
+/** Computes the zlib checksum. fflate writes this checksum but does not verify it. */
 function adler32(bytes: Uint8Array): number {
   const PRIME = 65521
   let a = 1

@@ -1,20 +1,23 @@
 import { useView } from './view.ts'
 
-/** The ways to move along a timeline, each with a key. */
+/** The moves on a timeline. Each has a keyboard shortcut. */
 export type StepMove = 'forward' | 'back' | 'toStart' | 'toEnd' | 'previousMilestone' | 'nextMilestone'
 
-/** What the moves do on a page that has a timeline of its own, or leads to one; one that leads nowhere is undefined. */
+/**
+ * The handlers for timeline moves on a page that has its own timeline or leads to one. An unavailable move is
+ * undefined.
+ */
 export type PageSteps = Readonly<Record<StepMove, (() => void) | undefined>> & {
-  /** Plays, or pauses; left out where nothing plays. */
+  /** Toggles playback. Omitted if the page has no playback. */
   readonly play?: () => void
 }
 
 let current: Partial<PageSteps> | undefined
 
 /**
- * The keys of steps move along the timeline of a page of a lab from now on, as long as such a page is shown.
+ * Routes the stepping shortcuts to a lab page's own timeline while the page is shown.
  *
- * @returns a function that gives them back.
+ * @returns a function that unregisters the handlers.
  */
 export function takeStepKeys(steps: Partial<PageSteps>): () => void {
   current = steps
@@ -23,7 +26,7 @@ export function takeStepKeys(steps: Partial<PageSteps>): () => void {
   }
 }
 
-/** What the moves do on the page that is shown; undefined where that has no timeline, or a run is shown. */
+/** Returns the handlers of the current page. Returns undefined if the page has no timeline or a run is shown. */
 export function pageSteps(): Partial<PageSteps> | undefined {
   return useView.getState().page === undefined ? undefined : current
 }

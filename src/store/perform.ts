@@ -5,10 +5,10 @@ import { usePlayer } from './player.ts'
 import { useSession } from './session.ts'
 
 /**
- * Does something to the world after the current step, as a user asks for it; says what is
- * wrong when it cannot be done, and then changes nothing. Returns whether it was done.
+ * Applies a user action after the current step. If the action is invalid, shows an error notice and changes nothing.
+ * Returns whether the action was applied.
  *
- * @param steps of how many steps the action consists.
+ * @param steps the number of steps that the action takes.
  * @param context sentences to show before the errors.
  */
 export function perform(action: Action | readonly Action[], steps = 1, context: readonly string[] = []): boolean {

@@ -10,16 +10,19 @@ import { useSession } from './session.ts'
 import { firstStop, keyStops, nextStop, type Pace } from './stops.ts'
 import { useView } from './view.ts'
 
-/** Lengths of one step at speed 1, in milliseconds: a message lands, its node changes, what was sent sets out. */
+/**
+ * The durations of a step's three phases at speed 1: a message arrives, the node's state changes, and new messages
+ * leave.
+ */
 const LANDING_ms = 350
 const CHANGING_ms = 400
 const SETTING_OUT_ms = 350
-/** A pause on each step while playing, so that it can be read. */
+/** The pause after each step during playback, to give time to read the narration. */
 const READING_ms = 700
 /** The same pause on a key step, whose headline is longer. */
 const KEY_STEP_READING_ms = 4000
 export const SPEEDS = [0.5, 1, 2, 4] as const
-/** What lies between two beats is played in this time, and in so many moves at most. */
+/** The total duration and the maximum number of moves for the animation from one key step to the next. */
 const BETWEEN_BEATS_ms = 1500
 const MOVES_BETWEEN_BEATS = 12
 
@@ -27,34 +30,34 @@ interface Player {
   readonly playing: boolean
   readonly speed: number
   readonly pace: Pace
-  /** The key step that the current motion leads to. */
+  /** The key step that the current animation is moving to. */
   readonly heading: number | undefined
   play: () => void
   pause: () => void
   toggle: () => void
   setSpeed: (speed: number) => void
   setPace: (pace: Pace) => void
-  /** To the next step that is worth a stop, with motion. During motion: lands at once and takes the next. */
+  /** Animates to the next stop. If an animation is running, finishes it immediately first. */
   forward: () => void
-  /** To the step before that is worth a stop, without motion. */
+  /** Jumps to the previous stop, without animation. */
   back: () => void
-  /** The same at the pace that is not set. */
+  /** Like `forward` and `back`, but in the stepping mode that is not selected. */
   forwardOtherwise: () => void
   backOtherwise: () => void
-  /** Whether one goes by beats, and the last one is passed. */
+  /** Whether Key steps mode is on and the cursor is at or after the last key step. */
   beatsAreOver: () => boolean
-  /** Whether a run is recorded still, and has come no further than what is shown. */
+  /** Whether recording is still in progress and has not reached the next stop yet. */
   isAhead: () => boolean
   /** Whether there is no earlier step to go back to in the current mode. */
   isAtStart: () => boolean
-  /** To the first key step in Key steps mode, otherwise to step 0. */
+  /** Jumps to the first key step in Key steps mode, and otherwise to step 0. */
   toStart: () => void
-  /** To a step, without motion. */
+  /** Pauses playback and jumps to a step, without animation. */
   seek: (cursor: number) => void
 }
 
 const reducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches
-/** A window that is covered draws no motion, and would wait; another one may lead it. */
+/** A hidden window gets no animation frames and would stall, but another window may still be controlling it. */
 const isStill = () => reducedMotion() || document.hidden
 
 let waiting: ReturnType<typeof setTimeout> | undefined
@@ -65,7 +68,7 @@ function stopMotion(): void {
   endMotion()
 }
 
-/** The stops on the way to a beat, thinned where it is long; the beat itself is the last one. */
+/** Returns the stops to animate up to and including a key step. Skips some stops if there are too many. */
 function stopsOnWay({ recording, cursor }: Opened, beat: number): number[] {
   const [from, to] = [recording.placeOf(cursor), recording.placeOf(beat)]
   const count = Math.max(1, Math.min(MOVES_BETWEEN_BEATS, Math.floor(to - from)))
@@ -75,10 +78,10 @@ function stopsOnWay({ recording, cursor }: Opened, beat: number): number[] {
   return [...stops, beat]
 }
 
-/** Plays the steps of the session. */
+/** The playback state and controls for the session's run. */
 export const usePlayer = create<Player>()((set, get) => {
   const cursor = () => shownRun()?.cursor ?? 0
-  /** Whether nothing comes that is worth a stop. */
+  /** Whether there is no later stop. */
   const atEnd = () => {
     const opened = shownRun()
     return opened === undefined || nextStop(opened) <= opened.cursor
@@ -93,7 +96,7 @@ export const usePlayer = create<Player>()((set, get) => {
     useSession.getState().goTo(next)
   }
 
-  /** Carries the step from the current cursor to the next one. */
+  /** Animates the step from the cursor to the next stop. */
   function animateStep(): void {
     const opened = shownRun()
     if (opened === undefined || atEnd()) {
@@ -108,9 +111,9 @@ export const usePlayer = create<Player>()((set, get) => {
     move(opened, next, get().speed, rest)
   }
 
-  /** Lands the message that comes with a stop, shows what changes, and sets out what is sent there. */
+  /** Animates one stop: the arriving message, then the state changes, then the departing messages. */
   function move(opened: Opened, next: number, speed: number, after: () => void): void {
-    // A message that was sent in routine that is passed over is not on screen yet.
+    // A message that was sent in a skipped background event is not on screen yet.
     const arriving = next === opened.recording.stopAfter(opened.cursor) ? arrivingMessage(opened.frame) : null
     const lands = opened.frame.inFlight.some(({ id }) => id === arriving)
     const step = opened.recording.step(next)
@@ -124,7 +127,7 @@ export const usePlayer = create<Player>()((set, get) => {
     else change()
   }
 
-  /** Plays what lies between here and a beat, quickly. */
+  /** Quickly animates the steps from the cursor to a key step. */
   function travel(opened: Opened, beat: number): void {
     if (isStill()) {
       commit(beat)
@@ -143,17 +146,17 @@ export const usePlayer = create<Player>()((set, get) => {
       const begun = performance.now()
       move(now, next, ((LANDING_ms + CHANGING_ms + SETTING_OUT_ms) / each_ms) * get().speed, () => {
         endMotion()
-        // What neither lands nor sends is to be seen, too.
+        // Wait for the rest of the move's time, so that a step without any animation is also visible.
         waiting = setTimeout(go, stops.length === 0 ? 0 : begun + each_ms / get().speed - performance.now())
       })
     }
     go()
   }
 
-  /** Ends the wait for what is to be recorded. */
+  /** Cancels a forward move that is waiting for the recording. */
   let stopWaiting = () => {}
 
-  /** The beat before or after the cursor; undefined where the user goes by events, or there is none. */
+  /** Returns the key step before or after the cursor. Returns undefined if there is none, and in All messages mode. */
   function beatFrom(side: -1 | 1, pace: Pace): number | undefined {
     const opened = shownRun()
     if (opened === undefined || pace === 'events') return undefined
@@ -182,7 +185,7 @@ export const usePlayer = create<Player>()((set, get) => {
 
   const otherPace = (): Pace => (get().pace === 'beats' ? 'events' : 'beats')
 
-  /** What moves arrives at once. */
+  /** Finishes the current animation immediately. */
   function arrive(): void {
     const isLanding = currentMotion().phase === 'landing'
     const beat = get().heading
@@ -201,7 +204,7 @@ export const usePlayer = create<Player>()((set, get) => {
     else travel(opened, beat)
   }
 
-  /** A beat, or a step, that is recorded soon is gone to once it is there. */
+  /** Moves forward as soon as the next step or key step has been recorded. */
   function forwardSoon(pace: Pace): void {
     stopWaiting()
     const asked = useSession.getState().opened?.tree
@@ -273,7 +276,7 @@ export const usePlayer = create<Player>()((set, get) => {
   }
 })
 
-// What moves is on its way to a stop of the picture that is left.
+// Stop playback when the layer changes, because the animation targets a stop of the previous layer.
 useView.subscribe(({ lens }, before) => {
   if (lens === before.lens) return
   stopMotion()

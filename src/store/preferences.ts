@@ -6,15 +6,15 @@ export type Theme = 'system' | 'light' | 'dark'
 
 interface Preferences {
   readonly theme: Theme
-  /** Single-letter keys can be switched off (WCAG 2.1.4); the arrow keys stay. */
+  /** Whether single-letter shortcuts are enabled (WCAG 2.1.4 requires a switch). The arrow keys always work. */
   readonly letterKeys: boolean
-  /** Whether the first minute is still to be shown. */
+  /** Whether the introduction for first-time visitors still has to be shown. */
   readonly isNewcomer: boolean
   setTheme: (theme: Theme) => void
   setLetterKeys: (on: boolean) => void
 }
 
-/** What the user prefers on this device. `public/theme.js` reads the theme before the first paint. */
+/** The user's preferences on this device. `public/theme.js` reads the theme before the first paint. */
 export const usePreferences = create<Preferences>()(
   persist(
     (set) => ({
@@ -27,7 +27,7 @@ export const usePreferences = create<Preferences>()(
     {
       name: 'clusterscope.preferences',
       storage: keptIn(() => localStorage),
-      // Whoever has preferences has been here, also where they say nothing of it.
+      // A user with saved preferences has visited before, even if the saved data has no `isNewcomer` field.
       merge: (kept, first) => (kept ? { ...first, isNewcomer: false, ...kept } : first),
     },
   ),

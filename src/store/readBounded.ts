@@ -1,6 +1,6 @@
 /**
- * The text of an answer, or undefined when it has more than `maxBytes`. It stops reading there: the length
- * that a server announces need not be the one that it sends.
+ * Returns the text of a response, or undefined if it exceeds `maxBytes`. Counts the bytes while reading, because the
+ * server's Content-Length header may be wrong.
  */
 export async function readBounded(response: Response, maxBytes: number): Promise<string | undefined> {
   if (Number(response.headers.get('content-length') ?? 0) > maxBytes) return undefined

@@ -2,9 +2,9 @@ import { decode } from '../engine/text/decode.ts'
 import { useNotices } from './notices.ts'
 
 /**
- * The text of a file that somebody chose or dropped, in whatever encoding it has; a notice says what the user should know
- * of that. Throws, with words for the user, when it cannot be had.
- * @param maxBytes More are not read.
+ * Reads a file that the user chose or dropped, and detects its encoding. Shows a notice if the encoding needs the
+ * user's attention. Throws an error with a user-facing message if the file cannot be read.
+ * @param maxBytes larger files are rejected.
  */
 export async function readTextFile(file: File, maxBytes: number): Promise<string> {
   if (file.size > maxBytes) {
@@ -14,7 +14,7 @@ export async function readTextFile(file: File, maxBytes: number): Promise<string
   try {
     bytes = await file.arrayBuffer()
   } catch {
-    // A folder, or a file that was moved or locked since.
+    // The file is a folder, or it was moved or locked after the user chose it.
     throw new Error('The browser could not read the file. It may be a folder, or it may have been moved.')
   }
   const decoded = decode(new Uint8Array(bytes))

@@ -1,28 +1,36 @@
 import type { Recorder } from '../engine/record/recorder.ts'
 
-/** How long one slice may hold the page, in milliseconds: less than a frame, so that it stays responsive. */
+/**
+ * The time for which one slice may block the page. It is shorter than an animation frame, so the page stays responsive.
+ */
 const SLICE_ms = 8
-/** A run of so few steps is recorded at once, however slow the machine is. */
+/** This many steps are always recorded in the first slice, even on a slow machine. */
 const SHORT = 32
 
-/** Between two words on how far it is: each draws the timeline anew, which takes longer than a slice. */
+/** The minimum time between progress reports. Each report redraws the timeline, which takes longer than a slice. */
 const QUIET_ms = 250
-/** So many times as long as the last drawing took, nothing is said: recording has most of the time. */
+/**
+ * The next progress report waits this many times the duration of the last render, so that recording gets most of the
+ * time.
+ */
 const RECORDING_SHARE = 10
 
-/** Who hears how recording goes. */
+/** Callbacks for the progress of a recording. */
 export interface RecordingListener {
-  /** After the first slice, then now and then, when the awaited step is there, and at the end: whether it goes on. */
+  /**
+   * Called after the first slice, periodically, when the awaited step is recorded, and at the end. The argument is
+   * whether recording continues.
+   */
   progress(on: boolean): void
-  /** The step that somebody waits for, if it is known. */
+  /** Returns the step that the user is waiting for, if known. */
   awaited?(): number
-  /** The run cannot go on. */
+  /** Called if the simulation throws an error. */
   failed(error: unknown): void
 }
 
 /**
- * Records to the end of the run in slices that leave the page its frames, as long as single steps are short.
- * The first slice runs at once, so a short run is complete when this returns.
+ * Records a run in short time slices so that the page keeps rendering, provided that each step is fast. The first slice
+ * runs synchronously, so a short run is complete when this function returns.
  *
  * @returns a function that stops the recording.
  */
@@ -33,7 +41,7 @@ export function recordInSlices(
 ): () => void {
   let stopped = false
   let wordDue = 0
-  /** When the last word was said; undefined once it is known how long the page drew. */
+  /** The time of the last progress report. Reset to undefined once the resulting render time has been measured. */
   let said: number | undefined
   const shortEnd = recorder.recording.length + SHORT
   const isShort = () => recorder.recording.length < shortEnd
@@ -70,7 +78,7 @@ export function recordInSlices(
   }
 }
 
-/** Calls back after what the page has to do. A timer would wait: browsers hold back those that set the next one. */
+/** Runs `callback` after the page's pending tasks. Avoids setTimeout, because browsers throttle nested timers. */
 function soon(callback: () => void): void {
   const { port1, port2 } = new MessageChannel()
   port1.onmessage = () => {

@@ -10,7 +10,7 @@ export type Attached =
 
 const texts = new Map<string, string>()
 
-/** Loads the files that a scenario names, and what else its run needs. */
+/** Loads the files that a scenario refers to, and precomputes the results of its user functions. */
 export async function attachFiles(scenario: Scenario): Promise<Attached> {
   try {
     const prepared = await prepareScenario(scenario, { readFile: loadText, now: () => performance.now() })
@@ -24,7 +24,10 @@ export async function attachFiles(scenario: Scenario): Promise<Attached> {
   }
 }
 
-/** The text of a file below the folder of the page. Throws, with words for the user, when it cannot be had. */
+/**
+ * Fetches and caches a text file, given its path relative to the page. Throws an error with a user-facing message on
+ * failure.
+ */
 export async function loadText(name: string): Promise<string> {
   const known = texts.get(name)
   if (known !== undefined) return known

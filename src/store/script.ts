@@ -3,7 +3,10 @@ import { named } from '../engine/run/placeActions.ts'
 import type { Action, Scenario } from '../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../protocols/registry.ts'
 
-/** The actions of a built-in scenario; those after a step are named by its own run, not by that of an edited one. */
+/**
+ * Returns the actions of a built-in scenario. Actions with `at_step` get their event names from the original run, not
+ * from an edited run.
+ */
 export function scriptOf(protocol: AnyProtocol, original: Scenario | undefined): readonly Action[] {
   if (original === undefined) return []
   const last = Math.max(-1, ...original.actions.map(({ at_step = -1 }) => at_step))
@@ -12,18 +15,18 @@ export function scriptOf(protocol: AnyProtocol, original: Scenario | undefined):
   return original.actions.map((action) => (action.at_step === undefined ? action : named(action, run)))
 }
 
-/** Whether two actions do the same to the same message, or the same without one. */
+/** Whether two actions are of the same kind and apply to the same message, or both to no message. */
 export const isSameDeed = (a: Action, b: Action): boolean =>
   a.do === b.do && a.message_name === b.message_name && (a.at_step === undefined) === (b.at_step === undefined)
 
 /**
- * An edited scenario with what earlier edits have left out of its original's script, because their runs had no such
- * messages: so a run depends on the values that are chosen, not on the way to them.
+ * Restores the scripted actions that earlier edits removed because their messages did not exist. As a result, a run
+ * depends only on the chosen parameters and not on the order of the edits.
  */
 export function withWholeScript(scenario: Scenario, script: readonly Action[]): Scenario {
   const isScripted = (action: Action) => script.some((one) => isSameDeed(one, action))
   const byHand = scenario.actions.filter((one) => one.at_step !== undefined && !isScripted(one))
-  // What somebody has done by hand before it has led elsewhere: a branch has none of its parent's future.
+  // Do not restore actions that come after a user action, because a branch does not inherit its parent's later actions.
   const isPast = ({ at_step = 0 }: Action) => byHand.every((one) => (one.at_step ?? 0) > at_step)
   const actions = [...scenario.actions]
   let next = 0

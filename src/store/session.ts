@@ -16,15 +16,18 @@ import { showSkippedActions } from './skippedActionNotice.ts'
 import { precompute } from './userCode/precompute.ts'
 import { useView } from './view.ts'
 
-/** How many steps the page records by itself; a longer run says so, and goes on when the user asks. */
+/**
+ * Returns the number of steps that the page records automatically. A longer run pauses there until the user asks for
+ * more.
+ */
 export function stepsAtATime({ recordedSteps = 200_000 }: AnyProtocol): number {
   return recordedSteps
 }
 
-/** The most nodes that the page begins with: to build more would hold it for seconds. */
+/** The maximum number of initial nodes. Creating more would block the page for seconds. */
 const MAX_NODES = 100_000
 
-/** Throws a RangeError, with words for the user, before anything is built that is too large for a page. */
+/** Throws a RangeError with a user-facing message if the scenario has too many nodes for the page. */
 export function refuseTooLarge({ format }: AnyProtocol, scenario: Scenario): void {
   const count = format.nodeCount?.(scenario) ?? 0
   if (count <= MAX_NODES) return
@@ -34,11 +37,11 @@ export function refuseTooLarge({ format }: AnyProtocol, scenario: Scenario): voi
   )
 }
 
-/** A recording of more steps is not kept for who may undo an edit. */
+/** The undo history does not keep recordings with more steps than this. */
 const MAX_KEPT_STEPS = 5_000
 
 export interface Place {
-  /** The branches of the scenario; without it there is none beside the trunk. */
+  /** The branches of the scenario. If omitted, there is only the original run. */
   readonly tree?: BranchTree
   readonly branch?: BranchId
   readonly cursor?: number
@@ -46,40 +49,40 @@ export interface Place {
 
 interface Session {
   readonly opened: Opened | undefined
-  /** What was done by hand to what is open. */
+  /** The user's actions and edits in the open scenario. */
   readonly deeds: Deeds
-  /** Opens a scenario, at a place in it. Resolves when the place is recorded; says whether the step exists. */
+  /** Opens a scenario at a position. Resolves once that position is recorded, and reports whether the step exists. */
   open: (scenario: Scenario, source: Source, place?: Place) => Promise<{ readonly stepExists: boolean }>
   /**
-   * Changes the scenario, with what was done by hand in the branch on screen, and runs it again at once. The
-   * step number stays where it exists, or is `cursor`.
+   * Edits the scenario, including the user's actions in the current branch, and runs it again immediately. Shows step
+   * `cursor`, or else keeps the step number if that step exists.
    *
-   * @param what the parameter that is changed, for who undoes it.
+   * @param what the name of the changed parameter, for the undo history.
    */
   edit: (change: (scenario: Scenario) => Scenario, cursor?: number, what?: string) => readonly Fault[]
   /**
-   * Goes to a step of the current branch; outside the run it stops at its ends. A step that is not recorded yet
-   * is shown as soon as it is, unless the user goes elsewhere before.
+   * Goes to a step of the current branch, clamped to the run. A step that is not recorded yet is shown once it is
+   * recorded, unless the user goes to another step first.
    */
   goTo: (cursor: number) => void
-  /** Does something to the world after the current step, and takes its first step: see `act` in byHand.ts. */
+  /** Applies a user action after the current step and shows its result. See `applyUserActions`. */
   act: (action: Action | readonly Action[], steps?: number) => readonly Fault[]
-  /** Opens a branch as it is described, at its fork. */
+  /** Adds a branch and opens it at its fork. */
   grow: (origin: BranchOrigin) => void
-  /** Takes back what was done last by hand, or does it again; returns what that was. */
+  /** Undoes or redoes the user's latest change, and returns its undo entry. */
   undo: () => Deed | undefined
   redo: () => Deed | undefined
-  /** Returns to a state between the deeds, if there is one that is meant. */
+  /** Restores the latest state in the undo history that satisfies the predicate. Returns whether a state matched. */
   recall: (isMeant: (state: Snapshot) => boolean) => boolean
   switchTo: (branch: BranchId) => void
-  /** Stops recording; what is recorded stays. */
+  /** Stops recording, and keeps the steps recorded so far. */
   cancelRecording: () => void
-  /** Records what follows after a recording that was stopped, or longer than the page records by itself. */
+  /** Continues a recording that was stopped or that reached the step limit. */
   recordOn: () => void
 }
 
 let cancel: (() => void) | undefined
-/** Aborts the wait for the original or the user functions of a run that is no longer wanted. */
+/** Cancels the loading of the original scenario, or the evaluation of user functions, when another run is requested. */
 let waiting: AbortController | undefined
 
 function restartWaiting(): AbortController {
@@ -91,7 +94,7 @@ function restartWaiting(): AbortController {
 const frameOf = (recording: Recording<unknown>, cursor: number) =>
   recording.frame(cursor, !useView.getState().predicting)
 
-/** A run that cannot go on is a fault of ours; what is recorded of it stays on screen. */
+/** Reports an error in the simulation, which indicates a bug in Clusterscope. The recorded steps stay on screen. */
 function sayItFailed(error: unknown): void {
   useNotices.getState().show({
     kind: 'error',
@@ -106,7 +109,7 @@ const LEFT_OUT: Readonly<Record<LeftOut, string>> = {
   someOfScript: 'Some of the scenario’s actions on messages (such as drops) were removed',
 }
 
-/** Says that actions on messages were left out, and whose they were. */
+/** Shows a notice that the user's or the scenario's actions on messages were removed. */
 export function sayWhatIsLeftOut(leftOut: LeftOut, wayBack = 'Choose Undo to return to the previous run.'): void {
   useNotices.getState().show({
     kind: 'info',
@@ -117,14 +120,14 @@ export function sayWhatIsLeftOut(leftOut: LeftOut, wayBack = 'Choose Undo to ret
 }
 
 const session = createStore<Session>()((set, get) => {
-  /** The step that was asked for last; it may not be recorded yet. */
+  /** The most recently requested step, which may not be recorded yet. */
   let wanted = 0
 
   /**
-   * Shows a branch, records what is missing of it, and resolves when the step is recorded or cannot be.
+   * Shows a branch and records its missing steps. Resolves when the requested step is recorded or recording ends.
    *
-   * @param deeds what was done by hand by then.
-   * @param maxSteps where recording stops.
+   * @param undoHistory the undo history that belongs to this state.
+   * @param maxSteps the step at which recording stops.
    */
   async function show(shown: Snapshot, deeds: Deeds, maxSteps = stepsAtATime(shown.protocol)): Promise<boolean> {
     refuseTooLarge(shown.protocol, shown.scenario)
@@ -132,17 +135,19 @@ const session = createStore<Session>()((set, get) => {
     const pending = precompute(shown.scenario, controller)
     if (pending !== undefined) await pending
     if (controller.signal.aborted) return false
-    // Made first: where a scenario cannot be run, what is shown goes on.
+    // Create the recorder before canceling the old one, so that the current run continues if the new scenario cannot
+    // run.
     const recorder = shown.tree.recorder(shown.branch)
     cancel?.()
     const { recording } = recorder
     const { source, protocol, scenario, tree, branch } = shown
-    // What was done by hand may run code that the scenario itself does not.
+    // Use the branch's scenario, because user actions may run code that the original scenario does not.
     const listing = protocol.listing(tree.branch(branch).scenario)
     wanted = shown.cursor
     const publish = (recordingOn: boolean) => {
       const now = get().opened
-      // Until the wanted step is there the figure stays: drawing each slice would slow the recording down.
+      // Keep the current frame until the requested step is recorded. Rendering after each slice would slow down the
+      // recording.
       const stays = recordingOn && wanted > recording.length && now?.recording === recording
       const cursor = stays ? now.cursor : Math.min(wanted, recording.length)
       const frame = now?.recording === recording && now.cursor === cursor ? now.frame : frameOf(recording, cursor)
@@ -176,14 +181,15 @@ const session = createStore<Session>()((set, get) => {
     })
   }
 
-  /** Shows what comes of something that was done by hand, and remembers it. */
+  /** Shows the result of a user's action or edit, and adds it to the undo history. */
   function finish(outcome: Outcome, what: Deed['what']): readonly Fault[] {
     const { opened, deeds } = get()
     if (!outcome.ok) return outcome.faults
     if (opened === undefined) return []
     const { next, leftOut } = outcome
     const before = snapshotOf(opened)
-    // An edited scenario shares nothing with the one before, which nobody may ever look at again.
+    // An edited scenario shares no steps with the previous run, which may never be shown again, so free a large
+    // recording.
     const isLarge = next.tree.branches.length === 1 && opened.length > MAX_KEPT_STEPS
     const deed = {
       what,
@@ -192,7 +198,7 @@ const session = createStore<Session>()((set, get) => {
       done_ms: performance.now(),
     }
     show(next, withDeed(deeds, deed)).catch(sayItFailed)
-    // After the other run is shown: with it goes what was said of the one before.
+    // Show the notice after the new run, because showing a run clears the notices about the previous run.
     if (leftOut !== undefined) sayWhatIsLeftOut(leftOut)
     return []
   }
@@ -203,7 +209,8 @@ const session = createStore<Session>()((set, get) => {
 
     async open(scenario, source, { tree: given, branch: wantedBranch = 0, cursor = 0 } = {}) {
       const protocol = protocolOf(scenario.lab)
-      // The key steps and the words of an edited scenario depend on its original. It also runs without it.
+      // An edited scenario takes its key steps and description from its original. It still runs if the original fails
+      // to load.
       if (scenario.basedOn !== undefined && !builtInNamed(scenario.basedOn)) {
         const { signal } = restartWaiting()
         await loadBuiltIn(scenario.basedOn).catch(() => {})
@@ -217,7 +224,7 @@ const session = createStore<Session>()((set, get) => {
 
     edit(change, cursor, what = 'the scenario') {
       const { opened } = get()
-      // The step that was asked for may not have been in the run before.
+      // Use the requested step, which may be beyond the end of the previous run.
       return opened === undefined ? [] : finish(edit(opened, change, cursor ?? wanted), what)
     },
 
@@ -225,7 +232,7 @@ const session = createStore<Session>()((set, get) => {
       const { opened } = get()
       if (opened === undefined) return
       const cursor = Math.min(Math.max(0, step), opened.recording.length)
-      // Who stays at the end of an edited run that is too short goes on wanting the step of before.
+      // If an edit made the run shorter and the user stays at its end, remember the step that was requested earlier.
       if (cursor === opened.cursor && !opened.recordingOn) return
       wanted = opened.recordingOn ? Math.max(0, step) : cursor
       if (cursor === opened.cursor) return
@@ -289,10 +296,10 @@ const session = createStore<Session>()((set, get) => {
   }
 })
 
-/** Gives the views under it another run than the page's: a side of a comparison. */
+/** Provides a different run to the components below it, such as one side of a comparison. */
 export const SessionOverride = createContext<Partial<Session> | undefined>(undefined)
 
-/** The session of the page. Components select the fields that they show. */
+/** The page's session store: the open run and its undo history. Components select only the fields that they show. */
 export const useSession = overridable(session, SessionOverride)
 
 useView.subscribe(({ predicting }, before) => {

@@ -11,7 +11,8 @@ export const alwaysInKeySteps = new Set<string | undefined>()
 /** The mode in which a run opens. */
 export function defaultPace(opened: Opened): Pace {
   const { scenario, source, length } = opened
-  // A built-in scenario without key steps is a challenge, a blank one, or waits for the user's answers.
+  // A built-in scenario without key steps is a challenge, a blank scenario, or a scenario that waits for the user's
+  // answers.
   if (!hasKeySteps(opened) || (source.builtIn !== undefined && !scenario.beats)) return 'events'
   return length > MAX_SHORT_RUN || alwaysInKeySteps.has(builtInNameOf(opened)) ? 'beats' : 'events'
 }

@@ -6,44 +6,44 @@ import type { Lens } from './lens.ts'
 import { overridable } from './overridable.ts'
 import type { PaneId } from './paneId.ts'
 
-/** A page without a timeline, shown over whatever run is open: the home page, a lecture, or a page of a lab. */
+/** A page without a timeline that is shown instead of the open run: the home page, a lecture, or a page of a lab. */
 export type Page =
   | { readonly kind: 'home' }
-  /** The way through a lecture, by its word in the address. */
+  /** The overview of a lecture. `id` is its name in the URL. */
   | { readonly kind: 'lecture'; readonly id: string }
   | {
       readonly kind: 'lab'
       readonly lab: string
-      /** Which of the lab's pages, by its word in the address. */
+      /** The name of the lab's page in the URL. */
       readonly id: string
-      /** What the address says after that: the page's own, such as the experiment and its values. */
+      /** The rest of the URL, which holds page-specific state such as the experiment and its parameters. */
       readonly rest: string
     }
 
-/** What the user looks at; not part of the run. */
+/** The UI state: selections, modes and the current page. This state is not part of the run. */
 interface View {
-  /** The node in the inspector; undefined: the node of the event. */
+  /** The node in the inspector. Undefined means the node of the current event. */
   readonly selected: Address | undefined
-  /** The message under the pointer, on the stage or on the timeline: both mark it. */
+  /** The message under the mouse pointer. Both the stage and the timeline highlight it. */
   readonly hoveredMessage: MessageId | undefined
-  /** The messages of what is pointed at in a pane: stage and timeline mark them. */
+  /** The messages related to the item that is hovered in a pane. Both the stage and the timeline highlight them. */
   readonly markedMessages: ReadonlySet<MessageId>
   readonly presenting: boolean
-  /** What the next step does is not told before it is taken: the user predicts it. */
+  /** Whether Predict mode is on. The next step is then hidden so that the user can predict it. */
   readonly predicting: boolean
-  /** The step that the narration asks about, and the answer once it is given. */
+  /** The step that the narration asks about, and the user's answer once it is given. */
   readonly posed: { readonly step: number; readonly guess?: string } | undefined
-  /** Undefined: the run is shown. */
+  /** Undefined while the run is shown. */
   readonly page: Page | undefined
-  /** The layer of the run that is shown in its own lab; undefined: the whole run. */
+  /** The layer of the run that is shown in its own lab. Undefined means the whole run. */
   readonly lens: Lens | undefined
-  /** The pane that the user chose among those that share a place. */
+  /** The pane that the user chose among the panes that share one area. */
   readonly pane: PaneId | undefined
-  /** What the narration says in place of the last event, while the user prepares something that is not in the run yet. */
+  /** Replaces the narration while the user prepares an action that is not part of the run yet. */
   readonly said: Sentence | undefined
   /** The word that the user follows through a run, such as a key of a job. */
   readonly followed: string | undefined
-  /** Layers that the user switched on or off, by the lab's own names. */
+  /** The figure layers that the user switched on or off, by lab-specific name. */
   readonly layers: Readonly<Record<string, boolean>>
   select: (address: Address | undefined) => void
   hoverMessage: (id: MessageId | undefined) => void
@@ -79,13 +79,13 @@ const view = createStore<View>()((set) => ({
   predict: (predicting) => set({ predicting }),
   showPane: (pane) => set({ pane }),
   say: (said) => set({ said }),
-  // A lecture goes on in a projection where one of its stops is a page.
+  // Stay in presenter mode for lab pages, because a lecture stop can be such a page.
   showPage: (page) => set(page && page.kind !== 'lab' ? { page, presenting: false } : { page }),
   follow: (followed) => set({ followed }),
   setLayer: (name, on) => set(({ layers }) => ({ layers: { ...layers, [name]: on } })),
 }))
 
-/** Lets the views under it look at something else than the page does. */
+/** Provides a different view state to the components below it. */
 export const ViewOverride = createContext<Partial<View> | undefined>(undefined)
 
 export const useView = overridable(view, ViewOverride)

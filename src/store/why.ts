@@ -7,20 +7,20 @@ import { usePlayer } from './player.ts'
 import { useSession } from './session.ts'
 import { useView } from './view.ts'
 
-/** What the user asks of a step. */
+/** A question that the user asks about a step in the "Why?" panel. */
 export interface Question {
   readonly side: 'causes' | 'effects' | 'values' | 'terms'
   readonly step: number
-  /** Not of the step itself, but of the one that made this value what it is there. */
+  /** If set, the question is about the last step up to `step` that wrote this state value. */
   readonly value?: { readonly node: Address; readonly path: Path }
-  /** Of the way of a word. */
+  /** If set, the question is about the steps that processed this input word. */
   readonly word?: string | undefined
 }
 
 interface Why {
-  /** The last one is shown; the others are the way back. */
+  /** The history of questions. The last question is shown, and the Back button returns to the earlier ones. */
   readonly questions: readonly Question[]
-  /** The answer on screen: the timeline marks it. */
+  /** The links of the current answer, which the timeline highlights. */
   readonly links: readonly Link[]
 }
 
@@ -32,7 +32,7 @@ export const isAskingWhy = (): boolean => useWhy.getState().questions.length > 0
 
 export const closeWhy = (): void => useWhy.setState(CLOSED)
 
-/** Without more, for the causes of the step on screen. */
+/** Opens a question in the "Why?" panel. By default, it asks for the causes of the current step. */
 export function askWhy(question: Partial<Question> = {}): void {
   const step = useSession.getState().opened?.cursor ?? 0
   useAsked.getState().close()
@@ -50,13 +50,13 @@ export const toggleWhy = (): void => (isAskingWhy() ? closeWhy() : askWhy({ word
 
 let visited: number | undefined
 
-/** Shows a step of the answer, which stays. */
+/** Moves to a step of the answer without changing the question. */
 export function visit(step: number): void {
   visited = step
   usePlayer.getState().seek(step)
 }
 
-// Who steps on asks the same of the next step.
+// When the user moves to another step, ask the same question about that step.
 useSession.subscribe(({ opened }, { opened: before }) => {
   const asked = useWhy.getState().questions.at(-1)
   if (asked === undefined) return
@@ -66,10 +66,10 @@ useSession.subscribe(({ opened }, { opened: before }) => {
   visited = undefined
 })
 
-// Both take the rail.
+// The "What if?" panel and the "Why?" panel both replace the sidebar, so only one can be open.
 useAsked.subscribe(({ isOpen }) => isOpen && closeWhy())
 
-// So does a question.
+// Predict mode also replaces the sidebar, so starting it closes both panels.
 useView.subscribe(({ predicting }, before) => {
   if (!predicting || before.predicting) return
   closeWhy()

@@ -2,9 +2,12 @@ import { useSyncExternalStore } from 'react'
 import { isEmbedded } from './embedded.ts'
 import { useView } from './view.ts'
 
-/** What the presenter's sizes are made for, in CSS pixels, and how much larger its figure is: a projection, or a frame. */
+/**
+ * The screen that presenter mode is designed for (an embed or a projector): its size in CSS pixels, and the zoom at
+ * that size.
+ */
 const PROJECTION = isEmbedded ? { width: 800, height: 500, zoom: 0.92 } : { width: 1920, height: 1080, zoom: 1.45 }
-/** Smaller than this, text would fall under 13 px. */
+/** At a lower zoom, text would be smaller than 13 px. */
 const SMALLEST = 0.72
 
 const subscribe = (changed: () => void) => {
@@ -18,7 +21,7 @@ function presenterZoom(): number {
   return Math.max(SMALLEST, PROJECTION.zoom * fits)
 }
 
-/** How many times its normal size the page's content is: 1, or what a projection of this size takes. */
+/** Returns the scale of the page's content: 1 normally, or a factor that fits the window in presenter mode. */
 export function useZoom(): number {
   const presenting = useView((view) => view.presenting)
   const zoom = useSyncExternalStore(subscribe, presenterZoom)

@@ -3,17 +3,19 @@ import type { Action, Allowance } from '../../engine/scenario/scenario.ts'
 import type { BranchId, BranchTree } from '../branches.ts'
 import type { Snapshot } from '../opened.ts'
 
-/** What was done by hand to reach a branch, from the scenario as it was opened. */
+/** Returns the actions that the user added to the original scenario to reach a branch. */
 export function deedsOf(tree: BranchTree, branch: BranchId): readonly Action[] {
   const own = tree.branch(0).scenario.actions
   return tree.branch(branch).scenario.actions.filter((action) => !own.includes(action))
 }
 
-/** Why a challenge does not let its student do this at the step on screen; empty where it does. */
+/**
+ * Returns the reasons why the challenge forbids these actions at the current step. Empty if the actions are allowed.
+ */
 export function refusals({ scenario, tree, branch, cursor }: Snapshot, actions: readonly Action[]): Fault[] {
   const { allowed } = scenario
   if (allowed === undefined) return []
-  // What was done later is in another future.
+  // Moves at later steps do not count, because the new branch will not contain them.
   const done = deedsOf(tree, branch).filter(({ at_step = 0 }) => at_step < cursor)
   const left = actionsLeft(allowed, [...done, ...actions])
   if (left !== undefined) return []
@@ -27,7 +29,7 @@ export function refusals({ scenario, tree, branch, cursor }: Snapshot, actions: 
   ]
 }
 
-/** How many deeds are left after these; undefined where these are more than is allowed. */
+/** Returns how many moves remain after the given moves, or undefined if the given moves are not allowed. */
 export function actionsLeft(allowed: readonly Allowance[], deeds: readonly Action[]): number | undefined {
   const left = allowed.map(({ times }) => times)
   for (const deed of deeds) {
@@ -49,7 +51,7 @@ const COUNTS = ['no', 'one', 'two', 'three', 'four', 'five']
 const LIST = new Intl.ListFormat('en-GB')
 const EITHER = new Intl.ListFormat('en-GB', { type: 'disjunction' })
 
-/** What is done to what, in the words of the menus; `…` stands for whom or how many. */
+/** The phrase and nouns for each action, worded as in the menus. `…` is replaced by a node name or a count. */
 const WORDS: Readonly<Record<string, readonly [one: string, thing: string, things: string]>> = {
   drop: ['drop …', 'message', 'messages'],
   delay: ['delay …', 'message', 'messages'],
@@ -63,7 +65,7 @@ const WORDS: Readonly<Record<string, readonly [one: string, thing: string, thing
   submit: ['submit …', 'batch of tasks', 'batches of tasks'],
 }
 
-/** What may be done, to go on after "you may": `drop one message and crash 10`. */
+/** Describes the allowed moves in a phrase that follows "you may", such as `drop one message and crash 10`. */
 export function allowedWords(allowed: readonly Allowance[]): string {
   return LIST.format(allowed.map(wordsOf))
 }

@@ -5,20 +5,20 @@ import type { Snapshot } from '../opened.ts'
 import { stepsAtATime } from '../session.ts'
 import { actionsLeft, deedsOf } from './allowed.ts'
 
-/** A branch as a try to reach the goal of a challenge. */
+/** A branch, evaluated as an attempt to reach the goal of a challenge. */
 export interface Attempt extends GoalVerdict {
   readonly branch: BranchId
   readonly deeds: readonly Action[]
-  /** Whether nothing more may be done in it. */
+  /** Whether the attempt has no moves left. */
   readonly isOver: boolean
-  /** It was shown, not found. */
+  /** Whether the attempt is the sample solution rather than the user's own. */
   readonly isShown: boolean
 }
 
-/** A branch that goes on is another one. */
+/** Extending a branch creates a new object, so a cached verdict never becomes stale. */
 const verdicts = new WeakMap<Branch, GoalVerdict>()
 
-/** How far a branch comes towards the goal; undefined where the scenario is no challenge. */
+/** Evaluates a branch against the goal. Returns undefined if the scenario is not a challenge. */
 export function attemptOf(
   { protocol, scenario, tree }: Pick<Snapshot, 'protocol' | 'scenario' | 'tree'>,
   id: BranchId,
@@ -29,13 +29,13 @@ export function attemptOf(
   verdicts.set(branch, verdict)
   const deeds = deedsOf(tree, id)
   const { allowed, solution } = scenario
-  // A branch may come from a link, or from an exploration, which ask for no leave.
+  // Check the moves again, because a branch from a link or from the model checker bypasses the challenge's limits.
   const left = allowed === undefined ? Number.POSITIVE_INFINITY : actionsLeft(allowed, deeds)
   const isShown = id !== 0 && deeds[0] === solution?.[0]
   return { ...verdict, met: verdict.met && left !== undefined, branch: id, deeds, isOver: !left, isShown }
 }
 
-/** Every branch in which something was done, without those that only lead to others. */
+/** Returns an attempt for each leaf branch, except the original run. */
 export function attemptsOf(opened: Pick<Snapshot, 'protocol' | 'scenario' | 'tree'>): readonly Attempt[] {
   const parents = new Set(opened.tree.origins.map(({ parent }) => parent))
   return opened.tree.branches.flatMap(({ id }) => {

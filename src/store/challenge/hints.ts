@@ -1,12 +1,15 @@
 import { create } from 'zustand'
 
 interface Hints {
-  /** How many hints were taken, by the goals that they lead to. */
+  /** The number of revealed hints, by the text of the goal. */
   readonly taken: Readonly<Record<string, number>>
   take: (goal: string) => void
 }
 
-/** The hints that the student of a challenge has asked for. They stay when another run was looked at. */
+/**
+ * Stores how many hints the student has revealed in each challenge. The counts persist when the student opens another
+ * run.
+ */
 export const useHints = create<Hints>()((set) => ({
   taken: {},
   take: (goal) => set(({ taken }) => ({ taken: { ...taken, [goal]: (taken[goal] ?? 0) + 1 } })),

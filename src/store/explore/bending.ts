@@ -6,7 +6,7 @@ import { editScenario } from '../editScenario.ts'
 import type { Opened } from '../opened.ts'
 import { useSession } from '../session.ts'
 
-/** How a line stands in the code: as it is written, left out, or in another form by its name. */
+/** The state of a pseudocode line: original (`own`), disabled (`out`), or replaced by a named alternative. */
 export type Form = 'own' | 'out' | { readonly as: string }
 
 export function formIn(scenario: Pick<Scenario, 'without' | 'instead'>, line: string): Form {
@@ -16,11 +16,11 @@ export function formIn(scenario: Pick<Scenario, 'without' | 'instead'>, line: st
   return form === undefined ? 'own' : { as: form }
 }
 
-/** The words of a form, as the listing shows it. */
+/** Returns the text that the listing shows for a variant of a line. */
 export const textOf = (bend: Bend, form: Form, own: string): string =>
   typeof form === 'string' ? own : (bend.instead?.[form.as] ?? own)
 
-/** Gives a line another form, and computes the run again; the event on screen stays. */
+/** Switches a line to another variant and recomputes the run. The view stays at the same event. */
 export function setForm(line: string, text: string, form: Form): void {
   const { opened } = useSession.getState()
   if (opened === undefined) return
@@ -28,7 +28,6 @@ export function setForm(line: string, text: string, form: Form): void {
   editScenario(`“${text}”`, change, stepOfSameEvent(opened, change(shownScenario(opened))))
 }
 
-/** The scenario of the branch on screen. */
 export const shownScenario = ({ tree, branch }: Opened): Scenario => tree.branch(branch).scenario
 
 export function withForm({ without = [], instead = {}, ...rest }: Scenario, line: string, form: Form): Scenario {
@@ -43,10 +42,13 @@ export function withForm({ without = [], instead = {}, ...rest }: Scenario, line
   }
 }
 
-/** A run may have so many steps more before an event than it had. */
+/** The changed run is searched for the current event up to this many steps past the event's old position. */
 const MOST_MORE = 1000
 
-/** Where the event on screen is in the changed run; where it does not happen, the last one before it that does. */
+/**
+ * Returns the step of the current event in the changed run. If the event no longer happens, uses the last earlier event
+ * that does.
+ */
 function stepOfSameEvent({ protocol, recording, cursor }: Opened, changed: Scenario): number {
   const { steps, messages } = recording
   const before = eventNames({ steps: steps.slice(0, cursor), messages })

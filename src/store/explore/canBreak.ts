@@ -6,18 +6,18 @@ import { useSession } from '../session.ts'
 import { useView } from '../view.ts'
 import type { Order, Report } from './worker.ts'
 
-/** What may go wrong in a search, as often as the user allows. */
+/** The maximum number of each kind of fault that the user allows the model checker to inject. */
 export type Allowed = Pick<Bounds, 'losses' | 'duplicates' | 'crashes' | 'rounds'>
 
 const NOTHING: Allowed = { losses: 0, duplicates: 0, crashes: 0, rounds: 0 }
 
-/** States that are looked at before the user is asked whether to look further: some seconds. */
+/** The search pauses after this many states, which takes a few seconds. The user can then continue it. */
 const STATES = 250_000
 
 /** A worker that runs out of memory takes the whole tab with it, and phones allow a tab about 1 GB. */
 const MAX_MEMORY_MB = 600
 
-/** Where it was asked. */
+/** The property to check, and the branch and step at which the search starts. */
 interface Place {
   readonly property: string
   readonly branch: BranchId
@@ -25,23 +25,23 @@ interface Place {
 }
 
 interface CanBreak {
-  /** Undefined: nobody asks. */
+  /** Undefined if no check is open. */
   readonly asked: Place | undefined
   readonly allowed: Allowed
-  /** Undefined before the first word. */
+  /** The worker's latest report. Undefined until the first report arrives. */
   readonly report: Report | undefined
-  /** Asks whether a property can break from the step on screen on. */
+  /** Starts a search for a violation of the property, beginning at the current step. */
   ask: (property: string) => void
   allow: (change: Partial<Allowed>) => void
   stop: () => void
-  /** Goes on where it stopped. */
+  /** Resumes the search where it stopped. */
   lookFurther: () => void
-  /** Opens the way that was found as a branch, at its first step. */
+  /** Opens the counterexample as a branch and moves to its first step. */
   play: () => void
   close: () => void
 }
 
-/** "Can this break?", asked of the run on screen. */
+/** The state of "Can this break?", which runs the model checker on the current run. */
 export const useCanBreak = create<CanBreak>()((set, get) => {
   let worker: Worker | undefined
   const tell = (order: Order) => worker?.postMessage(order)
@@ -95,7 +95,7 @@ export const useCanBreak = create<CanBreak>()((set, get) => {
       const way = report?.kind === 'resting' ? report.found.way : undefined
       const { opened, grow, switchTo } = useSession.getState()
       if (asked === undefined || way === undefined || opened === undefined) return
-      // Whoever plays it again stays in the branch that there is.
+      // Reuse the existing branch if this counterexample was opened before.
       const known = opened.tree.branches.find(({ origin }) => origin?.action === way.origin.action)
       if (known === undefined) grow({ parent: asked.branch, ...way.origin })
       else switchTo(known.id)
@@ -111,7 +111,7 @@ export const useCanBreak = create<CanBreak>()((set, get) => {
   }
 })
 
-/** Another run is another question: after an edit it is asked again, another scenario leaves it behind. */
+/** The result applies only to one run. Restart the check after an edit, and close it when another scenario opens. */
 useSession.subscribe(({ opened, deeds }, before) => {
   const { asked, ask, close } = useCanBreak.getState()
   if (asked === undefined) return
@@ -121,7 +121,7 @@ useSession.subscribe(({ opened, deeds }, before) => {
   else close()
 })
 
-/** What was asked before a projection begins stands beside its figure. */
+/** If a check is open when presenter mode starts, keep it visible beside the figure. */
 useView.subscribe(({ presenting, showPane }, before) => {
   if (presenting && !before.presenting && useCanBreak.getState().asked !== undefined) showPane('Checks')
 })

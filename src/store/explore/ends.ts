@@ -4,13 +4,16 @@ import { Run } from '../../engine/run/run.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
 
-/** How the properties stand at the end of a run with the code as it is written, and as it was changed. */
+/**
+ * The verdict of each property at the end of a run, with the original code (`written`) and with the modified code
+ * (`changed`).
+ */
 export interface Ends {
   readonly written: readonly Verdict[]
   readonly changed: readonly Verdict[]
 }
 
-/** A run that has no end is judged here. */
+/** A run that never ends is checked after this many steps. */
 const MAX_STEPS = 200_000
 
 export function endsOf(protocol: AnyProtocol, bent: Scenario): Ends {

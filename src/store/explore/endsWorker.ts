@@ -3,7 +3,7 @@ import { prepareScenario } from '../../protocols/prepareScenario.ts'
 import { protocolOf } from '../../protocols/registry.ts'
 import { endsOf } from './ends.ts'
 
-/** The thread that runs a scenario to its end, with and without the lines that it leaves out. */
+/** This worker runs a scenario to its end twice: with the original code and with the modified code. */
 self.addEventListener(
   'message',
   ({ data }: MessageEvent<Scenario>) =>

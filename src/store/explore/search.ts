@@ -13,7 +13,7 @@ import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
 import type { BranchOrigin } from '../branches.ts'
 
-/** Whether a property can break from a step on. */
+/** A request to search for a violation of a property, starting at a given step. */
 export interface Asked {
   readonly scenario: Scenario
   readonly step: number
@@ -21,26 +21,29 @@ export interface Asked {
   readonly bounds: Partial<Bounds>
 }
 
-/** What is known so far; `unfinished` while the search goes on, or was stopped. */
+/** The result of the search so far. The outcome is `unfinished` while the search is running or after it was stopped. */
 export interface Found extends Explored {
   readonly bounds: StatedBounds
-  /** What was tried and what was left out, a sentence each. */
+  /** The assumptions of the search, one sentence each: which events were tried and which were excluded. */
   readonly rules: readonly string[]
   readonly way?: WayShown
 }
 
-/** The shortest way to a broken property; there is none where it is broken from the start. */
+/**
+ * The shortest trace that violates the property. There is no trace if the property is already violated at the starting
+ * step.
+ */
 export interface WayShown {
   readonly origin: Omit<BranchOrigin, 'parent'>
-  /** See `Exploring.move`; routine is then left out of the steps. */
+  /** See `Exploring.move`. If it is set, `steps` omits background events. */
   readonly move: string | undefined
   readonly steps: readonly { readonly step: number; readonly says: Sentence }[]
 }
 
-/** So many times as far a search looks that goes on beyond its bounds. */
+/** Continuing a search that has reached its bounds multiplies the depth and state bounds by this factor. */
 const FURTHER = 4
 
-/** A search for a way to break a property, in slices. */
+/** Runs the model checker in short time slices to find a violation of a property. */
 export class Search {
   readonly #question: Question<unknown, unknown, unknown, unknown>
   readonly #explorer: Explorer<unknown, unknown, unknown, unknown>
@@ -58,7 +61,7 @@ export class Search {
     this.#bounds = { ...BOUNDS, ...bounds }
   }
 
-  /** Looks further for about so many milliseconds. */
+  /** Continues the search for about the given time. */
   goOn(milliseconds: number): Found {
     const end = performance.now() + milliseconds
     const explored = this.#explorer.goOn(() => performance.now() >= end)
@@ -67,7 +70,7 @@ export class Search {
     return explored.outcome === 'violated' && explored.depth > 0 ? { ...found, way: this.#way() } : found
   }
 
-  /** Goes on beyond its bounds, with all that it knows. */
+  /** Raises the depth and state bounds, and keeps the states that were already visited. */
   widen(): void {
     const { depth, states } = this.#bounds
     this.#bounds = { ...this.#bounds, depth: depth * FURTHER, states: states * FURTHER }

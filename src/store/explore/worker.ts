@@ -2,15 +2,15 @@ import { prepareScenario } from '../../protocols/prepareScenario.ts'
 import { protocolOf } from '../../protocols/registry.ts'
 import { type Asked, type Found, Search } from './search.ts'
 
-/** What a search is told: what to look for, then to stop and to look further. */
+/** A message to the model checker's worker: first a request, then commands to stop or continue the search. */
 export type Order = Asked | 'stop' | 'further'
 
-/** What it says of itself. `working`: there is more to come. */
+/** A message from the model checker's worker. `working` means that more reports will follow. */
 export type Report =
   | { readonly kind: 'working' | 'resting'; readonly found: Found }
   | { readonly kind: 'failed'; readonly why: string }
 
-/** Between two words on how far it is. */
+/** The time between two progress reports. */
 const SLICE_ms = 120
 
 let search: Search | undefined
@@ -19,13 +19,16 @@ let isOn = false
 
 const report = (words: Report) => self.postMessage(words)
 
-/** A search that was stopped before it began looks at its first states, to have something to say. */
+/**
+ * Runs the search and reports its progress. Even a search that was stopped before it began checks its first states, so
+ * that there is a result to report.
+ */
 async function look(search: Search): Promise<void> {
   do {
     last = search.goOn(isOn ? SLICE_ms : 0)
     isOn &&= last.outcome === 'unfinished'
     report({ kind: isOn ? 'working' : 'resting', found: last })
-    // Orders are heard in between.
+    // Yield to the event loop, so that commands can arrive between slices.
     await new Promise((resolve) => setTimeout(resolve))
   } while (isOn)
 }
@@ -37,7 +40,7 @@ async function obey(order: Order): Promise<void> {
     return
   }
   if (isOn) return
-  // Before the protocol is loaded: a stop may come meanwhile.
+  // Set the flag before loading the protocol, because a stop command may arrive during loading.
   isOn = true
   if (order === 'further') {
     if (last?.outcome === 'bounded') search?.widen()
@@ -48,7 +51,7 @@ async function obey(order: Order): Promise<void> {
   if (search !== undefined) await look(search)
 }
 
-/** The thread of one search. */
+/** Each worker runs one search. */
 self.addEventListener('message', ({ data }: MessageEvent<Order>) => {
   obey(data).catch((error: unknown) =>
     report({ kind: 'failed', why: error instanceof Error ? error.message : String(error) }),

@@ -4,9 +4,9 @@ import type { Opened } from '../opened.ts'
 import { useSession } from '../session.ts'
 
 interface Asked {
-  /** Whether the user asks what could happen after the step on screen. */
+  /** Whether the "What if?" panel is open. */
   readonly isOpen: boolean
-  /** The order that is pointed at: figure and timeline number its messages. */
+  /** The delivery order that the user is previewing. The figure and the timeline number its messages. */
   readonly order: readonly MessageId[]
   open: () => void
   close: () => void
@@ -23,12 +23,12 @@ export const useAsked = create<Asked>()((set) => ({
   point: (order) => set({ order }),
 }))
 
-/** Whether messages can change places after the step on screen. */
+/** Returns whether the messages in flight after the current step can be reordered. */
 export function canAsk({ frame }: Pick<Opened, 'frame'>): boolean {
   return frame.foretells && frame.inFlight.filter(({ from, to }) => from !== to).length > 1
 }
 
-// It is a question about one moment: who goes on has left it.
+// The panel applies to one step, so close it when the user moves to another step or run.
 useSession.subscribe(({ opened }, { opened: before }) => {
   if (opened?.cursor !== before?.cursor || opened?.recording !== before?.recording) useAsked.getState().close()
 })

@@ -5,7 +5,10 @@ import type { Action } from '../../engine/scenario/scenario.ts'
 import type { BranchOrigin } from '../branches.ts'
 import type { Opened } from '../opened.ts'
 
-/** What makes a branch in which messages in flight arrive in an order, one step after the other from the cursor on. */
+/**
+ * Returns the origin of a branch that delivers in-flight messages in the given order, in consecutive steps after the
+ * cursor.
+ */
 export function originOf(
   { branch, cursor, recording }: Pick<Opened, 'branch' | 'cursor' | 'recording'>,
   order: readonly MessageId[],
@@ -14,7 +17,7 @@ export function originOf(
     const first = named({ do: 'deliver', message, at_step: cursor }, recording)
     const before = order[i - 1]
     if (before === undefined) return first
-    // The step before is the arrival of another one, which has the name of its message.
+    // The previous step is the arrival of the previous message, and an arrival event has the name of its message.
     return { ...first, at_step: cursor + i, at_event: messageName(recording, before) as string }
   })
   return { parent: branch, action: action as Action, later }

@@ -3,18 +3,20 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
 import { protocolOf } from '../../protocols/registry.ts'
 
-/** A step of a run, with the texts of the files that its scenario names. */
+/**
+ * The step after which messages are reordered. The scenario must include the contents of the files that it refers to.
+ */
 export interface Moment {
   readonly scenario: Scenario
   readonly step: number
 }
 
-/** What changes places at a moment. */
+/** The messages that are reordered after a step, and the resulting number of delivery orders. */
 export interface Tried {
   readonly travellers: readonly Traveller[]
-  /** Messages in flight that travel as they do in the run. */
+  /** The number of in-flight messages that keep their original delays. */
   readonly others: number
-  /** The number of orders. */
+  /** The number of delivery orders. */
   readonly total: number
 }
 
@@ -23,10 +25,10 @@ export type TryingReport =
   | { readonly kind: 'found'; readonly futures: readonly Future[] }
   | { readonly kind: 'failed'; readonly why: string }
 
-/** Between two reports: each draws the page anew. */
+/** Results are batched, because each report re-renders the page. */
 const QUIET_ms = 100
 
-/** Tries every order in which the messages in flight may arrive, and reports a few at a time. */
+/** Simulates every order in which the in-flight messages can arrive, and reports the results in batches. */
 export async function tryOrders({ scenario, step }: Moment, report: (report: TryingReport) => void): Promise<void> {
   try {
     await prepareScenario(scenario)

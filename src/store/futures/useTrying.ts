@@ -2,19 +2,19 @@ import { useEffect, useState } from 'react'
 import type { Future } from '../../engine/explore/futures.ts'
 import type { Moment, Tried, TryingReport } from './tryOrders.ts'
 
-/** How far the orders of a moment have been tried. */
+/** The progress and results of simulating all delivery orders after a step. */
 export interface Trying {
-  /** Undefined until it is known what is in flight. */
+  /** Undefined until the worker has reported which messages are in flight. */
   readonly tried: Tried | undefined
   readonly futures: readonly Future[]
   readonly state: 'working' | 'done' | 'cancelled' | 'failed'
-  /** Why it failed. */
+  /** The error message, if the simulation failed. */
   readonly why?: string
 }
 
 const BEGUN: Trying = { tried: undefined, futures: [], state: 'working' }
 
-/** Tries the orders of a moment in a thread of its own, for as long as somebody looks. */
+/** Simulates all delivery orders in a worker. Stops the worker when the component unmounts. */
 export function useTrying({ scenario, step }: Moment): Trying & { readonly cancel: () => void } {
   const [trying, setTrying] = useState(BEGUN)
   const isOver = trying.state !== 'working'

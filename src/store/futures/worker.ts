@@ -1,6 +1,6 @@
 import { type Moment, type TryingReport, tryOrders } from './tryOrders.ts'
 
-/** The thread that tries the orders of one moment: the first message is the moment. */
+/** This worker receives one request and simulates all delivery orders for it. */
 self.addEventListener(
   'message',
   ({ data }: MessageEvent<Moment>) => void tryOrders(data, (report: TryingReport) => self.postMessage(report)),

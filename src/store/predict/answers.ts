@@ -9,7 +9,7 @@ import { useView } from '../view.ts'
 type Run = Recording<unknown>
 
 const NONE: readonly Answer[] = []
-/** Each branch has its own answers, which go when it does. */
+/** Each branch has its own answers, which are garbage-collected with the branch's recording. */
 const useKept = create(() => ({ answers: new WeakMap<Run, readonly Answer[]>() }))
 
 export const useAnswers = (run: Run) => useKept(({ answers }) => answers.get(run) ?? NONE)
@@ -18,13 +18,13 @@ export function keepAnswers(run: Run, all: readonly Answer[]): void {
   useKept.setState(({ answers }) => ({ answers: answers.set(run, all) }))
 }
 
-/** Goes to the moment before a step, and asks about it. */
+/** Moves to the point just before a step and asks the question about that step. */
 export function pose(run: Run, step: number): void {
   usePlayer.getState().seek(run.stopBefore(step))
   useView.setState({ posed: { step } })
 }
 
-/** Lets the step happen. The first answer to a question is the one that counts. */
+/** Records the answer and plays the step. Only the first answer to a question is scored. */
 export function give(run: Run, answer: Answer): void {
   const { step } = answer.question
   const all = useKept.getState().answers.get(run) ?? NONE
@@ -34,21 +34,21 @@ export function give(run: Run, answer: Answer): void {
       [...all, answer].sort((a, b) => a.question.step - b.question.step),
     )
   const { pace, seek, forward, forwardOtherwise } = usePlayer.getState()
-  // A message that is landing already would carry the run one step too far.
+  // Seek first. If a message's arrival is already being animated, stepping forward would advance one step too far.
   seek(run.stopBefore(step))
   useView.setState({ posed: { step, guess: answer.choice.label } })
   if (pace === 'events') forward()
   else forwardOtherwise()
 }
 
-/** Asks about the next step now. */
+/** Asks the question about the next step. */
 export function beginAsking(): void {
   const step = shownRun()?.frame.next?.index
-  // The speaker's mirror is told what is posed.
+  // Keep an existing question, because the speaker window's mirror receives its question from the main window.
   if (step !== undefined) useView.setState(({ posed }) => ({ posed: posed ?? { step } }))
 }
 
-// A question stays, also behind "Why?", until the user moves away.
+// A question stays open until the user moves to another step, even while the "Why?" panel covers it.
 useSession.subscribe(({ opened }, { opened: before }) => {
   const { posed } = useView.getState()
   const isSameRun = opened?.recording === before?.recording

@@ -3,13 +3,16 @@ import type { Sentence } from '../../engine/kernel/role.ts'
 
 export const LETTERS = ['A', 'B', 'C'] as const
 
-/** What keys and narration know of the questions, whose code is loaded only for who predicts. */
+/**
+ * The part of the quiz that keyboard shortcuts and the narration use. The rest of the quiz code is loaded only in
+ * Predict mode.
+ */
 interface Asking {
-  /** In the place of the narration: the question, then what came of it. */
+  /** Replaces the narration: first the question, and after the answer a description of the step. */
   readonly sentence?: Sentence | undefined
-  /** Takes the choice with a letter, by its place, while a question is open. */
+  /** Picks a lettered choice by its index. Defined only while a question is open. */
   readonly choose?: ((place: number) => void) | undefined
-  /** Goes to the next question, where one is left. */
+  /** Undefined if there are no more questions. */
   readonly goOn?: (() => void) | undefined
 }
 

@@ -3,15 +3,15 @@ import { type Deeds, lastDeed } from '../deeds.ts'
 import { formatLink } from '../link.ts'
 import type { Snapshot } from '../opened.ts'
 
-/** A comparison as its address has it: `LAB/RUN…/vs/LAB/RUN…/at/POSITION`. */
+/** The URL state of a comparison: `LAB/RUN…/vs/LAB/RUN…/at/POSITION`. */
 export interface Versus {
-  /** The links of the two runs, not judged yet. */
+  /** The paths of the two runs, not yet validated. */
   readonly paths: Both<string>
-  /** On the common timeline; undefined: at the step that the second link names. */
+  /** The position on the shared timeline. Undefined means the step in the second run's path. */
   readonly position: number | undefined
 }
 
-/** @param usual the runs of an address that names none; one that names a single run has it on both sides. */
+/** @param defaultPaths the runs to use if the URL names none. If the URL names one run, both sides show that run. */
 export function readVersus(rest: string, usual: Both<string>): Versus {
   const at = /\/at\/(\d{1,9})$/.exec(`/${rest}`)
   const runs = `/${rest}`.slice(0, at?.index)
@@ -22,7 +22,7 @@ export function readVersus(rest: string, usual: Both<string>): Versus {
   }
 }
 
-/** @param given the runs that the page has by itself: they need no words. */
+/** @param defaultPaths the page's default runs, which are left out of the URL. */
 export function formatVersus({ paths, position }: Versus, given?: Both<string>): string {
   const runs = paths.every((path, i) => path === given?.[i]) ? '' : paths.join('/vs')
   return `${runs}${position === undefined ? '' : `/at/${position}`}`.slice(1)
@@ -31,7 +31,10 @@ export function formatVersus({ paths, position }: Versus, given?: Both<string>):
 export const pathToStart = (run: Snapshot): string | undefined =>
   formatLink({ ...run, cursor: 0, recording: undefined })
 
-/** What a run is most likely compared with: its parent, its latest branch, what it was before an edit, or itself. */
+/**
+ * Returns the path of the most likely run to compare with: the parent branch, the latest branch, the run before the
+ * last edit, or the run itself.
+ */
 export function counterpartOf(run: Snapshot, deeds: Deeds): string | undefined {
   const { tree, branch, scenario } = run
   if (tree.branches.length > 1)
