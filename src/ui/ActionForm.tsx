@@ -5,11 +5,11 @@ import { Button } from './Button.tsx'
 import { CloseMoreActions } from './MoreActions.tsx'
 import { Popup } from './Popup.tsx'
 
-/** A field of an action's form. Values are text; the caller makes numbers of them. */
+/** A field of an `ActionForm`. All values are strings; the caller converts them to numbers. */
 export type ActionField = { readonly name: string; readonly label: string; readonly initial: string } & (
   | { readonly kind: 'integer'; readonly min: number; readonly max: number }
   | { readonly kind: 'choice'; readonly options: readonly Option[] }
-  /** `follows`: its value goes with those of the other fields for as long as the user has not typed one. */
+  /** `follows` computes this field's value from the other fields, until the user types into the field. */
   | {
       readonly kind: 'text'
       readonly hint?: string
@@ -17,7 +17,7 @@ export type ActionField = { readonly name: string; readonly label: string; reado
       /** Returns a question if the text is ambiguous. The form is submitted only after the answer. */
       readonly ask?: (text: string) => FieldQuestion | undefined
     }
-  /** Any number of the options; the value is their list, with commas. */
+  /** Checkboxes. The value is the comma-separated list of the checked options. */
   | { readonly kind: 'set'; readonly options: readonly string[]; readonly hint?: string }
 )
 
@@ -27,10 +27,10 @@ export interface FieldQuestion {
   readonly answers: readonly { readonly label: string; readonly value: string }[]
 }
 
-/** What a choice offers: a value, which is shown, or a value with the words that are shown for it. */
+/** An option of a `choice` field: a value that is displayed as is, or a value with its display text. */
 export type Option = string | { readonly value: string; readonly text: string }
 
-/** A button that asks for what an action needs and then does it. It stays open when the action is refused. */
+/** A button that opens a form for an action's arguments. The form stays open if the action is rejected. */
 export function ActionForm({
   label,
   icon,
@@ -45,9 +45,9 @@ export function ActionForm({
   fields: readonly ActionField[]
   open: boolean
   onOpenChange(open: boolean): void
-  /** What the button in the form says, where its values decide that. */
+  /** Returns the label of the submit button, if the label depends on the form's values. */
   submitLabel?: ((values: Readonly<Record<string, string>>) => string) | undefined
-  /** Returns whether it was done. */
+  /** Performs the action. Returns false if the action was rejected. */
   onSubmit(values: Readonly<Record<string, string>>): boolean
 }) {
   const id = useId()
@@ -79,7 +79,7 @@ export function ActionForm({
       change(false)
       closeMenu?.()
     } else {
-      // Why it was refused is said in the form, beside the values that it is about.
+      // Show the reason for the rejection inside the form, next to the values that caused it.
       setRefusal(useNotices.getState().takeRefusal()?.lines ?? [])
     }
   }
@@ -120,7 +120,7 @@ export function ActionForm({
       open={open}
       onOpenChange={change}
       onCloseAutoFocus={(event) => {
-        // Taken back from another form that has it already, the focus would close that one.
+        // If another form already has the focus, restoring the focus to this button would close that form.
         if (document.activeElement !== document.body) event.preventDefault()
       }}
     >

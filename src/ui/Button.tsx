@@ -1,7 +1,7 @@
 import type { ButtonHTMLAttributes } from 'react'
 import styles from './Button.module.css'
 
-/** A button in one of the three weights of the interface. */
+/** The standard button. `weight` selects one of three levels of visual emphasis. */
 export function Button({
   weight = 'plain',
   className = '',

@@ -15,11 +15,13 @@ import { InvariantRow } from './invariants/InvariantRow.tsx'
 import { InvariantSummary } from './invariants/InvariantSummary.tsx'
 
 /**
- * The properties of the world at the cursor. Each leads to the step where it broke or was restored.
+ * Lists the invariants with their status at the cursor. Each row links to the step where its invariant was violated or
+ * restored.
  *
- * @param hidden names of those that mean nothing for what runs.
- * @param violatedAs what stands in place of a violated property's label, so that it says whom it is about.
- * @param explainedBy for some properties, by name, the pane that says why they are violated: it comes to the front.
+ * @param hidden Names of the invariants that do not apply to this run.
+ * @param formatViolation Returns a label for a violated invariant that names the nodes involved.
+ * @param explainedBy Maps an invariant's name to the pane that explains its violation. A click on the row opens that
+ * pane.
  */
 export function Checks({
   hidden,
@@ -35,7 +37,7 @@ export function Checks({
   const length = opened?.length ?? 0
   const suite = opened?.protocol.suite
   const properties = suite?.properties ?? []
-  // Turns are looked for once a recording grows, not at every step.
+  // Search for status changes only when the recording grows, not on every cursor move.
   const turns = useMemo(
     () =>
       recording === undefined || suite === undefined || length < 0
@@ -43,7 +45,7 @@ export function Checks({
         : suite.properties.map((property, i) => turnsOf(recording, property, i)),
     [recording, length, suite],
   )
-  // Who asks about one of them sees that one, and what comes of the question.
+  // While the user model-checks an invariant, the pane shows only that invariant and the result of the check.
   const asked = useCanBreak((question) => question.asked?.property)
   const ends = useEnds(opened)
   if (opened === undefined) return null

@@ -1,6 +1,6 @@
 import styles from './Choice.module.css'
 
-/** A parameter that is one of a few words. */
+/** A labeled dropdown for a parameter with a few named values. */
 export function Choice<V extends string>({
   label,
   options,
@@ -8,7 +8,7 @@ export function Choice<V extends string>({
   onChange,
 }: {
   label: string
-  /** The words that are shown for each value. */
+  /** The display text of each value. */
   options: Readonly<Record<V, string>>
   value: V
   onChange(value: V): void

@@ -2,7 +2,7 @@ import { useSession } from '../store/session.ts'
 import { Listing, type Standing } from './Listing.tsx'
 import { useNodeTone } from './useNodeTone.ts'
 
-/** The pseudo-code at the step on screen. */
+/** Shows the pseudocode for the current step. */
 export function CodePane({ standing, idleProcedure }: { standing?: Standing; idleProcedure?: string }) {
   const opened = useSession((session) => session.opened)
   const toneOf = useNodeTone()

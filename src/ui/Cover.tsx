@@ -2,7 +2,7 @@ import { EyeOff } from 'lucide-react'
 import type { HTMLAttributes } from 'react'
 import styles from './Cover.module.css'
 
-/** Stands where something is kept from who predicts. */
+/** A placeholder for content that is hidden while the user makes a prediction. */
 export function Cover({ className = '', children, ...rest }: HTMLAttributes<HTMLDivElement>) {
   return (
     <div className={`${styles.cover} ${className}`} {...rest}>

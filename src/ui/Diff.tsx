@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import styles from './Diff.module.css'
 
-/** A value that changes: the old one struck out, then the new one, on the highlighter. */
+/** Shows a changed value: the old value struck through, then the new value highlighted. */
 export function Diff({ before, after }: { before: ReactNode; after: ReactNode }) {
   return (
     <span className={styles.diff}>

@@ -43,9 +43,12 @@ type Opening = { readonly at: At; readonly instruction?: string } & (
 )
 
 /**
- * The stage of a lab: a drawing in two layers, what stands still and the messages that move over it, with the
- * menus of both. A mark with `data-node` is a node: a click selects it, one beside it lets go; a second one, a right
- * click or a long press opens its menu. The drawing is one tab stop, in which up and down choose a node and Enter opens its menu.
+ * The stage of a lab. It draws two SVG layers, the static figure and the moving messages, and provides the node and
+ * message menus.
+ *
+ * An element with `data-node` is a node. A click selects the node, and a click on the background clears the selection.
+ * A second click, a right click or a long press opens the node's menu. The figure is a single tab stop: the up and down
+ * arrows select a node, and Enter opens its menu.
  */
 export function Figure({
   box,
@@ -70,42 +73,42 @@ export function Figure({
   holdOf,
   children,
 }: {
-  /** The element whose size the drawing is laid out for. */
+  /** Ref to the container element, whose size determines the layout. */
   box: RefObject<HTMLDivElement | null>
   size: Size | undefined
-  /** What the drawing is, for screen readers: "Ring of 8 nodes". */
+  /** The accessible name of the figure, such as "Ring of 8 nodes". */
   label: string
-  /** The nodes in the order in which the keys go through them. */
+  /** The nodes, in the order in which the arrow keys select them. */
   ids: readonly Address[]
   selected: Address | undefined
   menuTitle?: (id: Address) => string
-  /** What can be done to a node now. */
+  /** Returns the menu items that are currently available for a node. */
   menuOf(id: Address): readonly MenuItem[]
-  /** What stands still, as SVG. */
+  /** The SVG content that does not move during a step. */
   still: ReactNode
   messages: readonly DrawnMessage<Way>[]
   zoom: number
-  /** The table that says the same as the drawing, where the user asks for it instead. */
+  /** The table that replaces the figure while the table view is on. */
   twin: ReactNode
-  /** What to say when there is nothing to draw. */
+  /** The text to show when there is nothing to draw. */
   empty?: string | undefined
   /** The entries of the View menu. */
   layers: readonly Layer[]
-  /** The actions under the drawing. */
+  /** The action buttons below the figure. */
   actions: ReactNode
-  /** On a phone, too, they stand there, in a row that scrolls; the drawing leaves them the room. */
+  /** Keeps the action buttons on the stage on a phone, in a scrollable row. The figure must leave space for them. */
   actionsStay?: boolean
-  /** Adds to the style of the drawing's own box. */
+  /** An extra CSS class for the container element. */
   figureClass?: string | undefined
-  /** What is painted under the drawing, as HTML. */
+  /** HTML content that is rendered behind the SVG layers. */
   ground?: ReactNode
-  /** Which node is at a point of the drawing, where nodes are painted rather than marks of their own. */
+  /** Returns the node at a point. Needed when nodes are painted on a canvas and have no DOM elements. */
   nodeUnder?: ((at: At) => Address | undefined) | undefined
-  /** The pointer is on a node now, or on none. Only where nodes are painted. */
+  /** Called with the node under the pointer, or undefined. Only needed when nodes are painted on a canvas. */
   onHover?: (id: Address | undefined) => void
-  /** What can be dragged besides messages. */
+  /** Defines how items other than messages are dragged. */
   holdOf?: HoldOf
-  /** What else stands on the stage. */
+  /** Additional content on the stage. */
   children?: ReactNode
 }) {
   const select = useView((view) => view.select)
@@ -113,7 +116,7 @@ export function Figure({
   const presenting = useView((view) => view.presenting)
   const layer = use(InLayer)
   const [menu, setMenu] = useState<Opening>()
-  // A click gives the figure the focus, too: only who came by keyboard must see where it is.
+  // A click also focuses the figure, but only keyboard users need to see the focus ring.
   const [clicked, setClicked] = useState(false)
   const openNode = useCallback(
     (node: Address, at: At) => {
@@ -163,7 +166,7 @@ export function Figure({
         onKeyDown={(event) => chooseByKey(event, ids, selected, select, openNode)}
         onClick={(event: MouseEvent) => {
           const node = nodeAt(event)
-          // A click on what is chosen already asks what can be done to it; one beside all marks lets go of it.
+          // A click on the selected node opens its menu. A click on the background clears the selection.
           if (node === undefined) {
             if ((event.target as Element).closest('[data-message]') === null) select(undefined)
           } else if (node === chosen) openNode(node, { x: event.clientX, y: event.clientY })
@@ -181,7 +184,7 @@ export function Figure({
         {...press}
         onPointerMove={(event: PointerEvent) => {
           press.onPointerMove()
-          // During a drag the drawing moves under the pointer.
+          // Ignore hovering during a drag, when the figure moves under the pointer.
           if (event.buttons === 0) onHover?.(nodeAt(event))
         }}
       >
@@ -256,14 +259,17 @@ function chooseByKey(
   }
 }
 
-/** The bottom right corner of a mark, where its menu opens. Without such a mark, the center of the figure. */
+/**
+ * Returns where a menu opens: the bottom right corner of the node or message, or the center of the figure if it is not
+ * drawn.
+ */
 function cornerOf(figure: HTMLElement, kind: 'node' | 'message', id: Address): At {
   const mark = figure.querySelector(`[data-${kind}="${CSS.escape(String(id))}"]`)
   const { left, top, right, bottom } = viewportRect(mark ?? figure)
   return mark ? { x: right, y: bottom } : { x: (left + right) / 2, y: (top + bottom) / 2 }
 }
 
-/** A long press on a node opens its menu where the browser has no context menu for touch. */
+/** Opens a node's menu on a long press, for browsers that fire no context menu event on touch. */
 function useLongPress(nodeAt: (event: Pointing) => Address | undefined, open: (id: Address, at: At) => void) {
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   const opened = useRef(false)
@@ -281,9 +287,9 @@ function useLongPress(nodeAt: (event: Pointing) => Address | undefined, open: (i
       }, LONG_PRESS_ms)
     },
     onPointerUp: stop,
-    // Before a figure that can be moved takes the touch for itself.
+    // Uses the capture phase to run before a zoomable figure consumes the touch.
     onTouchEndCapture(event: TouchEvent<HTMLElement>) {
-      // The click that would follow takes the focus, and that closes the menu again.
+      // Suppress the click that follows. It would move the focus and close the menu again.
       if (opened.current) event.preventDefault()
       opened.current = false
     },

@@ -1,6 +1,6 @@
 import { patternTile } from './patternTile.ts'
 
-/** Arrow heads and hatches of the figures. One set on the page; drawings refer to it by id. */
+/** The arrowheads and fill patterns of all figures. The page renders them once, and figures refer to them by id. */
 export function FigureDefs() {
   return (
     <svg width="0" height="0" aria-hidden="true" style={{ position: 'absolute' }}>
@@ -42,7 +42,7 @@ export function FigureDefs() {
   )
 }
 
-/** Stripes and dots of a colour. */
+/** The striped and the dotted fill pattern of one color. */
 function Patterns({ colour }: { colour: string }) {
   const ground = <rect width="6" height="6" fill={`var(--${colour}-tint)`} />
   return (

@@ -11,7 +11,10 @@ import { MessageMenu } from './MessageMenu.tsx'
 /** One row holds two messages if their labels together have at most this many characters. */
 const MAX_ROW_CHARACTERS = 12
 
-/** The messages in flight as buttons, that of the sentence first: what a capsule on the figure offers, for keyboard and screen reader. */
+/**
+ * Lists the messages in flight as buttons, the narrated message first. Gives keyboard and screen reader users the same
+ * menus as the message capsules in the figure.
+ */
 export function InFlight() {
   const opened = useSession((session) => session.opened)
   const hoverMessage = useView((view) => view.hoverMessage)

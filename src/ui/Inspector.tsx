@@ -9,7 +9,9 @@ import type { MenuItem } from './Menu.tsx'
 import { NodeId, type NodeTone } from './NodeId.tsx'
 import { askAboutField } from './why/askAbout.ts'
 
-/** The state of the selected node, in the rail of every lab: what can be done to it, its fields, what is in flight. */
+/**
+ * The sidebar pane for the selected node in every lab. Shows the node's actions, its state and the messages in flight.
+ */
 export function Inspector({
   address,
   tone,
@@ -22,17 +24,20 @@ export function Inspector({
 }: {
   address: Address
   tone: NodeTone
-  /** What it is. */
+  /** The heading, which says what kind of node this is. */
   title?: string
-  /** What it does, in a few words. */
+  /** A few words about the node's current activity. */
   words?: string
-  /** The most usual items of its menu. */
+  /** The most common items of the node's menu, shown as buttons. */
   actions: readonly MenuItem[]
-  /** What the stage has no room for on a small screen: the lab's actions. Under the fields, which stay in sight. */
+  /**
+   * The lab's actions, shown when the stage is too small for them. They go below the fields so that the fields stay
+   * visible.
+   */
   narrow?: ReactNode
-  /** More about the node, under its fields. */
+  /** Additional content below the fields. */
   below?: ReactNode
-  /** Its fields. */
+  /** The node's `InspectorField` elements. */
   children?: ReactNode
 }) {
   const actions = use(InLayer)?.menuOf(address) ?? own
@@ -63,10 +68,13 @@ export function Inspector({
   )
 }
 
-/** Heights of the head of an inspector and of one of its fields, in pixels, as the style sheet has them. */
+/** Heights of the inspector's header and of one field, in pixels. Must match the style sheet. */
 const HEIGHT = { head: 34, field: 28 } as const
 
-/** The inspector without a node. It takes the room of `fields`, so that the first node moves nothing under it. */
+/**
+ * The inspector when no node is selected. It reserves the height of `fields` rows, so that selecting a node does not
+ * shift the panes below.
+ */
 export function EmptyInspector({ hint, narrow, fields = 0 }: { hint: string; narrow?: ReactNode; fields?: number }) {
   return (
     <section
@@ -80,7 +88,7 @@ export function EmptyInspector({ hint, narrow, fields = 0 }: { hint: string; nar
   )
 }
 
-/** One field of a node's state. `name` is what it is called in the state. */
+/** One field of a node's state. `name` is the field's key in the state object. */
 export function Field({
   title,
   name,
@@ -91,7 +99,7 @@ export function Field({
   title: string
   name: string
   hint?: string
-  /** In a narrow rail it goes on in the next line. */
+  /** Whether the value wraps onto the next line in a narrow sidebar. */
   wraps?: boolean
   children: ReactNode
 }) {

@@ -4,11 +4,11 @@ import { Button } from './Button.tsx'
 import styles from './LayerSwitches.module.css'
 import { Popup } from './Popup.tsx'
 
-/** Something that a figure can show or leave out. */
+/** A part of a figure that the user can show or hide. */
 export interface Layer {
   readonly name: string
   readonly label: string
-  /** Whether it is shown as long as the user has not said otherwise. */
+  /** Whether the layer is visible by default. */
   readonly on: boolean
 }
 

@@ -12,17 +12,20 @@ import { useSize } from './useSize.ts'
 
 type ListedStep = Pick<Step<unknown>, 'node' | 'notes'>
 
-/** The procedure that a step runs in, of which `notes` says how far. */
+/** A procedure to display, with the step that ran it. The step's `notes` say which lines ran. */
 interface Shown {
   readonly procedure: Procedure
-  /** Undefined where none does, and the procedure is shown all the same. */
+  /** Undefined if the procedure is displayed but did not run in this step. */
   readonly step: ListedStep | undefined
 }
 
-/** Who stands at which line, where nodes rest in the middle of their code: then all of it is shown. */
+/**
+ * Maps a line id to the nodes that are paused at that line. Used by labs whose nodes pause in the middle of their code;
+ * the listing then shows all procedures.
+ */
 export type Standing = ReadonlyMap<string, readonly Address[]>
 
-/** Space above the first line, in pixels, as the style sheet has it. */
+/** Space above the first line, in pixels. Must match the style sheet. */
 const PADDING = 12
 
 /** The pseudocode of the procedure that ran in a step, with the values that its lines computed. */
@@ -47,13 +50,14 @@ export function Listing({
     .map((procedure): Shown => ({ procedure, step: procedure === running ? done : undefined }))
   const box = useRef<HTMLElement>(null)
   const height = useSize(box)?.height
-  // Where the panel is too low for all of it, the running line is what must be seen.
+  // Scroll the running line into view if the pane is too short for the whole listing.
   useEffect(() => {
     const line = box.current?.querySelector<HTMLElement>('[aria-current]')
     if (done === undefined || height === undefined || line == null || box.current === null) return
     const { offsetTop, offsetHeight } = line
     const start = (line.closest<HTMLElement>('[data-procedure]')?.offsetTop ?? 0) - PADDING
-    // From the head of its procedure on if that fits, else with whole lines above it.
+    // Scroll to the start of the procedure if the running line is then visible. Otherwise show as many whole lines
+    // above it as fit.
     const room = box.current.clientHeight - PADDING
     const fits = offsetTop + offsetHeight - start <= room
     const above = Math.floor(room / offsetHeight) - 1
@@ -124,7 +128,7 @@ const Line = memo(function Line({
   )
 })
 
-/** What a line found. On a narrow panel a condition shows its outcome alone. */
+/** Shows the value that a line computed. In a narrow pane, a condition shows only its outcome. */
 function Found({ note, beside }: { note: Note | undefined; beside: string }) {
   if (note?.value === undefined) return null
   const value = shortValue(note.value, beside)
@@ -136,12 +140,12 @@ function Found({ note, beside }: { note: Note | undefined; beside: string }) {
   )
 }
 
-/** So many characters of a line and of what it found stand beside each other. */
+/** The maximum number of characters of a line and its value that fit in one row. */
 const BESIDE = 38
 
 /**
- * A value without the name or the number before `is` or `∈` where that makes it fit beside its line, which names it.
- * One that does not fit even so stands under the line, whole.
+ * Removes the name or number before `is` or `∈` if that makes the value fit next to its line, which already contains
+ * the name. A value that still does not fit is returned unchanged and wraps below the line.
  */
 function shortValue(value: string, beside: string): string {
   const short = value.replace(/^(?:\D\S* is |\S+ (?=∈ ))/, '')
@@ -153,7 +157,7 @@ function procedureOf(listing: readonly Procedure[], line: string): Procedure | u
   return listing.find((procedure) => procedure.lines.some((candidate) => candidate.id === line))
 }
 
-/** Goes to the next step that runs a line; from the last one back to the first. */
+/** Moves the cursor to the next step that runs the line, wrapping around after the last such step. */
 function goToNextRunOf(line: string): void {
   const opened = shownRun()
   if (opened === undefined) return

@@ -1,19 +1,18 @@
 import { DropdownMenu } from 'radix-ui'
 import styles from './Menu.module.css'
 
-/** From this window width on, the widest menu fits on one side of any point. In pixels. */
+/** The minimum window width, in pixels, at which the widest menu fits on one side of any point. */
 const MIN_WIDTH_FOR_SIDE = 900
 
-/** One entry of a menu. */
 export interface MenuItem {
   readonly label: string
-  /** What it does, in a few words. */
+  /** A short description of the item's effect. */
   readonly hint?: string
   readonly disabled?: boolean
   run(): void
 }
 
-/** The first row of a menu that Try it has opened. */
+/** The instruction in the first row of a menu that was opened by "Try it". */
 export function MenuInstruction({ text }: { text: string | undefined }) {
   return (
     text && (
@@ -24,7 +23,7 @@ export function MenuInstruction({ text }: { text: string | undefined }) {
   )
 }
 
-/** A menu at a point of the page, for a mark of a drawing. Closing gives the focus back to what had it. */
+/** A menu that opens at a point on the page, for a shape in a figure. Closing it restores the previous focus. */
 export function PointMenu({
   at,
   title,
@@ -32,7 +31,7 @@ export function PointMenu({
   items,
   onClose,
 }: {
-  /** In pixels of the viewport. */
+  /** The position in viewport pixels. */
   at: { readonly x: number; readonly y: number }
   title: string
   instruction?: string | undefined

@@ -10,25 +10,28 @@ import { useView } from '../store/view.ts'
 import { OrderNumber } from './futures/OrderNumber.tsx'
 import styles from './MessageLayer.module.css'
 
-/** A message on its way, as any lab draws it. */
+/** The view model of a message in flight, shared by all labs. */
 export interface DrawnMessage<W extends Way = Curve> extends MessageLook {
   readonly id: MessageId
   readonly label: string
   readonly curve: W
-  /** Where on the curve it rests between steps, 0..1. */
+  /** The message's position along the curve between steps, from 0 to 1. */
   readonly rest: number
   readonly width: number
-  /** Words in it that the user can follow. */
+  /** The words in the message that the user can follow through the run. */
   readonly words?: readonly string[]
-  /** Routine, or one of very many: a dot without its label. */
+  /** Draws the message as a dot without a label. Used for routine messages and when there are very many. */
   readonly small?: boolean
-  /** It brings data, and no mere order: its capsule is a sheet, its way is broad. */
+  /**
+   * Whether this is a data message rather than a control message. Its capsule is shaped like a sheet of paper, and its
+   * path is thicker.
+   */
   readonly isData?: boolean
 }
 
 /**
- * The messages in flight. It is the one writer of what moves within a step: where a capsule stands is a
- * function of the motion's progress, written once a frame outside React.
+ * Draws the messages in flight. Only this component animates them: a capsule's position is a function of the
+ * animation's progress and is written to the DOM on every animation frame, outside React.
  */
 export function MessageLayer({
   messages,
@@ -37,14 +40,14 @@ export function MessageLayer({
 }: {
   messages: readonly DrawnMessage<Way>[]
   zoom: number
-  /** The user asks what can be done to a message. */
+  /** Called when the user opens a message's menu. */
   onOpen(id: MessageId, at: { x: number; y: number }): void
 }) {
   return (
     <g>
-      {/* All lines first: none crosses the words of another message. */}
+      {/* Draw all paths first, so that no path crosses the label of another message. */}
       {messages.map((message) => (
-        // What is left of a lost message is another line: no way on, no head.
+        // The key remounts the path when the message is lost, because it then has no remaining path and no arrowhead.
         <Line key={`${message.id} ${message.tone === 'lost'}`} message={message} zoom={zoom} />
       ))}
       {messages.map((message) => (
@@ -54,7 +57,7 @@ export function MessageLayer({
   )
 }
 
-/** Writes what depends on where the message is, now and whenever it moves. */
+/** Calls `write` with the message's position along its curve, immediately and whenever the message moves. */
 function useMoving(message: DrawnMessage<Way>, write: (t: number) => void): void {
   useLayoutEffect(() => {
     const place = (motion: Motion) => write(positionOf(message, motion))
@@ -63,12 +66,15 @@ function useMoving(message: DrawnMessage<Way>, write: (t: number) => void): void
   }, [message, write])
 }
 
-/** How thick the way of a message is, before zoom. */
+/** The stroke width of a message's path for each tone, in pixels before zoom. */
 const WIDTH = { told: 3.5, next: 2.25, waiting: 1.5, lost: 2 } as const
-/** That of data is so many times as thick. */
+/** The path of a data message is this many times thicker. */
 const BROAD = 1.7
 
-/** Its way: solid behind it, dotted ahead. A lost one left dashes, as far as it came. */
+/**
+ * Draws a message's path: solid behind the message and dotted ahead of it. A lost message leaves a dashed path up to
+ * the point where it was lost.
+ */
 function Line({ message, zoom }: { message: DrawnMessage<Way>; zoom: number }) {
   const tail = useRef<SVGPathElement>(null)
   const ahead = useRef<SVGPathElement>(null)
@@ -118,7 +124,7 @@ function Capsule({
   const hoverMessage = useView((view) => view.hoverMessage)
   const place = useAsked(({ order }) => order.indexOf(message.id))
   const { curve, tone, small } = message
-  // One that came as far as its receiver has its cross there.
+  // A message that was lost at its receiver has its cross at the receiver instead of in the label.
   const crossed = tone === 'lost' && !message.lostAtReceiver
   const label = crossed ? `✕ ${message.label}` : message.label
   useMoving(
@@ -176,7 +182,7 @@ function Capsule({
   )
 }
 
-/** A sheet with a cut corner around the origin, as a block is drawn. */
+/** Returns the SVG path of a sheet with a clipped corner, centered on the origin. Data blocks have the same shape. */
 function sheetPath(width: number, height: number): string {
   const cut = height / 3
   return `M${-width / 2} ${-height / 2}h${width - cut}l${cut} ${cut}v${height - cut}h${-width}z`

@@ -6,10 +6,10 @@ import { useView } from '../store/view.ts'
 import { askWhy } from '../store/why.ts'
 import { PointMenu } from './Menu.tsx'
 
-/** By how much "Delay" puts off an arrival, in milliseconds. */
+/** The time that the "Delay" item adds to a message's arrival. */
 const DELAY_ms = 100
 
-/** What can be done to a message in flight. */
+/** The menu of actions for a message in flight. */
 export function MessageMenu({
   message,
   at,
@@ -19,7 +19,7 @@ export function MessageMenu({
 }: {
   message: MessageId
   at: { x: number; y: number }
-  /** Words in it that the user can follow. */
+  /** The words in the message that the user can follow through the run. */
   words?: readonly string[] | undefined
   instruction?: string | undefined
   onClose(): void

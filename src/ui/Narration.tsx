@@ -7,8 +7,8 @@ import { Terms } from './pointing/Terms.tsx'
 import { useNodeTone } from './useNodeTone.ts'
 
 /**
- * The lecturer's voice: what happens, in at most two sentences. The first mention of a node is drawn as the
- * node; the live region says the same in plain words.
+ * Describes the current step in at most two sentences. The first mention of a node is drawn as a chip. A live region
+ * gives screen readers the same sentence as plain text.
  */
 export function Narration({ sentence, isLive = true }: { sentence: Sentence; isLive?: boolean }) {
   const toneOf = useNodeTone()
@@ -24,15 +24,15 @@ export function Narration({ sentence, isLive = true }: { sentence: Sentence; isL
   )
 }
 
-/** What a lecture claims of the page that is shown. */
+/** The lecture's headline for the current page, if a lecture is running. */
 export const PageClaim = createContext<Sentence | undefined>(undefined)
 
-/** The sentence of a page of a lab: the claim of a lecture takes its place. */
+/** The narration of a lab page. During a lecture, the lecture's headline replaces it. */
 export function PageNarration({ sentence, isLive }: { sentence: Sentence; isLive?: boolean }) {
   return <Narration sentence={useContext(PageClaim) ?? sentence} {...(isLive !== undefined && { isLive })} />
 }
 
-/** A sentence in the same voice that does not speak up by itself: one of several, or one that stands still. */
+/** Narration without a live region, for a sentence that never changes or is one of several. */
 export function QuietNarration({ sentence, toneOf }: { sentence: Sentence; toneOf: (address: Address) => NodeTone }) {
   return (
     <p className={classOf(sentence)}>
@@ -41,7 +41,7 @@ export function QuietNarration({ sentence, toneOf }: { sentence: Sentence; toneO
   )
 }
 
-/** Letters of the longest sentence; only long names make more of them. */
+/** The maximum length of a sentence at normal font size, in characters. Only long names exceed it. */
 const LONGEST = 150
 
 const classOf = (sentence: Sentence) => `${styles.voice} ${plain(sentence).length > LONGEST ? styles.long : ''}`
@@ -64,7 +64,7 @@ function Pieces({ sentence, toneOf }: { sentence: Sentence; toneOf: (address: Ad
   })
 }
 
-/** A line may break after a drawn node, even before the comma that follows it: they are kept together. */
+/** Browsers may break a line between a node chip and the punctuation after it, so both are wrapped in one element. */
 const MARK = /^[.,:;)]+/
 
 const isNode = (segment: Segment | undefined) => typeof segment === 'object' && 'node' in segment
@@ -75,12 +75,12 @@ function isFirstMention(segment: Segment, mentioned: Set<Address>): boolean {
   return true
 }
 
-/** Letters that stand on one line of a phone. The list of messages has the others of a call. */
+/** The number of characters that fit in one line on a phone. The message list shows a longer call in full. */
 const LONGEST_LINE = 36
 
 const shortened = (call: string) => (call.length <= LONGEST_LINE ? call : `${call.slice(0, LONGEST_LINE - 1)}…`)
 
-/** A sentence has no room for words such as addresses; what is read aloud has them whole. */
+/** Truncates long words such as URLs, which do not fit in a sentence. The screen reader text keeps them in full. */
 const withShortWords = (text: string) => text.replaceAll(/(\S{15})\S{2,}?(?=[.,;:]?(?:\s|$))/gu, '$1…')
 
 function Piece({

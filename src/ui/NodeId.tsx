@@ -1,10 +1,10 @@
 import type { Address } from '../engine/kernel/role.ts'
 import styles from './NodeId.module.css'
 
-/** How a node stands: joining nodes are dashed, failed ones struck through. */
+/** The style that shows a node's status: joining nodes are dashed, and failed nodes are struck through. */
 export type NodeTone = 'plain' | 'joining' | 'down' | 'faint'
 
-/** A node, drawn as itself inside a sentence, a table or the listing; the selected one has a second ring. */
+/** Draws a node as a chip inside a sentence, a table or the listing. The selected node has a second ring. */
 export function NodeId({
   address,
   label,
@@ -17,7 +17,7 @@ export function NodeId({
   label?: string | undefined
   tone?: NodeTone
   selected?: boolean
-  /** It stands in a sentence, where it can be pointed at. */
+  /** Whether the chip is in a sentence, where hovering over it highlights the node. */
   isMention?: boolean
 }) {
   return (

@@ -2,7 +2,7 @@ import { Popover } from 'radix-ui'
 import type { ComponentProps, ReactNode } from 'react'
 import styles from './Popup.module.css'
 
-/** What a button opens beside itself: above it, unless `side` says otherwise. */
+/** A popover that a button opens. It appears above the button unless `side` is set. */
 export function Popup({
   trigger,
   open,
@@ -13,7 +13,7 @@ export function Popup({
   children,
   ...content
 }: {
-  /** The button. */
+  /** The button that opens the popover. */
   trigger: ReactNode
   open?: boolean
   onOpenChange?(open: boolean): void

@@ -4,7 +4,7 @@ import styles from './PropertyIcon.module.css'
 
 export const STATUS_ICONS = { holds: Check, violated: X, pending: CircleDashed } as const
 
-/** The mark of a property: a tick, a cross, or a circle that is not closed yet. */
+/** Shows a check mark if an invariant holds, a cross if it is violated, or a dashed circle if it is pending. */
 export function PropertyIcon({ state }: { state: InvariantStatus }) {
   const Icon = STATUS_ICONS[state]
   return <Icon className={`${styles.icon} ${styles[state]}`} size={17} aria-hidden="true" />

@@ -2,7 +2,7 @@ import { editScenario } from '../store/editScenario.ts'
 import { useSession } from '../store/session.ts'
 import { Stepper } from './Stepper.tsx'
 
-/** The seed of the scenario on screen. */
+/** Changes the random seed of the open scenario. */
 export function SeedStepper() {
   const seed = useSession((session) => session.opened?.scenario.seed)
   if (seed === undefined) return null

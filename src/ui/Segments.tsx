@@ -1,6 +1,6 @@
 import styles from './Segments.module.css'
 
-/** A switch between a few words, all of them in sight. */
+/** A row of buttons that selects one of a few values. */
 export function Segments<V extends string>({
   label,
   options,

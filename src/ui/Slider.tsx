@@ -1,10 +1,10 @@
 import type { CSSProperties } from 'react'
 import styles from './Slider.module.css'
 
-/** More steps than these get no ticks. */
+/** A slider with more values than this has no tick marks. */
 const MOST_TICKS = 16
 
-/** A number on a slider, with its letter and what it counts. */
+/** A slider for an integer parameter, labeled with the parameter's letter and a description. */
 export function Slider({
   letter,
   words,
@@ -19,7 +19,7 @@ export function Slider({
   value: number
   min?: number
   max: number
-  /** What is written beside it, where the value itself is not. */
+  /** The text next to the slider. Defaults to the value. */
   text?: string
   onChange(value: number): void
 }) {

@@ -15,16 +15,16 @@ const AFTER = [
   { move: 'toEnd', label: 'Go to end', key: 'End', Icon: SkipForward },
 ] as const
 
-/** The moves along the timeline of a page that is no run, as buttons. */
+/** The timeline navigation buttons of a page that does not show a run. */
 export function StepButtons({
   moves,
   milestone,
   children,
 }: {
   moves: PageSteps
-  /** What the larger steps lead to, such as `action`. */
+  /** The noun for a milestone in the "Previous" and "Next" labels, such as `action`. */
   milestone: string
-  /** What stands in the middle. */
+  /** The content between the backward and the forward buttons. */
   children?: ReactNode
 }) {
   const button = ({ move, label, key, Icon }: (typeof BEFORE | typeof AFTER)[number]) => {

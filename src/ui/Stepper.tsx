@@ -1,7 +1,7 @@
 import { Minus, Plus } from 'lucide-react'
 import styles from './Stepper.module.css'
 
-/** A small integer parameter with a button for less and one for more. */
+/** An input for a small integer parameter, with a minus and a plus button. */
 export function Stepper({
   label,
   title,

@@ -3,12 +3,12 @@ import { type Way, wayPath, wayPoint } from '../scene/way.ts'
 import type { DrawnMessage } from './MessageLayer.tsx'
 import styles from './ThumbnailParts.module.css'
 
-/** A figure without its words, which nobody could read in a picture this small. */
+/** Hides the text of a figure, which would be unreadable at thumbnail size. */
 export function Wordless({ children }: { children: ReactNode }) {
   return <g className={styles.wordless}>{children}</g>
 }
 
-/** The messages of a small picture: a dot on its way. */
+/** Draws each message of a thumbnail as a dot on its path. */
 export function MessageDots({ messages }: { messages: readonly Pick<DrawnMessage<Way>, 'id' | 'curve' | 'rest'>[] }) {
   return messages.map(({ id, curve, rest }) => {
     const at = wayPoint(curve, rest)

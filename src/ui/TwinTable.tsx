@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import styles from './TwinTable.module.css'
 
-/** The tables that say what a figure shows, in the figure's place. */
+/** A scrollable container for the tables that replace a figure in the table view. */
 export function TwinTables({ className = '', children }: { className?: string | undefined; children: ReactNode }) {
   return <div className={`${styles.scroll} ${className}`}>{children}</div>
 }
 
-/** One of them. `children` are its rows. */
+/** One table of a table view. `children` are its rows. */
 export function TwinTable({
   caption,
   titles,
@@ -14,7 +14,7 @@ export function TwinTable({
   ...data
 }: {
   caption: ReactNode
-  /** The heads of the columns; the first column is that of row heads. */
+  /** The column headers. The first column holds the row headers. */
   titles: readonly string[]
   children: ReactNode
   'data-ring-table'?: true
@@ -36,7 +36,7 @@ export function TwinTable({
   )
 }
 
-/** One of plain words and numbers; without rows, nothing. */
+/** A table of plain strings and numbers. Renders nothing if there are no rows. */
 export function PlainTable({
   rows,
   ...head

@@ -6,7 +6,10 @@ import { useAsking } from '../store/predict/asking.ts'
 import { useView } from '../store/view.ts'
 import { Narration } from './Narration.tsx'
 
-/** The sentence of the step on screen: what the user prepares, a beat's claim, or what happened. */
+/**
+ * The narration of the current step. In order of priority: a preview of the user's pending action, a question to the
+ * user, the key step's headline, or a description of the event.
+ */
 export function Voice({ opened }: { opened: Opened }) {
   const said = useView((view) => view.said)
   const asked = useAsking((asking) => asking.sentence)

@@ -2,7 +2,7 @@ import { LocateFixed, Maximize, Minus, Plus } from 'lucide-react'
 import { CLOSER, useCamera } from '../store/camera.ts'
 import styles from './ZoomButtons.module.css'
 
-/** Buttons for looking at a figure more closely, where it can be. */
+/** The zoom controls of a figure. Renders nothing if the figure cannot be zoomed. */
 export function ZoomButtons() {
   const { camera, closest, controls, following, follow } = useCamera()
   if (controls === undefined) return null

@@ -17,7 +17,7 @@ function dividesRectsByZoom(): boolean {
   return dividesRects
 }
 
-/** A client rectangle of an element in viewport pixels, the unit of pointer events, also under CSS `zoom`. */
+/** Returns an element's client rectangle in viewport pixels (the unit of pointer events), even under CSS `zoom`. */
 export function viewportRect(element: Element, rect: DOMRect = element.getBoundingClientRect()): DOMRect {
   const zoom = cssZoomOf(element)
   if (zoom === 1 || !dividesRectsByZoom()) return rect

@@ -1,7 +1,7 @@
 import { createContext, useContext } from 'react'
 import { useZoom } from '../store/zoom.ts'
 
-/** How many times its normal size the figure is, where that is not the page's own zoom. */
+/** The scale factor of a figure. If undefined, the figure uses the page's zoom. */
 export const FigureZoom = createContext<number | undefined>(undefined)
 
 export function useFigureZoom(): number {

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react'
 
-/** What may change how the page's tokens look, or how many pixels of the screen a pixel of the page has. */
+/** The media queries that can change the values of the page's color tokens. */
 const QUERIES = ['(prefers-color-scheme: dark)', '(prefers-contrast: more)', '(forced-colors: active)'] as const
 
 /**
- * A number that changes whenever a canvas must be painted again though its content is the same: with the theme, the
- * contrast, or the density of the screen's pixels.
+ * Returns a number that changes when a canvas must be repainted even though its content is the same: after a change of
+ * theme, contrast or device pixel ratio.
  */
 export function useLook(): number {
   const [look, setLook] = useState(0)
@@ -25,7 +25,10 @@ export function useLook(): number {
   return look
 }
 
-/** A query for the density that there is now says only that it is left: each change needs a new one. */
+/**
+ * A media query for the current pixel ratio fires only when that ratio stops matching, so each change needs a new
+ * query.
+ */
 function onDensity(changed: () => void): () => void {
   let query: MediaQueryList
   const follow = () => {
@@ -40,7 +43,7 @@ function onDensity(changed: () => void): () => void {
   return () => query.removeEventListener('change', left)
 }
 
-/** The values of some tokens as they are now. With forced colours, those that the system has for text and ground. */
+/** Returns the current values of CSS color tokens. In forced-colors mode, returns system colors instead. */
 export function coloursNow<N extends string>(names: readonly N[]): Readonly<Record<N, string>> {
   const style = getComputedStyle(document.documentElement)
   const forced = matchMedia('(forced-colors: active)').matches
@@ -49,7 +52,7 @@ export function coloursNow<N extends string>(names: readonly N[]): Readonly<Reco
   ) as Record<N, string>
 }
 
-/** A ground, a line of the background, or a mark. */
+/** Maps a token to the system color for backgrounds, grid lines or foreground shapes. */
 function systemColour(name: string): string {
   if (/^--(paper|page|node|sunken|band-a)$|-tint$/.test(name)) return 'Canvas'
   return /^--(band|line)/.test(name) ? 'GrayText' : 'CanvasText'

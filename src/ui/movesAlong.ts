@@ -1,6 +1,6 @@
 import type { PageSteps } from '../store/pageSteps.ts'
 
-/** The moves from a position of a timeline that several runs share, for buttons and keys. */
+/** Returns the navigation callbacks, for buttons and keys, at a position on a timeline that several runs share. */
 export function movesAlong(
   length: number,
   milestones: readonly number[],

@@ -2,7 +2,10 @@ import type { MouseEvent } from 'react'
 import type { Point } from '../scene/geometry.ts'
 import { viewportRect } from './cssZoom.ts'
 
-/** Where the pointer is in the element that listens, in the pixels that this is laid out in: a projection zooms them. */
+/**
+ * Returns the pointer's position relative to the event's `currentTarget`, in that element's layout pixels. Presenter
+ * mode zooms these, so they can differ from viewport pixels.
+ */
 export function pointIn({
   currentTarget,
   clientX,

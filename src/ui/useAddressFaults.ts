@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { useNotices } from '../store/notices.ts'
 
-/** Says what of an address a page cannot show. */
+/** Shows an error notice if the URL contains values that are invalid for the page. */
 export function useAddressFaults(
   rest: string,
   read: (rest: string) => { readonly faults: readonly string[] },

@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from 'react'
 
-/** Browsers refuse to write the address more often than about a hundred times in half a minute. */
+/** Browsers reject more than about 100 URL updates in 30 seconds. */
 const WRITE_EVERY_ms = 350
 
 /**
- * A state that the address keeps: read from it at first and whenever somebody goes elsewhere, written to it as it
- * changes, though not too often.
+ * State that is stored in the URL. It is parsed on mount and after each navigation. Changes are written back to the URL
+ * at a throttled rate.
  */
 export function useAddressState<T>(
   rest: string,
@@ -27,7 +27,7 @@ export function useAddressState<T>(
   }, [rest, read])
   useEffect(() => {
     const text = format(state)
-    // What the page opens with needs no words in the address.
+    // The default state does not need to be written to the URL.
     if (text === known.current || (known.current === '' && text === format(read('')))) return
     const write = () => {
       known.current = text

@@ -2,7 +2,10 @@ import { useLayoutEffect } from 'react'
 import { easeTravel } from '../scene/geometry.ts'
 import { currentMotion, type Motion, onMotion } from '../store/motion.ts'
 
-/** Calls `write` with how far the change of a step has come, once a frame and outside React; with 1 where nothing moves. */
+/**
+ * Calls `write` on every animation frame, outside React, with the progress (0 to 1) of the step's state change. Passes
+ * 1 when no change is being animated.
+ */
 export function useChanging(write: (t: number) => void): void {
   useLayoutEffect(() => {
     const place = ({ phase, progress }: Motion) => write(phase === 'changing' ? easeTravel(progress) : 1)

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { useView } from '../store/view.ts'
 
-/** What a figure shows: the user's switches, and what each layer is without them. */
+/** Returns whether each layer of a figure is visible: the user's setting, or else the layer's default. */
 export function useLayers<N extends string>(
   layers: readonly { readonly name: N; readonly on: boolean }[],
 ): Readonly<Record<N, boolean>> {

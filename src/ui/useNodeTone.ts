@@ -4,10 +4,10 @@ import type { LaneSource } from '../scene/spaceTime.ts'
 import { useSession } from '../store/session.ts'
 import type { NodeTone } from './NodeId.tsx'
 
-/** How the lab on screen says how its nodes stand. The page provides it. */
+/** The current lab's `LaneSource`, which reports the status of its nodes. The page provides it. */
 export const LaneSourceContext = createContext<LaneSource | undefined>(undefined)
 
-/** How a node is drawn where it is mentioned, as it stands in the frame on screen. */
+/** Returns a function that gives the chip style for a node's status in the current frame. */
 export function useNodeTone(): (address: Address) => NodeTone {
   const source = use(LaneSourceContext)
   const frame = useSession((session) => session.opened?.frame)

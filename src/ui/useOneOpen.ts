@@ -1,11 +1,14 @@
 import { useState } from 'react'
 
-/** Of several forms at most one is open: gives each, by its name, what it needs to open and to close. */
+/**
+ * Keeps at most one of several forms open. Returns a function that gives the `open` and `onOpenChange` props for a
+ * form's name.
+ */
 export function useOneOpen() {
   const [open, setOpen] = useState<string>()
   return (name: string) => ({
     open: open === name,
-    // One that closes because another opens must not close that.
+    // A form that closes because another form opened must not close the new form.
     onOpenChange: (on: boolean) => setOpen((now) => (on ? name : now === name ? undefined : now)),
   })
 }

@@ -2,7 +2,7 @@ import type { PageSteps } from '../store/pageSteps.ts'
 import { usePlaying } from './usePlaying.ts'
 import { useStepKeys } from './useStepKeys.ts'
 
-/** The timeline of a page, from 0 to `last`. Its lists are ascending. */
+/** The timeline of a page, from 0 to `last`. `stops` and `milestones` are in ascending order. */
 interface Line {
   readonly stops: readonly number[]
   readonly milestones: readonly number[]
@@ -10,7 +10,10 @@ interface Line {
   readonly last: number
 }
 
-/** The moves along it, which the keys make too. Any move by hand ends the playing. */
+/**
+ * Returns the navigation callbacks for a page's timeline and binds them to the step keys. Any manual move stops
+ * playback.
+ */
 export function usePlayback(
   { stops, milestones, now, last }: Line,
   rest_ms: number,

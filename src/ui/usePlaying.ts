@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 
 /**
- * Lets a timeline run by itself: `goOn` moves it every so often and says whether there is more. For pages that are no
- * run; those have the player.
+ * Calls `advance` at a fixed interval while playing, until it returns false. For pages that do not show a run; runs use
+ * the player store.
  */
 export function usePlaying(
   every_ms: number,

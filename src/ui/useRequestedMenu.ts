@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import { type MenuRequest, requestMenu, useMenuRequest } from '../store/menuRequest.ts'
 
-/** The page needs a moment to draw the step, and a menu opens beside the mark that it belongs to. */
+/** Time for the page to draw the step first, because a menu opens next to its node or message. */
 const LAYOUT_ms = 80
 
 /** Passes each request for a menu to `open`, which returns whether it has opened the menu. */

@@ -3,14 +3,17 @@ import { focusOf } from '../scene/focus.ts'
 import { useSession } from '../store/session.ts'
 import { useView } from '../store/view.ts'
 
-/** The node in the inspector: the user's choice while it exists, else the first node of the event. */
+/**
+ * Returns the node to show in the inspector: the user's selection if that node exists, otherwise the first node of the
+ * current event.
+ */
 export function useSelectedNode(): Address | undefined {
   const frame = useSession((session) => session.opened?.frame)
   const chosen = useView((view) => view.selected)
   if (frame === undefined) return undefined
   const { nodes } = focusOf(frame)
   const status = chosen === undefined ? undefined : frame.status(chosen)
-  // A node that has left is chosen only for as long as the event is about it.
+  // A node that has left stays selected only while the current event involves it.
   const canBeSeen = status !== undefined && (status !== 'stopped' || nodes.includes(chosen as Address))
   return canBeSeen ? chosen : nodes[0]
 }

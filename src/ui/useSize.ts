@@ -7,7 +7,7 @@ export interface Size {
   readonly height: number
 }
 
-/** The size of the element that `ref` points to, followed as it changes; undefined before it is laid out. */
+/** Returns the element's size and updates it on resize. Returns undefined before the first layout. */
 export function useSize(ref: RefObject<HTMLElement | null>): Size | undefined {
   const [size, setSize] = useState<Size>()
   useLayoutEffect(() => {
@@ -18,7 +18,8 @@ export function useSize(ref: RefObject<HTMLElement | null>): Size | undefined {
       setSize((old) => (old?.width === width && old.height === height ? old : { width, height }))
     }
     measure()
-    // Left to itself, React draws after the frame, which would show the old figure in the new box.
+    // Without `flushSync`, React renders after the browser paints, so one frame would show the old figure at the new
+    // size.
     const observer = new ResizeObserver(() => flushSync(measure))
     observer.observe(element)
     return () => observer.disconnect()

@@ -6,26 +6,29 @@ import type { Point } from '../scene/geometry.ts'
 import { type CameraControls, useCamera } from '../store/camera.ts'
 import type { Size } from './useSize.ts'
 
-/** A point that is revealed is at least this far from the edge, in pixels. */
+/** The minimum distance between a revealed point and the edge of the stage, in pixels. */
 const IN_SIGHT = 48
-/** A press that moves less than this is a click, in pixels. */
+/** A press that moves fewer pixels than this counts as a click. */
 const CLICK = 5
 
-/** How a figure is looked at, and what it needs to know for that. */
+/** Describes a figure to `useStageCamera`. */
 export interface StageCamera<L> {
-  /** What the user looks at; a figure of another one begins with the whole. */
+  /** Identifies the figure's content. The camera resets to the full view when this value changes. */
   readonly subject: unknown
   readonly size: Size | undefined
   readonly layout: L | undefined
-  /** How close one can look; 1: not at all. */
+  /** The maximum zoom factor. 1 disables zooming. */
   readonly closest: number
-  /** The camera that shows, in another layout, what is in the middle of this one. */
+  /** Returns the camera that keeps the same content centered after the layout changes. */
   carry(camera: Camera, before: Sized<L>, after: Sized<L>): Camera
-  /** The camera that does not leave what there is to see, where that is not the whole drawing. */
+  /** Keeps the camera on the content. Needed if the content does not fill the whole drawing. */
   keep?(camera: Camera, layout: L): Camera
-  /** The point of the whole drawing that keys and buttons bring closer while it is in sight, and to where on screen. */
+  /**
+   * Returns the point of the drawing that keys and buttons zoom toward while it is visible, and the screen position to
+   * move it to.
+   */
   anchor(): { readonly point: Point; readonly place: Point } | undefined
-  /** Whether something that has a use of its own for a double click is under the pointer. */
+  /** Whether the element under the pointer handles double clicks itself. */
   isTaken(event: MouseEvent | TouchEvent): boolean
 }
 
@@ -35,8 +38,8 @@ export interface Sized<L> {
 }
 
 /**
- * Lets the user look at a figure more closely: wheel, pinch, drag, double click, and what `useCamera` offers to keys
- * and buttons. There is no flight: what is looked at changes at once.
+ * Adds zoom and pan to a figure: wheel, pinch, drag, double click, and the controls that `useCamera` offers to keys and
+ * buttons. Camera changes are not animated.
  */
 export function useStageCamera<L>(
   box: RefObject<HTMLDivElement | null>,
@@ -63,14 +66,14 @@ export function useStageCamera<L>(
       controlsOf(element, behaviour, size, () => asked.current.anchor()),
       closest,
     )
-    // In another layout the same part of the drawing is shown; another drawing is shown as a whole.
+    // Keep the same part of the drawing visible after a layout change. Show a new subject in full.
     const sized = { layout, size }
     const before = shown.current
     shown.current = { subject, sized }
     const isSame = before !== undefined && before.subject === subject
     const { k, x, y } = isSame ? carry(zoomTransform(element), before.sized, sized) : HOME
     behaviour.transform(target, zoomIdentity.translate(x, y).scale(Math.min(k, closest)))
-    // Moved by nothing, so that the edges of the drawing are not left.
+    // A translation by zero makes d3 apply its constraints, which keep the view inside the drawing.
     behaviour.translateBy(target, 0, 0)
     return () => {
       target.on('.zoom', null)
@@ -102,13 +105,13 @@ function behaviourFor(
     .clickDistance(CLICK)
     .duration(0)
     .filter((event: MouseEvent | TouchEvent) => {
-      // A double tap comes as the end of a touch.
+      // A double tap arrives as a `touchend` event.
       if (event.type === 'dblclick' || event.type === 'touchend') return !isTaken(event)
       return event.type === 'wheel' || !('button' in event) || (event.button === 0 && !event.ctrlKey)
     })
 }
 
-/** Besides its usual limits, the edges of the drawing, the camera has that of `keep`. */
+/** Applies `keep` on top of d3's default constraint, which keeps the view inside the drawing. */
 function keepInSight(behaviour: Behaviour, keep: (camera: Camera) => Camera): void {
   const constrain = behaviour.constrain()
   behaviour.constrain((transform, extent, whole) => {

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { type PageSteps, takeStepKeys } from '../store/pageSteps.ts'
 
-/** While the caller is on the page, the keys of steps make its moves; one that is left out leads nowhere. */
+/** Binds the step keys to `moves` while the calling component is mounted. A key whose move is missing does nothing. */
 export function useStepKeys(moves: Partial<PageSteps>): void {
   useEffect(() => takeStepKeys(moves), [moves])
 }

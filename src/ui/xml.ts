@@ -1,6 +1,6 @@
-/** XML has no word for control characters, which a text of a user's may hold. */
+/** Removes control characters, which user text may contain but XML cannot represent. */
 export const withoutControls = (text: string) => text.toWellFormed().replace(/[^\P{Cc}\t\n\r]|[\uFFFE\uFFFF]/gu, '')
 
-/** A drawing as the text of a file. */
+/** Returns an SVG element as the text of a standalone file. */
 export const svgFile = (svg: Element) =>
   `<?xml version="1.0" encoding="UTF-8"?>\n${withoutControls(new XMLSerializer().serializeToString(svg))}\n`

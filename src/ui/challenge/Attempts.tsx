@@ -4,7 +4,9 @@ import { useSession } from '../../store/session.ts'
 import { actionWords } from '../timeline/words.ts'
 import styles from './ChallengePane.module.css'
 
-/** The attempts at a challenge as bars: how far each came. Each leads to its branch. */
+/**
+ * Lists the attempts at a challenge, with a bar for the number of conditions met. Clicking an attempt opens its branch.
+ */
 export function Attempts({ opened, attempts }: { opened: Opened; attempts: readonly Attempt[] }) {
   const switchTo = useSession((session) => session.switchTo)
   return (

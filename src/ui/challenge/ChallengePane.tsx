@@ -13,7 +13,7 @@ import { PropertyIcon } from '../PropertyIcon.tsx'
 import { Attempts } from './Attempts.tsx'
 import styles from './ChallengePane.module.css'
 
-/** The actions on a message in flight, as its menu names them. */
+/** The menu labels of the actions on a message in flight. */
 const MESSAGE_ACTIONS: Readonly<Record<string, string>> = {
   drop: 'Drop',
   delay: 'Delay',
@@ -21,14 +21,14 @@ const MESSAGE_ACTIONS: Readonly<Record<string, string>> = {
   deliver: 'Deliver now',
 }
 
-/** The goal of a challenge, how far the branch on screen comes towards it, the attempts, and help. */
+/** Shows the goal of a challenge, the current branch's progress toward it, the attempts and the hints. */
 export function ChallengePane() {
   const opened = useSession((session) => session.opened)
   const presenting = useView((view) => view.presenting)
   const goal = opened?.scenario.goal
   const tree = opened?.tree
   useEffect(() => {
-    // What comes of a deed is said here.
+    // Show this pane after each move, because it reports the move's result.
     if (goal !== undefined && tree !== undefined) useView.getState().showPane('Goal')
   }, [goal, tree])
   if (opened === undefined || goal === undefined) return null
@@ -62,7 +62,7 @@ export function ChallengePane() {
   )
 }
 
-/** What may be done by hand; messages in flight are at hand here, too. */
+/** Describes the allowed moves, and lists the in-flight messages so that the user can act on them here. */
 function Allowed({ allowed = [], presenting }: { allowed?: Scenario['allowed']; presenting: boolean }) {
   if (allowed.length === 0) return null
   const items = allowed.flatMap(({ do: verb }) => MESSAGE_ACTIONS[verb] ?? []).map((item) => `“${item}”`)
@@ -85,7 +85,7 @@ function Allowed({ allowed = [], presenting }: { allowed?: Scenario['allowed']; 
 
 const WORDS = { holds: 'met', violated: 'not met', pending: 'needs a move' } as const
 
-/** How the goal was reached, and whether fewer deeds are enough. */
+/** Describes how many moves the solution took, and whether fewer moves are enough. */
 function solvedWords({ deeds, isShown }: Attempt, { solution }: Scenario): string {
   const count = (deed: number) => (deed === 1 ? 'one move' : `${deed} moves`)
   if (isShown) return `This sample solution takes ${count(deeds.length)}.`
@@ -96,7 +96,7 @@ function solvedWords({ deeds, isShown }: Attempt, { solution }: Scenario): strin
     : `${solved}, the minimum.`
 }
 
-/** Hints, one after the other, and the way back to the start. */
+/** Shows the hints one at a time, and the buttons that restart the challenge or show a solution. */
 function Help({ opened, attempts }: { opened: Opened; attempts: readonly Attempt[] }) {
   const { goal, hints = [], solution } = opened.scenario
   const name = goal?.says ?? ''
@@ -147,7 +147,7 @@ function Help({ opened, attempts }: { opened: Opened; attempts: readonly Attempt
   )
 }
 
-/** To the start of the scenario, where nothing was done. */
+/** Returns to the start of the original scenario, before any moves. */
 function tryAgain(): void {
   usePlayer.getState().pause()
   useSession.getState().switchTo(0)

@@ -11,20 +11,21 @@ import { describe, type Picture, valueText } from './picture.ts'
 import type { Layout } from './placed.ts'
 import { keyedReading, nearestReading, type Reading, readingsOf, readingText } from './probe.ts'
 
-/** From this width on the words are larger: a projection is read from the back row. */
+/** A chart at least this wide uses a larger font, so that it is readable from the back of a lecture hall. */
 const WIDE_px = 940
 
-/** A value of the x axis that the user chooses on the chart: by dragging, or with the arrow keys. */
+/** An x value that the user selects on the chart by dragging or with the arrow keys. */
 export interface Choice {
-  /** A point of the curves lies there. */
+  /** The selected value. Must be the x of a point on a curve. */
   readonly x: number
   choose(x: number): void
 }
 
 /**
- * A chart over the whole width that it is given. The pointer or the arrow keys read its values off, or choose one.
+ * A chart that fills the available width. The user inspects or selects values with the pointer or the arrow keys.
  *
- * @param height in pixels; a small one is for a rail.
+ * @param height The height in pixels.
+ * @param small Uses the compact style for the sidebar.
  */
 export function Chart({
   picture,
@@ -62,7 +63,7 @@ export function Chart({
   )
 }
 
-/** Reads values off: a hairline at the nearest point, and what the curves say there. */
+/** Shows a vertical line at the nearest data point and a tooltip with the values of the curves there. */
 function Probe({
   picture,
   layout,
@@ -78,7 +79,7 @@ function Probe({
   const readings = useMemo(() => readingsOf(picture), [picture])
   const { area, x } = layout
   if (readings.length === 0) return null
-  // A picture that has become smaller has fewer points.
+  // Clamp the index, because the chart may have fewer points than when the index was set.
   const index = choice ? nearestReading(readings, x.at(choice.x), x.at) : Math.min(at ?? 0, readings.length - 1)
   const reading = readings[index] as Reading
   const place = x.at(reading.x)

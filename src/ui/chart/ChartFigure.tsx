@@ -8,7 +8,7 @@ import { ChartTable } from './ChartTable.tsx'
 import { type Picture, sourceLines } from './picture.ts'
 import { standaloneSvg } from './standalone.tsx'
 
-/** A chart with its title, its sources, its table, and itself as a file. */
+/** A chart with its title, its sources, a table view and an SVG download button. */
 export function ChartFigure({
   picture,
   height,
@@ -17,7 +17,7 @@ export function ChartFigure({
 }: {
   picture: Picture
   height: number
-  /** Of the downloaded drawing, without its ending. */
+  /** The name of the downloaded file, without the extension. */
   fileName: string
   choice?: Choice
 }) {
@@ -50,7 +50,7 @@ export function ChartFigure({
   )
 }
 
-/** Where the dashed curves come from. */
+/** Cites the sources of the dashed reference curves. */
 function Sources({ picture }: { picture: Picture }) {
   const lines = sourceLines(picture)
   if (lines.length === 0) return null

@@ -3,10 +3,10 @@ import styles from './ChartFigure.module.css'
 import { isUpright, numberText, type Picture, valueText } from './picture.ts'
 import { readingsOf } from './probe.ts'
 
-/** More rows than this are not read; the page would be slow with them. */
+/** More rows would slow down the page, and nobody would read them. */
 const MOST_ROWS = 300
 
-/** What a chart shows, as a table: a row for each x, a column for each curve. */
+/** A chart's data as a table, with a row for each x value and a column for each curve. */
 export function ChartTable({ picture }: { picture: Picture }) {
   const readings = readingsOf(picture)
   const curves = picture.curves.filter((curve) => !isUpright(curve))

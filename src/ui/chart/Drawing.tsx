@@ -4,10 +4,10 @@ import { FONT, type Palette } from './palette.ts'
 import type { Curve, Picture } from './picture.ts'
 import type { Label, Layout, PlacedCurve, PlacedPoint } from './placed.ts'
 
-/** More marks than this would hide their line. */
+/** A curve with more points has no markers, because they would hide the line. */
 const MOST_MARKS = 40
 
-/** A chart as SVG with all of its style in attributes, so that it looks the same outside of the page. */
+/** Draws a chart as SVG. All styles are attributes, so the chart looks the same in an exported file. */
 export function Drawing({
   picture,
   layout,
@@ -21,7 +21,8 @@ export function Drawing({
   small?: boolean
   palette: Palette
 }) {
-  // What others measured or derived lies over what was measured, thin and dashed.
+  // Reference curves (published or theoretical values) are thin and dashed, and are drawn on top of the measured
+  // curves.
   const order = [...layout.curves].sort((a, b) => rank(a.curve) - rank(b.curve))
   return (
     <g fontFamily={FONT} fontSize={fontSize} strokeLinejoin="round" strokeLinecap="butt">
@@ -36,7 +37,7 @@ export function Drawing({
   )
 }
 
-/** Bars lie under lines, earlier ones under those of now. */
+/** The drawing order, from back to front: bars, lines of earlier runs, current lines, reference lines. */
 function rank({ shape, pale, tone }: Curve): number {
   if (shape === 'bars') return 0
   return pale ? 1 : tone === 'reference' ? 3 : 2
@@ -120,7 +121,7 @@ function CurveShape({
             y={Math.min(y, area.bottom)}
             width={bar.width}
             height={Math.max(0, area.bottom - y)}
-            // Pale enough for the lines that lie over them.
+            // Wide bars are pale, so that lines on top of them stay visible.
             fillOpacity={bar.width > 6 ? 0.3 : 0.7}
             stroke={bar.width > 6 ? palette.line[curve.tone] : undefined}
             strokeWidth={1.5}
@@ -161,7 +162,7 @@ function CurveShape({
   )
 }
 
-/** The points of a line. Those of earlier runs are hollow, those of others' measurements rings to see through. */
+/** Draws the markers of a line. Markers of earlier runs are hollow, and markers of reference curves are transparent. */
 function Marks({ curve, points, palette }: { curve: Curve; points: readonly PlacedPoint[]; palette: Palette }) {
   const fill = curve.tone === 'reference' ? 'none' : curve.pale ? palette.paper : palette.line[curve.tone]
   return points.map(({ x, y }, i) => (
@@ -176,7 +177,7 @@ function Marks({ curve, points, palette }: { curve: Curve; points: readonly Plac
   ))
 }
 
-/** A name, with a ring of paper around it so that lines do not cross it. */
+/** Draws a curve's name, with a halo in the background color so that lines do not cross the text. */
 function Name({ label: { curve, x, y, anchor, signX, markX }, palette }: { label: Label; palette: Palette }) {
   return (
     <g>
@@ -199,7 +200,7 @@ function Name({ label: { curve, x, y, anchor, signX, markX }, palette }: { label
   )
 }
 
-/** The look of a curve beside its name in the key. */
+/** Draws a sample of a curve's style next to its name in the legend. */
 function Sign({ curve, x, y, palette }: { curve: Curve; x: number; y: number; palette: Palette }) {
   if (curve.shape === 'bars') {
     return (

@@ -7,12 +7,12 @@ import type { Picture } from './picture.ts'
 
 const FONT_px = 20
 
-/** The curves of a chart alone, for the picture of a stop of a lecture. */
+/** Draws a chart without tick labels and reference curves, as the thumbnail of a lecture stop. */
 export function drawSilent(whole: Picture, size: Size): ReactNode {
   const picture = { ...whole, curves: whole.curves.filter(({ tone }) => tone !== 'reference') }
   const measure = (text: string) => text.length * FONT_px * 0.55
   const { x, y, ...layout } = layOut(picture, { ...size, fontSize: FONT_px, small: true, measure })
-  // There is no room for numbers.
+  // A thumbnail has no space for tick labels.
   const silent = { ...layout, x: { ...x, ticks: [] }, y: { ...y, ticks: [] } }
   return <Drawing picture={picture} layout={silent} fontSize={FONT_px} small palette={PAGE} />
 }

@@ -1,32 +1,32 @@
 import { type Curve, isUpright } from './picture.ts'
 import type { Area, Label, PlacedCurve, PlacedPoint, Room } from './placed.ts'
 
-/** What the names need, and where they go once the rest has its place. */
+/** The margins that the curve labels need, and a function that positions the labels once the curves are laid out. */
 export interface LabelPlan {
   readonly room: {
     readonly right: number
     readonly top: number
-    /** The part of `top` right over the curves, under the words at the y axis. */
+    /** The part of `top` that lies directly above the curves and below the y axis title. */
     readonly over: number
   }
   at(curves: readonly PlacedCurve[], area: Area): readonly Label[]
 }
 
-/** More of the width than this is not given to names beside the ends of the lines. */
+/** The maximum fraction of the chart's width for labels at the ends of the lines. */
 const MOST_BESIDE = 0.34
-/** In a narrow chart the lines need it themselves. */
+/** A narrow chart needs more of its width for the lines. */
 const MOST_BESIDE_NARROW = 0.26
 const NARROW_px = 480
 
-/** Width of a sign in the key with what stands between it and its name. */
+/** Width of a legend swatch plus the gap before its label, in pixels. */
 const SIGN = 30
-/** Width of a mark alone with what stands between it and its name. */
+/** Width of a marker plus the gap before its label, in pixels. */
 const MARK = 16
 const KEY_GAP = 18
 
 /**
- * Names stand at the ends of their lines where there is room for them, else in rows above. Bars have no end, and
- * lines over them end on them: their names are always above.
+ * Places labels at the ends of their lines if they fit, and otherwise in a legend above the chart. A chart with bars
+ * always uses the legend, because bars have no end and labels at line ends would overlap the bars.
  */
 export function placeLabels(curves: readonly Curve[], room: Room, left: number): LabelPlan {
   const { width, height, fontSize, small, measure } = room
@@ -66,7 +66,7 @@ export function placeLabels(curves: readonly Curve[], room: Room, left: number):
   }
 }
 
-/** The key, from left to right and from row to row. */
+/** Lays out the legend entries from left to right, wrapping into rows. */
 function keyRows(curves: readonly Curve[], width: number, measure: (text: string) => number) {
   let [x, row] = [0, 0]
   return curves.map((curve) => {
@@ -78,7 +78,7 @@ function keyRows(curves: readonly Curve[], width: number, measure: (text: string
   })
 }
 
-/** Names beside the last points, pushed apart where the lines end close together. */
+/** Places each label next to the last point of its line, and moves labels apart where lines end close together. */
 function atEnds(placed: readonly PlacedCurve[], area: Area, row: number): Label[] {
   const ends = placed
     .filter(({ curve, upright }) => !upright && curve.shape === 'line')
@@ -92,9 +92,10 @@ function atEnds(placed: readonly PlacedCurve[], area: Area, row: number): Label[
     row,
     area.bottom,
   )
-  // Of many names close together one cannot see which belongs to which line.
+  // With more than two labels, each needs a marker to show which line it belongs to.
   const marked = ends.length > 2
-  // At the edge a name covers nothing: there stand those that have a mark, and those pushed to another line's end.
+  // A label that has a marker, or was moved near the end of another line, goes to the right edge, where it covers
+  // nothing.
   return ends.map(({ curve, x, y }, i): Label => {
     const at = ys[i] as number
     const from = marked || Math.abs(at - y) > row ? area.right + 10 : x
@@ -103,7 +104,7 @@ function atEnds(placed: readonly PlacedCurve[], area: Area, row: number): Label[
   })
 }
 
-/** The nearest places that are `gap` apart, in their order; none lies below `lowest`. */
+/** Moves sorted positions until they are at least `gap` apart and none is greater than `lowest`, the bottom edge. */
 export function spread(places: readonly number[], gap: number, lowest: number): number[] {
   const result: number[] = []
   for (const place of places) result.push(Math.max(place, (result.at(-1) ?? Number.NEGATIVE_INFINITY) + gap))
@@ -114,7 +115,7 @@ export function spread(places: readonly number[], gap: number, lowest: number): 
   return result
 }
 
-/** Names on the curves of a small chart: under the point that was asked for, else over the last one. */
+/** Places the labels of a small chart on their curves: below the point at `labelAt`, or else above the last point. */
 function onCurves(placed: readonly PlacedCurve[], area: Area, row: number, measure: (text: string) => number): Label[] {
   const names = placed
     .filter(({ upright }) => !upright)
@@ -145,7 +146,7 @@ function nearest(points: readonly PlacedPoint[], x: number | undefined): PlacedP
   )
 }
 
-/** The names of upright lines over their upper ends, each in a row of its own. */
+/** Places the label of each vertical line above the line's top end, each in its own row. */
 function uprightNames(
   placed: readonly PlacedCurve[],
   area: Area,

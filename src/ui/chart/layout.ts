@@ -3,10 +3,10 @@ import { drawable, isUpright, type Picture } from './picture.ts'
 import type { Area, Layout, PlacedCurve, PlacedPoint, Room } from './placed.ts'
 import { type Ends, scaleOf } from './scales.ts'
 
-/** What bars leave free between two whole numbers. */
+/** The fraction of the distance between two consecutive integers that the bars fill. */
 const BAR_SHARE = 0.82
 
-/** Lays a picture out in a room. */
+/** Computes the pixel positions of a chart's axes, curves and labels. */
 export function layOut(picture: Picture, room: Room): Layout {
   const { width, height, fontSize, small } = room
   const curves = picture.curves.map((curve) => ({
@@ -17,7 +17,7 @@ export function layOut(picture: Picture, room: Room): Layout {
   const yCount = small ? 1 : Math.max(2, Math.floor(height / 76))
   const yEnds: Ends = { zero: true, round: true, written: small ? 2 : undefined }
   const ys = flat.flatMap(({ points }) => points.map(([, y]) => y))
-  // The words at the y axis do not depend on its pixels, so they say how much room they need.
+  // The y tick labels do not depend on the axis length, so they can be measured first to get the left margin.
   const yTexts = scaleOf(picture.y, ys, [1, 0], yCount, yEnds).ticks.map(({ text }) => room.measure(text))
   const left = Math.ceil(Math.max(16, ...yTexts)) + 10
   const labels = placeLabels(curves, room, left)
@@ -31,12 +31,12 @@ export function layOut(picture: Picture, room: Room): Layout {
   const most = picture.x.scale === 'linear' && bars.length === 0 ? 10 : 20
   const xCount = small ? 4 : Math.max(2, Math.min(most, Math.floor((area.right - area.left) / (fontSize * 4.4))))
   const xs = curves.flatMap(({ points }) => points.map(([x]) => x))
-  // Between whole numbers, such as of nodes, there is nothing to write; bars count, also where there are none yet.
+  // Use integer ticks if all x values are integers, such as node counts. A bar chart uses them even before it has data.
   const whole = xs.length + bars.length > 0 && flat.every(({ points }) => points.every(([x]) => Number.isInteger(x)))
   const xEnds: Ends = { margin: bars.length > 0 ? 0.6 : 0, whole, written: small ? 3 : undefined }
   const x = scaleOf(picture.x, xs, [area.left, area.right], xCount, xEnds)
   const y = scaleOf(picture.y, ys, [area.bottom, area.top], yCount, yEnds)
-  // On a logarithmic axis whole numbers come ever closer: bars there have one width.
+  // On a logarithmic axis the distance between integers shrinks, so bars get a fixed width.
   const unit = picture.x.scale === 'linear' ? x.at(1) - x.at(0) : fontSize
   const band = unit * BAR_SHARE
   const barWidth = Math.max(1, band / Math.max(1, bars.length))
@@ -53,10 +53,10 @@ export function layOut(picture: Picture, room: Room): Layout {
   return { area, titleY, x, y, curves: placed, labels: labels.at(placed, area) }
 }
 
-/** More points than this are thinned to what a pixel can show. */
+/** A curve with more points than this is downsampled. */
 const MANY = 1000
 
-/** The highest and the lowest point of each column of pixels: what a line through all of them covers. */
+/** Keeps only the highest and the lowest point in each pixel column. The resulting line covers the same pixels. */
 function thinned(points: readonly PlacedPoint[]): readonly PlacedPoint[] {
   if (points.length <= MANY) return points
   const columns = new Map<number, { low: PlacedPoint; high: PlacedPoint }>()

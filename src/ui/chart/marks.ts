@@ -4,12 +4,12 @@ const SHAPES: readonly SymbolType[] = [symbolCircle, symbolSquare, symbolTriangl
 
 const DASHES = ['5 6', '2 4', '9 4 2 4'] as const
 
-/** The mark of the points of a curve, as a path around (0, 0). */
+/** Returns the SVG path of a curve's point marker, centered on (0, 0). */
 export function markPath(mark: number): string {
   return symbol(SHAPES[mark % SHAPES.length] as SymbolType, 46)() ?? ''
 }
 
-/** The dashes of a reference. */
+/** Returns the `stroke-dasharray` of a reference curve. */
 export function dashes(mark: number): string {
   return DASHES[mark % DASHES.length] as string
 }

@@ -1,21 +1,21 @@
 import type { Tone } from './picture.ts'
 
-/** The colours of a drawing, as attributes of SVG. */
+/** The colors of a chart, as SVG attribute values. */
 export interface Palette {
   readonly paper: string
   readonly grid: string
   readonly axis: string
-  /** Words at the axes. */
+  /** The color of the tick labels. */
   readonly quiet: string
   readonly ink: string
-  /** The line and the fill of a curve. */
+  /** The stroke color of a curve, by tone. `fill` is the color of its bars. */
   readonly line: Readonly<Record<Tone, string>>
   readonly fill: Readonly<Record<Tone, string>>
-  /** Its name. */
+  /** The color of a curve's label, by tone. */
   readonly text: Readonly<Record<Tone, string>>
 }
 
-/** Which tokens of `tokens.css` a drawing takes. */
+/** Builds a palette from the tokens in `tokens.css`. */
 function paletteOf(token: (name: string) => string): Palette {
   const cat = (suffix: string) => ({
     'cat-2': token(`cat-2${suffix}`),
@@ -23,7 +23,7 @@ function paletteOf(token: (name: string) => string): Palette {
     'cat-4': token(`cat-4${suffix}`),
     'cat-5': token(`cat-5${suffix}`),
   })
-  // Dark enough to be seen on the lines that it runs along.
+  // Reference curves must be dark enough to be visible on top of the measured lines.
   const reference = token('ink')
   return {
     paper: token('paper'),
@@ -31,17 +31,17 @@ function paletteOf(token: (name: string) => string): Palette {
     axis: token('line-2'),
     quiet: token('ink-3'),
     ink: token('ink'),
-    // Thin lines take the ink of an identity: its base is too pale for them.
+    // Thin lines use the dark `-ink` variant of a category color, because the base color is too pale.
     line: { now: token('msg'), plain: token('ink-3'), ...cat('-ink'), reference },
     fill: { now: token('msg'), plain: token('ink-3'), ...cat(''), reference },
     text: { now: token('msg-ink'), plain: token('ink-3'), ...cat('-ink'), reference },
   }
 }
 
-/** The colours of the page, in whatever theme it has. */
+/** The palette that follows the page's current theme through CSS variables. */
 export const PAGE: Palette = paletteOf((name) => `var(--${name})`)
 
-/** The light theme's values, for a drawing that leaves the page; the tokens' own, as a test checks. */
+/** The light theme's colors, for exported charts. A test checks that they match `tokens.css`. */
 export const LIGHT_TOKENS: Readonly<Record<string, string>> = {
   paper: '#fff',
   line: '#dfe3e9',
@@ -62,5 +62,5 @@ export const LIGHT_TOKENS: Readonly<Record<string, string>> = {
 
 export const LIGHT: Palette = paletteOf((name) => LIGHT_TOKENS[name] as string)
 
-/** The interface's voice; a drawing that leaves the page finds it, or what stands in for it. */
+/** The UI font, with fallbacks for exported charts that are viewed without it. */
 export const FONT = 'Inter, system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", sans-serif'

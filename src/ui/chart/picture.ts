@@ -1,47 +1,47 @@
-/** How values lie along an axis. */
+/** The definition of one axis of a chart. */
 export interface ChartAxis {
-  /** With its unit. */
+  /** The axis title, including the unit. */
   readonly label: string
   readonly scale: 'linear' | 'log2' | 'log10'
-  /** Ends of the axis where the data should not decide. */
+  /** Fixed ends of the axis. By default, the data determines the ends. */
   readonly from?: number
   readonly to?: number
-  /** What is written beside it in a small chart, instead of its ends. */
+  /** The tick values in a small chart. By default, a small chart labels the ends of the axis. */
   readonly written?: readonly number[]
-  /** How its values are written where they are no plain numbers: years, bytes. */
+  /** Formats values that are not plain numbers, such as years or bytes. */
   readonly text?: (value: number) => string
 }
 
 export type Point = readonly [x: number, y: number]
 
 /**
- * What a curve is drawn in: `now` is vivid, `plain` grey beside it, `reference` dashed ink; the others are told apart
- * by marks too.
+ * The color of a curve: `now` is the accent color, `plain` is gray, and `reference` is dark and dashed. The category
+ * colors are also distinguished by markers.
  */
 export type Tone = 'now' | 'plain' | 'cat-2' | 'cat-3' | 'cat-4' | 'cat-5' | 'reference'
 
-/** The tones of curves that stand beside each other, in their order. */
+/** The tones to assign, in order, to curves that are compared in one chart. */
 export const TONES: readonly Tone[] = ['now', 'cat-2', 'cat-3', 'cat-4', 'cat-5']
 
 export interface Curve {
-  /** Stands on the curve; no other curve of the picture has it. */
+  /** The curve's label. Must be unique within the chart. */
   readonly name: string
   readonly points: readonly Point[]
   readonly shape: 'line' | 'bars'
   readonly tone: Tone
-  /** Which mark and, of references, which dashes it has; such as its place in the picture. */
+  /** Selects the marker shape and, for a reference curve, the dash pattern. Can be the curve's index in the chart. */
   readonly mark: number
-  /** An earlier one, to compare with. */
+  /** Whether the curve comes from an earlier run and is drawn faded for comparison. */
   readonly pale?: boolean
-  /** Where it comes from, for the caption. */
+  /** The source of the data, cited in the caption. */
   readonly source?: string
-  /** The x at which its name stands in a small chart; at the end otherwise. */
+  /** The x value of the label in a small chart. By default, the label is at the end of the curve. */
   readonly labelAt?: number
-  /** Its name stands on the left of that point, where the curve rises steeply. */
+  /** Puts the label to the left of `labelAt`, for a curve that rises steeply there. */
   readonly before?: true
 }
 
-/** What a chart shows. */
+/** The content of a chart: its title, axes and curves. */
 export interface Picture {
   readonly title: string
   readonly x: ChartAxis
@@ -49,18 +49,21 @@ export interface Picture {
   readonly curves: readonly Curve[]
 }
 
-/** A line whose points have one x: it stands upright over the whole height, whatever its y. */
+/**
+ * Whether all points of a line have the same x. Such a line is drawn over the chart's full height, ignoring its y
+ * values.
+ */
 export function isUpright({ shape, points }: Curve): boolean {
   const [first] = points
   return shape === 'line' && first !== undefined && points.length > 1 && points.every(([x]) => x === first[0])
 }
 
-/** The points that have a place on the axes. */
+/** Returns the points that the axes can show: finite values, and only positive values on a logarithmic axis. */
 export function drawable(points: readonly Point[], x: ChartAxis, y: ChartAxis): readonly Point[] {
   return points.filter(([a, b]) => fits(a, x) && fits(b, y))
 }
 
-/** Below this a logarithmic axis runs out of numbers. */
+/** The smallest value on a logarithmic axis. Smaller values are too close to floating-point underflow. */
 const LEAST_POSITIVE = 1e-300
 
 function fits(value: number, axis: ChartAxis): boolean {
@@ -71,7 +74,7 @@ const PLAIN = new Intl.NumberFormat('en', { maximumSignificantDigits: 4 })
 const WHOLE = new Intl.NumberFormat('en', { maximumFractionDigits: 0 })
 const COMPACT = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 4 })
 
-/** A number as it stands in a sentence or a table: `16,384`, `0.2516`, `2e-6`. Whole numbers are whole. */
+/** Formats a number for a sentence or a table: `16,384`, `0.2516`, `2e-6`. Integers are never rounded. */
 export function numberText(value: number): string {
   const size = Math.abs(value)
   if (!Number.isFinite(value)) return '–'
@@ -80,15 +83,15 @@ export function numberText(value: number): string {
   return (size >= 1000 ? WHOLE : PLAIN).format(value)
 }
 
-/** A value of an axis as it stands in a sentence or a table. */
+/** Formats a value for a sentence or a table, using the axis's own formatter if it has one. */
 export const valueText = ({ text = numberText }: ChartAxis, value: number): string => text(value)
 
-/** A number as it stands at an axis: `1,024`, `0.25`, `131.1K`. */
+/** Formats a number for an axis tick: `1,024`, `0.25`, `131.1K`. */
 export function tickText(value: number): string {
   return Math.abs(value) >= 100_000 ? COMPACT.format(value) : numberText(value)
 }
 
-/** What a chart shows, for those who do not see it. */
+/** Returns a text description of a chart for screen readers. */
 export function describe({ title, x, y, curves }: Picture): string {
   const lines = curves.map((curve) => {
     const points = drawable(curve.points, x, y)
@@ -100,7 +103,10 @@ export function describe({ title, x, y, curves }: Picture): string {
   return `${title}: ${y.label} versus ${x.label}. ${lines.join(' ')}`
 }
 
-/** Where the dashed curves come from: `Dashed: Stoica et al. 2003, table II.` With several sources, by name. */
+/**
+ * Returns the caption lines that cite the sources of the dashed curves. With several sources, each line names its
+ * curves.
+ */
 export function sourceLines({ curves }: Picture): readonly string[] {
   const bySource = new Map<string, string[]>()
   for (const { name, source } of curves) {

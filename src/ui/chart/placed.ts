@@ -1,15 +1,15 @@
 import type { Curve, Point } from './picture.ts'
 import type { Scale } from './scales.ts'
 
-/** The room that a chart has, and how its words are measured. */
+/** The space available to a chart, and how to measure its text. */
 export interface Room {
   readonly width: number
   readonly height: number
-  /** Size of its words in pixels. */
+  /** The font size in pixels. */
   readonly fontSize: number
-  /** For a rail: few ticks, no words at the axes, names on the curves. */
+  /** The compact style for the sidebar: few ticks, no axis titles, and labels on the curves. */
   readonly small: boolean
-  /** Width of a name in pixels. */
+  /** Returns the width of a text in pixels. */
   measure(text: string): number
 }
 
@@ -21,13 +21,13 @@ export interface Area {
   readonly bottom: number
 }
 
-/** A curve with its place. */
+/** A curve with the pixel positions of its points. */
 export interface PlacedCurve {
   readonly curve: Curve
-  /** As many as can be told apart at this width. */
+  /** The points, downsampled to the chart's width. */
   readonly points: readonly PlacedPoint[]
   readonly upright: boolean
-  /** Width of its bars and the distance of their left edge from their value, in pixels. */
+  /** The width of each bar and the offset of its left edge from its x value, in pixels. */
   readonly bar: { readonly width: number; readonly offset: number }
 }
 
@@ -37,10 +37,10 @@ export interface PlacedPoint {
   readonly point: Point
 }
 
-/** A chart laid out: everything that is drawn, in pixels. */
+/** The pixel positions of everything that a chart draws. */
 export interface Layout {
   readonly area: Area
-  /** Where the words at the y axis stand: over the names of upright lines. */
+  /** The y coordinate of the y axis title, which is above the labels of vertical lines. */
   readonly titleY: number
   readonly x: Scale
   readonly y: Scale
@@ -48,15 +48,15 @@ export interface Layout {
   readonly labels: readonly Label[]
 }
 
-/** A name and where it stands. */
+/** The position of a curve's label. */
 export interface Label {
   readonly curve: Curve
   readonly x: number
-  /** Of its middle. */
+  /** The vertical center of the label. */
   readonly y: number
   readonly anchor: 'start' | 'middle' | 'end'
-  /** The place of its sign: names that stand on their curve need none. */
+  /** The x coordinate of the legend swatch. Undefined for a label that is placed at its curve. */
   readonly signX?: number
-  /** The place of its mark alone, where several names stand close together. */
+  /** The x coordinate of the marker that identifies the curve when several labels are close together. */
   readonly markX?: number
 }

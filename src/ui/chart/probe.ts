@@ -1,13 +1,13 @@
 import { bisectCenter } from 'd3-array'
 import { drawable, isUpright, type Picture, valueText } from './picture.ts'
 
-/** What the curves say at one x. */
+/** The values of all curves at one x. */
 export interface Reading {
   readonly x: number
   readonly values: readonly { readonly name: string; readonly y: number }[]
 }
 
-/** Every x at which a curve has a point, ascending, with what the curves say there. */
+/** Returns a reading for each x at which a curve has a point, in ascending order. */
 export function readingsOf({ x, y, curves }: Picture): readonly Reading[] {
   const byX = new Map<number, { name: string; y: number }[]>()
   for (const curve of curves) {
@@ -21,7 +21,7 @@ export function readingsOf({ x, y, curves }: Picture): readonly Reading[] {
   return [...byX].sort(([a], [b]) => a - b).map(([at, values]) => ({ x: at, values }))
 }
 
-/** The reading whose place is nearest to a place in pixels; -1 where there is none. */
+/** Returns the index of the reading nearest to a pixel position, or -1 if there are no readings. */
 export function nearestReading(readings: readonly Reading[], place: number, at: (x: number) => number): number {
   return readings.length === 0
     ? -1
@@ -31,13 +31,13 @@ export function nearestReading(readings: readonly Reading[], place: number, at: 
       )
 }
 
-/** A reading in words. */
+/** Formats a reading for screen readers. */
 export function readingText({ x, y }: Picture, reading: Reading): string {
   const values = reading.values.map(({ name, y: value }) => `${name} ${valueText(y, value)}`)
   return `${x.label} ${valueText(x, reading.x)}: ${values.join(', ')} (${y.label})`
 }
 
-/** Where a key leads from a reading; undefined: the key means nothing here. */
+/** Returns the index of the reading that a key press moves to, or undefined if the key is not a navigation key. */
 export function keyedReading(key: string, index: number, count: number): number | undefined {
   const page = Math.max(1, Math.round(count / 10))
   const moves: Readonly<Record<string, number>> = {

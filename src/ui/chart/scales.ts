@@ -1,9 +1,9 @@
 import { scaleLinear, scaleLog } from 'd3-scale'
 import { type ChartAxis, tickText } from './picture.ts'
 
-/** An axis with its room: where values lie, and which are written. */
+/** Maps the values of an axis to pixels and lists the axis's ticks. */
 export interface Scale {
-  /** In pixels. */
+  /** Returns the pixel position of a value. */
   at(value: number): number
   readonly ticks: readonly Tick[]
 }
@@ -13,24 +13,24 @@ export interface Tick {
   readonly text: string
 }
 
-/** How an axis takes its ends from the data. */
+/** Controls how an axis derives its ends and ticks from the data. */
 export interface Ends {
-  /** Reaches down to zero where it is linear. */
+  /** Whether a linear axis includes zero. */
   readonly zero?: boolean
-  /** Ends at round numbers. */
+  /** Whether the axis is extended to round numbers. */
   readonly round?: boolean
-  /** Room beyond the first and the last value, for bars. */
+  /** Extra space before the first and after the last value, for bars. */
   readonly margin?: number
-  /** Only so many are written where it is linear: its ends, and of three the middle too. */
+  /** The number of ticks on a linear axis: 2 labels the ends, and 3 also labels the middle. */
   readonly written?: 2 | 3
-  /** Whole numbers are written only. */
+  /** Whether only integers get ticks. */
   readonly whole?: boolean
 }
 
 /**
- * @param values what is to be seen; those that the axis cannot show are left out by the caller.
- * @param range the pixels of the axis' ends.
- * @param count how many ticks have room.
+ * @param values The data values. The caller must remove values that the axis cannot show.
+ * @param range The pixel positions of the axis's ends.
+ * @param count The number of ticks that fit.
  */
 export function scaleOf(
   axis: ChartAxis,
@@ -69,7 +69,10 @@ function logScale(axis: ChartAxis, domain: Domain, range: Domain, count: number,
   return { at: (value: number) => scale(value), written: powers(baseOf(axis), low, high, count) }
 }
 
-/** The ends that the axis states, where it does; a logarithm has no zero, so one that says so is not taken. */
+/**
+ * Replaces each end with the axis's fixed end, if it has one. A logarithmic axis ignores a fixed end that is not
+ * positive.
+ */
 function stated({ scale, from, to }: ChartAxis, [low, high]: readonly number[]): [number, number] {
   const isFit = (end: number | undefined) => end !== undefined && (scale === 'linear' || end > 0)
   return [isFit(from) ? (from as number) : (low as number), isFit(to) ? (to as number) : (high as number)]
@@ -86,14 +89,17 @@ function domainOf(axis: ChartAxis, values: readonly number[], { zero, margin = 0
   }
   if (least > most) [least, most] = isLog ? [1, baseOf(axis)] : [0, 1]
   if (zero && !isLog) [least, most] = [Math.min(0, least), Math.max(0, most)]
-  // The ends that the axis states are those of its values: bars need their margin beyond them, too.
+  // Fixed ends refer to data values, so the margin for bars is added outside them too.
   const [first, last] = stated(axis, [least, most])
   const [low, high] = isLog ? [first / (1 + margin), last * (1 + margin)] : [first - margin, last + margin]
   if (low < high) return [low, high]
   return isLog ? [low / 2, low * 2] : [low - (zero ? 0 : 0.5), low + (zero ? 1 : 0.5)]
 }
 
-/** Powers of the base within the ends, as many as have room; on a short decimal axis 2 and 5 times them too. */
+/**
+ * Returns as many powers of the base between `low` and `high` as fit. A short base-10 axis also gets ticks at 2 and 5
+ * times each power.
+ */
 function powers(base: number, low: number, high: number, count: number): readonly number[] {
   const log = (value: number) => Math.log(value) / Math.log(base)
   const [first, last] = [Math.ceil(log(low) - 1e-9), Math.floor(log(high) + 1e-9)]
@@ -107,7 +113,7 @@ function powers(base: number, low: number, high: number, count: number): readonl
 function oneTwoFive(low: number, high: number): readonly number[] {
   const values: number[] = []
   for (let power = Math.floor(Math.log10(low)); 10 ** power <= high; power++) {
-    // Quotients of whole numbers are exact to the last digit, products with 0.1 are not.
+    // Dividing by a power of ten is correctly rounded, but multiplying by 0.1 adds a rounding error.
     values.push(...[1, 2, 5].map((one) => (power < 0 ? one / 10 ** -power : one * 10 ** power)))
   }
   return values.filter((value) => value >= low * (1 - 1e-9) && value <= high * (1 + 1e-9))

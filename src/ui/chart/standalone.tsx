@@ -14,7 +14,7 @@ const PAD = 24
 const TITLE = 44
 const SOURCE_LINE = 20
 
-/** A chart as a file of its own: light, with every style in its attributes and its sources written under it. */
+/** Returns a chart as a standalone SVG file, in the light theme, with inline styles and its sources below it. */
 export function standaloneSvg(picture: Picture): string {
   const sources = sourceLines(picture)
   const height = TITLE + HEIGHT + PAD + sources.length * SOURCE_LINE
@@ -25,7 +25,7 @@ export function standaloneSvg(picture: Picture): string {
     small: false,
     measure: (text) => textWidth(text, `600 ${FONT_SIZE}px Inter`, false),
   })
-  // Rendered by React beside the page, then taken as text: the drawing is the page's own.
+  // Render into a detached element and serialize it, so that the export uses the same component as the page.
   const holder = document.createElement('div')
   const root = createRoot(holder)
   flushSync(() =>

@@ -3,10 +3,10 @@ import type { Property } from '../../engine/explore/property.ts'
 import { useCanBreak } from '../../store/explore/canBreak.ts'
 import styles from './AskButton.module.css'
 
-/** The property that was asked about last: who closes the answer is back at its button. */
+/** Closing the result returns the focus to the button of this property. */
 let lastAsked: string | undefined
 
-/** "Can this break?", beside a check. While that is asked, the same button closes the answer. */
+/** The "Can this break?" button beside an invariant. While the result is open, the same button closes it. */
 export function AskButton({ property: { name, label } }: { property: Property }) {
   const isAsked = useCanBreak(({ asked }) => asked?.property === name)
   const button = useRef<HTMLButtonElement>(null)

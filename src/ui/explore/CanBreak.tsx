@@ -21,7 +21,10 @@ interface Fault {
   readonly isOfMessages: boolean
 }
 
-/** What can go wrong besides the order of events. Where whole operations are compared, no message is alone. */
+/**
+ * The faults that the model checker can inject. Message-level faults are hidden if the search runs each operation to
+ * completion.
+ */
 const FAULTS: readonly Fault[] = [
   {
     key: 'losses',
@@ -49,7 +52,7 @@ const FAULTS: readonly Fault[] = [
   },
 ]
 
-/** The answer to "Can this break?": a way there, or within which rules there is none. */
+/** Shows the answer to "Can this break?": a counterexample, or the assumptions under which there is none. */
 export function CanBreak() {
   const numberOf = useStepNumber()
   const { asked, report, allowed, allow, ask, stop, lookFurther } = useCanBreak()
@@ -120,14 +123,14 @@ function Answer({ found, property }: { found: Found; property: Property }) {
   )
 }
 
-/** The step on screen, where the branch on screen is this way. */
+/** Returns the current step if the current branch is this counterexample, and undefined otherwise. */
 const useCursorOn = (way: WayShown): number | undefined =>
   useSession(({ opened }) => {
     const origin = opened?.tree.branch(opened.branch).origin
     return origin?.action === way.origin.action ? opened?.cursor : undefined
   })
 
-/** Every press shows a step: the first of the way, then the next. */
+/** The first click opens the counterexample at its first step. Each later click shows the next step. */
 function StepButton({ way }: { way: WayShown }) {
   const cursor = useCursorOn(way)
   const next = way.steps.find(({ step }) => cursor !== undefined && step > cursor)
@@ -143,7 +146,7 @@ function StepButton({ way }: { way: WayShown }) {
   )
 }
 
-/** The way in words; while it is played, the step on screen is marked and kept in sight. */
+/** Lists the steps of the counterexample. While it is shown, the current step is highlighted and scrolled into view. */
 function Steps({ way }: { way: WayShown }) {
   const toneOf = useNodeTone()
   const cursor = useCursorOn(way)
@@ -166,7 +169,7 @@ function Steps({ way }: { way: WayShown }) {
   )
 }
 
-/** What the answer is true of. */
+/** Lists the assumptions under which the result holds. */
 function Rules({ found, step, property }: { found: Found; step: string; property: Property }) {
   return (
     <details className={styles.rules} open={found.outcome !== 'violated'}>

@@ -2,7 +2,7 @@ import { PropertyIcon } from '../PropertyIcon.tsx'
 import styles from './EndMarks.module.css'
 import type { End } from './useEnds.ts'
 
-/** What the marks of a changed code mean; where there are none, that it makes no difference. */
+/** The column headings for `FinalVerdictIcons`, or a note that the code change affects no invariant. */
 export function EndsHead({ isSame }: { isSame: boolean }) {
   if (isSame)
     return (
@@ -21,7 +21,7 @@ export function EndsHead({ isSame }: { isSame: boolean }) {
   )
 }
 
-/** How a property stands at the end of the run, with the code as it is written and as it was changed. */
+/** Shows whether a property holds at the end of the run, with the original code and with the modified code. */
 export function EndMarks({ end }: { end: End }) {
   return (
     <span className={styles.marks}>

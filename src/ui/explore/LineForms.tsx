@@ -8,14 +8,17 @@ import { MenuInstruction } from '../Menu.tsx'
 import { useRequestedMenu } from '../useRequestedMenu.ts'
 import styles from './LineForms.module.css'
 
-/** What can be done to a line of the listing, and how it stands; undefined where it is as it is for everybody. */
+/**
+ * Returns the possible mutations of a pseudocode line and its current variant, or undefined if the line cannot be
+ * changed.
+ */
 export function useBend(line: string): { readonly bend: Bend; readonly form: Form } | undefined {
   const bend = useSession(({ opened }) => opened?.protocol.format.bends?.find((one) => one.line === line))
   const scenario = useSession(({ opened }) => opened && shownScenario(opened))
   return bend === undefined || scenario === undefined ? undefined : { bend, form: formIn(scenario, line) }
 }
 
-/** Leaves a line of the pseudo-code out, or gives it another form; beside one that is changed, the way back. */
+/** A menu that disables or replaces a line of pseudocode. A changed line also gets a Restore button. */
 export function LineForms({ bend, form, text }: { bend: Bend; form: Form; text: string }) {
   const set = (next: Form) => setForm(bend.line, text, next)
   const forms = Object.entries(bend.instead ?? {})

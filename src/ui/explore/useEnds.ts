@@ -5,12 +5,12 @@ import { shownScenario } from '../../store/explore/bending.ts'
 import type { Ends } from '../../store/explore/ends.ts'
 import type { Opened } from '../../store/opened.ts'
 
-/** How a property stands at the end of the run with the code as it is written, and as the user has changed it. */
+/** The verdicts of one property at the end of the run, with the original code and with the modified code. */
 export type End = Readonly<Record<keyof Ends, Verdict>>
 
 /**
- * Where lines of the code are left out or changed: the properties that stand otherwise at the end of the run, in their
- * places; undefined where the code is as it is written, or nothing is known yet.
+ * Returns one entry per property, which is defined only if the user's code changes alter that property's final verdict.
+ * Returns undefined if the code is unchanged or the comparison has not finished.
  */
 export function useEnds(opened: Opened | undefined): readonly (End | undefined)[] | undefined {
   const shown = opened && shownScenario(opened)
@@ -25,7 +25,7 @@ export function useEnds(opened: Opened | undefined): readonly (End | undefined)[
       worker.terminate()
       setKnown({ of: scenario, ends: data })
     })
-    // Without its thread nothing is compared; the checks stand there all the same.
+    // If the worker fails, only the comparison is missing. The invariants are still shown.
     worker.addEventListener('error', (event) => event.preventDefault())
     worker.postMessage(scenario)
     return () => worker.terminate()

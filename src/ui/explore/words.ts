@@ -2,7 +2,7 @@ import { formatCount, formatNoViolation } from '../../engine/explore/answer.ts'
 import type { Property } from '../../engine/explore/property.ts'
 import type { Found } from '../../store/explore/search.ts'
 
-/** The answer to "Can this break?", as far as it is known. */
+/** Formats the answer to "Can this break?", based on the search so far. */
 export function answerTo(found: Found, { kind }: Property): string {
   const { outcome, depth, way } = found
   if (outcome !== 'violated') return formatNoViolation(found)

@@ -8,10 +8,10 @@ import { LaneSourceContext } from '../useNodeTone.ts'
 import styles from './ArrivalsOnTimeline.module.css'
 import { NUMBER_RADIUS, OrderNumber } from './OrderNumber.tsx'
 
-/** Numbers nearer than this would cover each other. */
+/** Badges closer together than this would overlap. */
 const CLOSEST = 2 * NUMBER_RADIUS + 2
 
-/** The order that is pointed at, as the steps that it would be: each message on the lane of its receiver. */
+/** Draws the previewed delivery order on the timeline, with each message arriving on its receiver's lane. */
 export function ArrivalsOnTimeline({
   axis,
   layout: { lanes, messages },
@@ -19,7 +19,7 @@ export function ArrivalsOnTimeline({
 }: {
   axis: StepAxis
   layout: SpaceTime
-  /** Where those arrive whose receiver has no lane. */
+  /** The y coordinate for arrivals at a receiver that has no lane. */
   trackY: number
 }) {
   const opened = useSession((session) => session.opened)

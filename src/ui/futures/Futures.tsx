@@ -18,7 +18,7 @@ import { OutcomeTable } from './OutcomeTable.tsx'
 import { TryingProgress } from './TryingProgress.tsx'
 import { useFocusWhileOpen } from './useFocusWhileOpen.ts'
 
-/** What could happen after the step on screen: what comes of every order in which the messages in flight may arrive. */
+/** Shows the outcomes of all orders in which the messages in flight after the current step can arrive. */
 export function Futures() {
   const opened = useSession((session) => session.opened)
   return opened && <FuturesOf opened={opened} />
@@ -88,7 +88,7 @@ function FuturesOf({ opened }: { opened: Opened }) {
   )
 }
 
-/** Says above the figure what came of all orders, for as long as they are shown. */
+/** Shows a summary of the outcomes above the figure while the panel is open. */
 function useSaid(tried: Tried | undefined, outcomes: readonly Outcome[]): void {
   useEffect(() => {
     if (tried === undefined) return

@@ -15,7 +15,7 @@ interface Props {
   onWatch(future: Future): void
 }
 
-/** One outcome in words, the number of delivery orders that lead to it, and one of these orders to watch. */
+/** Describes one outcome, shows how many delivery orders lead to it, and lets the user watch one of these orders. */
 export function OutcomeCard({ outcome, all, travellers, onWatch }: Props) {
   const { futures, broken } = outcome
   const [index, setIndex] = useState(0)

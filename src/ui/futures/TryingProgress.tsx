@@ -2,7 +2,9 @@ import type { Trying } from '../../store/futures/useTrying.ts'
 import { Button } from '../Button.tsx'
 import styles from './TryingProgress.module.css'
 
-/** How many of the orders have been tried, where that takes its time; and why it has ended early. */
+/**
+ * Shows how many delivery orders have been simulated, or why the simulation ended early. Shows nothing when it is done.
+ */
 export function TryingProgress({
   state,
   done,

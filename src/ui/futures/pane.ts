@@ -1,6 +1,6 @@
 import { Futures } from './Futures.tsx'
 
-/** Takes the place of the rail while the user asks what could happen. */
+/** Replaces the sidebar while the "What if?" panel is open. */
 export const FUTURES = {
   id: 'Futures',
   label: 'What if?',

@@ -1,10 +1,10 @@
 import type { Point } from '../../scene/geometry.ts'
 import styles from './Ghost.module.css'
 
-/** Before zoom. */
+/** Estimated width of a character, in pixels before zoom. */
 const LETTER = 9
 
-/** A node or a message where it would be. */
+/** A dashed preview of a dragged node or message at its new position. */
 export function GhostTag({
   at,
   text,
@@ -37,12 +37,12 @@ export function GhostTag({
   )
 }
 
-/** A line that would be. */
+/** A dashed preview of a line that the drop would create. */
 export function GhostLine({ path, zoom }: { path: string; zoom: number }) {
   return <path className={styles.line} d={path} strokeWidth={3 * zoom} strokeDasharray={`${7 * zoom} ${4 * zoom}`} />
 }
 
-/** A line around what would be changed. */
+/** An outline around the item that the drop would affect. */
 export function GhostRing({
   at,
   width,

@@ -17,7 +17,7 @@ import { messageHold } from './messageHold.tsx'
 import { useDrag } from './useDrag.ts'
 import { useHoldKeys } from './useHoldKeys.ts'
 
-/** Lets the user take hold of the messages of a figure, and of what its lab adds. */
+/** Lets the user drag the messages of a figure and any other items that the lab makes draggable. */
 export function Hands({
   box,
   messages,

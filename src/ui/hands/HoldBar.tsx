@@ -4,7 +4,10 @@ import { giveUp } from '../../store/hand.ts'
 import { Button } from '../Button.tsx'
 import styles from './Hands.module.css'
 
-/** Moves what was taken up from a menu: nobody has to drag. The figure gets the focus afterwards. */
+/**
+ * Buttons that move an item without dragging, after the move was started from a menu. When the toolbar closes, the
+ * figure gets the focus.
+ */
 export function HoldBar({
   title,
   box,

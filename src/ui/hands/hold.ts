@@ -4,18 +4,21 @@ import type { Action } from '../../engine/scenario/scenario.ts'
 import type { Point } from '../../scene/geometry.ts'
 import type { Pull, Thing } from '../../store/hand.ts'
 
-/** What letting go would do. */
+/** The effect of dropping the dragged item at its current target. */
 export interface Prospect {
   readonly says: Sentence
-  /** None where the thing would only go back. */
+  /** The actions to perform. Empty if the item would just return to its original position. */
   readonly actions: readonly Action[]
-  /** Drawn over the figure, as SVG. */
+  /** The SVG preview that is drawn over the figure. */
   readonly ghost: ReactNode
 }
 
-/** A thing in the hand. Pointer and keys lead to the same places, so both can do the same. */
+/**
+ * Defines how one item is dragged. The pointer and the arrow keys reach the same drop targets, so both can do the same
+ * things.
+ */
 export interface Hold<Place = unknown> {
-  /** What is being done: "Move 32 along the ring". */
+  /** Describes the operation, such as "Move 32 along the ring". */
   readonly title: string
   readonly start: Place
   placeOf(pull: Pull): Place
@@ -23,5 +26,5 @@ export interface Hold<Place = unknown> {
   prospect(place: Place, pointer?: Point): Prospect
 }
 
-/** Undefined for what cannot be moved now. */
+/** Returns the drag behavior of an item, or undefined if the item cannot be moved now. */
 export type HoldOf = (thing: Thing) => Hold | undefined

@@ -5,12 +5,18 @@ import { refusals } from '../../store/challenge/allowed.ts'
 import type { Opened } from '../../store/opened.ts'
 import type { Prospect } from './hold.ts'
 
-/** What becomes of a held message: it arrives at once, is lost, or passes another. By its own name it stays as it is. */
+/**
+ * The result of dragging a message: it is delivered now, lost, or reordered with the message that has this id. The
+ * dragged message's own id means no change.
+ */
 export type Fate = 'now' | 'lost' | MessageId
 
 const byArrival = (a: MessageRecord, b: MessageRecord) => (a.dueAt_us ?? 0) - (b.dueAt_us ?? 0) || a.id - b.id
 
-/** From the earliest to never. Who predicts is not told the order of arrivals. */
+/**
+ * Returns the drop targets, from earliest delivery to loss. In Predict mode the messages are not sorted, because that
+ * would reveal their arrival order.
+ */
 export function fatesOf({ frame }: Opened): Fate[] {
   const flying = frame.foretells ? frame.inFlight.toSorted(byArrival) : frame.inFlight
   return ['now', ...flying.map(({ id }) => id), 'lost']
@@ -42,7 +48,7 @@ export function outcomeOf(opened: Opened, held: MessageRecord, fate: Fate): Omit
   const [early, late] = byArrival(held, other) < 0 ? [held, other] : [other, held]
   const ms = Math.floor(((late.dueAt_us ?? 0) - (early.dueAt_us ?? 0)) / 1000) + 1
   const actions = [{ do: 'delay', message: early.id, ms }]
-  // A challenge may allow the other way to the same order.
+  // A challenge may forbid the delay but allow an immediate delivery, which gives the same order.
   if (refusals(opened, actions).length > 0) return atOnce(late, early)
   return {
     says:

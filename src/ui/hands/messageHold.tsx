@@ -11,17 +11,22 @@ import { type Fate, fatesOf, outcomeOf } from './messageFate.ts'
 
 type Drawn = DrawnMessage<Way>
 
-/** In pixels before zoom: what is near, how far beyond another message is still "past it", and how far is "away". */
+/**
+ * Distances in pixels before zoom: how close the pointer must be to hit a message, how far it may overshoot a message
+ * and still reorder with it, and how far it must leave the path to lose the message.
+ */
 const NEAR = 20
 const PAST = 48
 const AWAY = 52
-/** A way is measured at so many points. */
+/** The number of points at which a path is sampled to measure the distance from it. */
 const SAMPLES = 40
 
 const restOf = ({ curve, rest }: Drawn) => wayPoint(curve, rest)
 const widthOf = ({ small, width }: Drawn) => (small ? 0 : width)
 
-/** A message in the hand. One that is not drawn can be moved by keys all the same. */
+/**
+ * Returns the drag behavior of a message in flight. A message that is not drawn can still be moved with the keyboard.
+ */
 export function messageHold(
   opened: Opened,
   id: MessageId,
@@ -85,7 +90,7 @@ function fateAt(held: Drawn, others: readonly Drawn[], { from, to }: Pull, zoom:
   return way.every((point) => distance(point, to) > AWAY * zoom) ? 'lost' : held.id
 }
 
-/** How far a point is from the middle line of a capsule. */
+/** Returns the distance from a point to the horizontal center line of a message capsule. */
 function gapTo(message: Drawn, { x, y }: Point, zoom: number): number {
   const at = restOf(message)
   const half = Math.max(0, widthOf(message) / 2 - 14 * zoom)

@@ -3,7 +3,7 @@ import { distance, type Point } from '../../scene/geometry.ts'
 import { giveUp, type Pull, type Thing, takeHold, useHand } from '../../store/hand.ts'
 import { pointIn } from '../pointIn.ts'
 
-/** So far a pointer moves before a press is a drag, in pixels. */
+/** The distance in pixels that the pointer must move before a press becomes a drag. */
 const SLACK = 8
 
 interface Press {
@@ -13,8 +13,10 @@ interface Press {
 }
 
 /**
- * Drags things of a figure by mouse, pen or finger. A press that stays is left to clicks and menus, and one beside all
- * things to the camera. The listeners are the browser's own: React's come after the camera's, and cannot stop a scroll.
+ * Handles dragging the items of a figure with mouse, pen or touch. A press that does not move is left to clicks and
+ * menus, and a press on the background is left to the camera.
+ *
+ * Uses native listeners, because React's listeners run after the camera's and cannot prevent scrolling.
  */
 export function useDrag(
   box: RefObject<HTMLElement | null>,
@@ -56,13 +58,13 @@ export function useDrag(
       press = undefined
     }
     on('pointerdown', (event) => {
-      // A second finger means to pinch.
+      // A second finger starts a pinch, so cancel any drag in progress.
       cancel()
       wasDrag = false
       const thing = event.isPrimary && event.button === 0 && !event.ctrlKey ? find(event) : undefined
       press = thing && { thing, from: pointOf(event), isDrag: false }
     })
-    // A flick may have left the figure when it is first heard of.
+    // Listen on the window, because a fast drag may already be outside the figure at its first move event.
     window.addEventListener('pointermove', move, options)
     window.addEventListener('pointerup', release, options)
     on('pointercancel', cancel)

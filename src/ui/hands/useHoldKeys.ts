@@ -2,10 +2,10 @@ import { useEffect, useEffectEvent } from 'react'
 import { giveUp } from '../../store/hand.ts'
 
 const SIDES: Readonly<Record<string, -1 | 1>> = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 }
-/** With Shift an arrow goes so many places. */
+/** The number of positions that an arrow key moves while Shift is held. */
 const STRIDE = 10
 
-/** While a thing is held, the arrows, Enter and Escape are about it, and not about the run. */
+/** While an item is being moved, the arrow keys, Enter and Escape control that item instead of the run. */
 export function useHoldKeys(move: (side: -1 | 1) => void, letGo: () => void): void {
   const press = useEffectEvent((event: KeyboardEvent) => {
     const target = event.target as Element

@@ -6,7 +6,7 @@ import { useSidebar } from '../../store/sidebar.ts'
 import { STATUS_ICONS } from '../PropertyIcon.tsx'
 import styles from './InvariantSummary.module.css'
 
-/** The places in the sidebar that report on the invariants while their tab is closed. */
+/** The sidebar elements that show the status of the invariants while the Invariants tab is closed. */
 export const InvariantSlots = createContext<{
   readonly badge: HTMLElement | null
   readonly alert: HTMLElement | null

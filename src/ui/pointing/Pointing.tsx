@@ -11,7 +11,10 @@ import { light, type Mark, mentionOf } from './light.ts'
 import styles from './Pointing.module.css'
 import { usePointed } from './usePointed.ts'
 
-/** Lights what is pointed at wherever it stands, says what a term means, and offers to ask why. */
+/**
+ * Highlights the hovered item everywhere on the page, shows the definition of a glossary term, and offers the "Why?"
+ * actions.
+ */
 export function Pointing({ opened }: { opened: Opened }) {
   const { glossary } = useExplaining()
   const { mark, isHeld } = usePointed(opened.frame.last ?? opened.recording)
@@ -47,7 +50,7 @@ export function Pointing({ opened }: { opened: Opened }) {
   )
 }
 
-/** Under its words, or above those that stand low on the screen. */
+/** A card below the hovered text, or above it if the text is in the lower half of the screen. */
 function Card({ beside, children }: { beside: Mark; children: ReactNode }) {
   const { left, top, bottom } = viewportRect(beside)
   const height = top < window.innerHeight / 2 ? { top: bottom + 6 } : { bottom: window.innerHeight - top + 6 }

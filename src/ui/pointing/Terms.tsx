@@ -1,7 +1,7 @@
 import { withTerms } from '../../scene/terms.ts'
 import { useExplaining } from '../why/explaining.ts'
 
-/** A text in which the lab's terms can be pointed at. */
+/** Renders a text and marks the lab's glossary terms in it, so that hovering shows their definitions. */
 export function Terms({ text }: { text: string }) {
   return withTerms(text, useExplaining().glossary).map((piece, i) =>
     piece.term === undefined ? (

@@ -3,7 +3,9 @@ import type { Opened } from '../../store/opened.ts'
 
 export type Mark = HTMLElement | SVGElement
 
-/** What stands for something that the sentence may name. */
+/**
+ * Matches the elements that represent something the narration can mention, such as a node, a message or a line of code.
+ */
 export const MARKS =
   '[data-node], [data-card], [data-lane-of], [data-message], [data-flying], [data-event], [data-line], [data-field], [data-key]'
 const LIT = `${MARKS}, [data-lane], [data-flight], [data-pointer]`
@@ -34,8 +36,8 @@ function isMeant(mark: Mark, { kind, text }: Mention, { nodes, messages, steps, 
 }
 
 /**
- * Lights all that stands for the same as a mark, and returns how to put it out. It goes by the data attributes that
- * every lab's marks have, so no figure is drawn again for it.
+ * Highlights all elements that represent the same thing as `source`, and returns a function that removes the highlight.
+ * It works through the data attributes that all labs set, so no figure has to re-render.
  */
 export function light(page: HTMLElement, source: Mark, { frame, protocol }: Opened): () => void {
   const pieces = [...page.querySelectorAll<Mark>('[data-testid="narration"] [data-mention]')]
@@ -51,7 +53,8 @@ export function light(page: HTMLElement, source: Mark, { frame, protocol }: Open
     ...[...page.querySelectorAll<Mark>(LIT)].filter((mark) => mentions.some((pair) => isMeant(mark, ...pair))),
   ]
   for (const mark of lit) mark.dataset.meant = ''
-  // The figure does not flicker under a pointer that crosses it.
+  // The style sheet dims the rest of the figure only if the pointer is outside it. Otherwise the figure would flicker
+  // as the pointer crosses it.
   if (lit.length > 0) page.dataset.pointing = source.closest('[data-figure]') ? 'figure' : 'words'
   return () => {
     for (const mark of lit) delete mark.dataset.meant

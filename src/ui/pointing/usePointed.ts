@@ -7,7 +7,10 @@ const POINTABLE = `${WORDS}, button[data-mention], ${MARKS}`
 const markAt = ({ target }: Event, selector: string) =>
   (target instanceof Element && target.closest<Mark>(selector)) || undefined
 
-/** The mark under the pointer or in focus, and the words that a click or a tap holds, until `moment` is another one. */
+/**
+ * Returns the hovered or focused element, or the text that the user pinned with a click or tap. Resets when `resetKey`
+ * changes.
+ */
 export function usePointed(moment: unknown) {
   const [over, setOver] = useState<Mark>()
   const [held, setHeld] = useState<Mark>()

@@ -3,7 +3,10 @@ import { CodePane } from '../CodePane.tsx'
 import styles from './Quiz.module.css'
 import type { Quiz } from './useQuiz.ts'
 
-/** The procedure that is about to run, bare; once it has run, the listing with what each line found. */
+/**
+ * Shows the procedure that is about to run, without results. After the answer, shows the listing with the result of
+ * each line.
+ */
 export function AskedCode({ quiz: { question, guess, choices, choose, trace } }: { quiz: Quiz }) {
   const step = question && !guess ? trace.recording.step(question.step) : undefined
   const procedure = step && procedureOf(step, trace)

@@ -2,7 +2,9 @@ import { LETTERS } from '../../store/predict/asking.ts'
 import styles from './Quiz.module.css'
 import type { Quiz } from './useQuiz.ts'
 
-/** All that can be pointed at, and the answers that have no mark. Three or fewer have letters. */
+/**
+ * Shows a button for every choice, including choices that have no shape in the figure. Up to three choices get letters.
+ */
 export function Choices({ quiz: { choices, pointed, point, choose } }: { quiz: Quiz }) {
   const isLettered = choices.length <= LETTERS.length
   return (

@@ -6,7 +6,10 @@ type Props = Omit<ComponentProps<typeof Predict>, 'askers'> & {
   loadQuestions: (() => Promise<{ askers: readonly Asker[] }>) | undefined
 }
 
-/** Not React.lazy: that remembers a failure, and the next Q would not try again. */
+/**
+ * Loads Predict mode on demand. React.lazy is not used because it caches a failed load, so pressing Q again would not
+ * retry.
+ */
 export function LazyPredict({ loadQuestions, ...props }: Props) {
   const [loaded, setLoaded] = useState<{ View: typeof Predict; askers: readonly Asker[] } | 'failed'>()
   useEffect(() => {

@@ -8,7 +8,10 @@ import { ShowOfHands } from './ShowOfHands.tsx'
 import { Targets } from './Targets.tsx'
 import { useQuiz } from './useQuiz.ts'
 
-/** Asks what comes next: in the rail, or under a projected figure, and on the figure itself. */
+/**
+ * Asks the user to predict the next step. The question appears in the sidebar, or below the figure in presenter mode,
+ * and the choices are also marked in the figure.
+ */
 export function Predict({
   opened,
   askers,

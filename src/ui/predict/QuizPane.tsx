@@ -12,12 +12,12 @@ import { Series } from './Series.tsx'
 import type { Quiz } from './useQuiz.ts'
 import { Verdict } from './Verdict.tsx'
 
-/** Takes the place of the rail, whose panes know the whole run. */
+/** Replaces the sidebar, whose panes would reveal later steps of the run. */
 export function QuizPane({ quiz, title }: { quiz: Quiz; title: string }) {
   const { question, guess, choices, isNarrowed, isPosed, answers, goOn, trace } = quiz
   const isOpen = question !== undefined && guess === undefined
   const body = useRef<HTMLDivElement>(null)
-  // The button that was pressed is gone: the keyboard goes on from here.
+  // The clicked button was unmounted, so move the focus to the pane.
   useEffect(() => {
     if (!isPosed || document.activeElement !== document.body) return
     const first = isOpen ? body.current : body.current?.querySelector('button')

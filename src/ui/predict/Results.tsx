@@ -6,7 +6,7 @@ import { download } from '../download.ts'
 import styles from './Quiz.module.css'
 import type { Quiz } from './useQuiz.ts'
 
-/** Spreadsheets take a file for UTF-8 only by this mark. */
+/** Spreadsheets recognize a CSV file as UTF-8 only if it starts with a byte order mark. */
 const BYTE_ORDER_MARK = '\uFEFF'
 
 export function Results({ quiz: { answers, steps, trace }, title }: { quiz: Quiz; title: string }) {

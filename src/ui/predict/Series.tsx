@@ -3,7 +3,7 @@ import styles from './Quiz.module.css'
 import { StopButton } from './StopButton.tsx'
 import type { Quiz } from './useQuiz.ts'
 
-/** The score, and a button for each question. */
+/** Shows the score and a button for each question. */
 export function Series({ quiz: { steps, answers, question, trace } }: { quiz: Quiz }) {
   const points = answers.filter(({ choice }) => choice.isRight).length
   return (

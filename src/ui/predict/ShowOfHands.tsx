@@ -5,7 +5,9 @@ import { StopButton } from './StopButton.tsx'
 import type { Quiz } from './useQuiz.ts'
 import { Verdict } from './Verdict.tsx'
 
-/** Three lettered choices in the place of the presenter's bar: the figure stays as large as it is. */
+/**
+ * Shows up to three lettered choices for an audience vote. It replaces the presenter bar, so the figure keeps its size.
+ */
 export function ShowOfHands({ quiz }: { quiz: Quiz }) {
   const { question, guess, goOn, isPosed } = quiz
   if (question === undefined && !(isPosed && goOn)) return null

@@ -4,7 +4,10 @@ import styles from './Targets.module.css'
 import { useOutlines } from './useOutlines.ts'
 import type { Quiz } from './useQuiz.ts'
 
-/** What can be pointed at on the figure. After the answer, the guess stays beside the truth. */
+/**
+ * Outlines the clickable choices in the figure. After the answer, it shows only the user's guess and the correct
+ * choice.
+ */
 export function Targets({ quiz, question, figure }: { quiz: Quiz; question: Question; figure: HTMLElement }) {
   const { choices, guess, pointed, point, choose } = quiz
   const outlines = useOutlines(figure, question.choices)

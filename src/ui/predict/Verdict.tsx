@@ -3,7 +3,7 @@ import { reasonOf } from '../../scene/predict/results.ts'
 import styles from './Quiz.module.css'
 import type { Quiz } from './useQuiz.ts'
 
-/** What the narration leaves unsaid of a question, then how the answer is judged. */
+/** Shows the parts of the question that the narration omits. After the answer, shows whether it was correct and why. */
 export function Verdict({ quiz: { question, guess, isPosed, trace } }: { quiz: Quiz }) {
   return (
     <div className={styles.verdict} aria-live="polite" data-testid="verdict">

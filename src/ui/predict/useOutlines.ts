@@ -2,13 +2,13 @@ import { useLayoutEffect, useState } from 'react'
 import type { Point } from '../../scene/geometry.ts'
 import type { Choice } from '../../scene/predict/question.ts'
 
-/** Where a mark of a choice is, in pixels of the figure. */
+/** The outline of a shape that represents a choice, in pixels relative to the figure. */
 export interface Outline {
   readonly label: string
   readonly shape:
     | { readonly points: string }
     | (Point & { readonly width: number; readonly height: number; readonly rx: number })
-  /** Where a sign can stand. */
+  /** The position for the choice's letter or check mark. */
   readonly badge: Point
 }
 
@@ -30,7 +30,7 @@ function outlineOf(mark: Element, origin: DOMRect): Omit<Outline, 'label'> | und
   }
   const [x, y] = [left - origin.left, top - origin.top]
   const isRound = Math.abs(width - height) < 2
-  // Rows of a card stand right above each other.
+  // HTML elements are rows of a card, which have no gap between them, so their outlines are inset vertically.
   const isRow = mark instanceof HTMLElement
   const margin = isRow ? -1 : 4
   return {
@@ -45,7 +45,9 @@ function outlineOf(mark: Element, origin: DOMRect): Omit<Outline, 'label'> | und
   }
 }
 
-/** Follows the marks that stand for choices, in whatever a lab draws. */
+/**
+ * Measures the shapes that represent the choices in any lab's figure, and measures them again when the figure changes.
+ */
 export function useOutlines(figure: HTMLElement, choices: readonly Choice[]): readonly Outline[] {
   const [outlines, setOutlines] = useState<readonly Outline[]>([])
   useLayoutEffect(() => {

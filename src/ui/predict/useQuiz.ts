@@ -10,20 +10,23 @@ import { beginAsking, give, pose, useAnswers } from '../../store/predict/answers
 import { LETTERS, useAsking } from '../../store/predict/asking.ts'
 import { useView } from '../../store/view.ts'
 
-/** The question on screen, and the series around it. */
+/** The current question and the state of the whole quiz. */
 export interface Quiz {
   readonly trace: Trace
   readonly question: Question | undefined
-  /** Whether the narration asks it. Who comes by stepping is told there what has just happened. */
+  /**
+   * Whether the question replaces the narration. If the user arrived by stepping, the narration describes the last step
+   * instead.
+   */
   readonly isPosed: boolean
-  /** What the user chose, once the step has happened. */
+  /** The user's choice. Undefined until the step has been played. */
   readonly guess: Choice | undefined
   readonly choices: readonly Choice[]
   readonly isNarrowed: boolean
-  /** The steps of the series, and those that were answered besides. */
+  /** The steps of the quiz, plus any other steps that the user has answered. */
   readonly steps: readonly number[]
   readonly answers: readonly Answer[]
-  /** The choice under the pointer or with the focus: list and figure both mark it. */
+  /** The hovered or focused choice, which both the list and the figure highlight. */
   readonly pointed: Choice | undefined
   readonly goOn: (() => void) | undefined
   point(choice: Choice | undefined): void
@@ -34,7 +37,7 @@ export interface Quiz {
 function useQuestions({ recording, protocol, listing, tree, branch, recordingOn }: Opened, own: readonly Asker[]) {
   const { config } = tree.branch(branch).scenario
   const trace = useMemo((): Trace => {
-    // The listing has the lines as published: nothing is asked about it where others run.
+    // The listing shows the published algorithm, so do not ask about its lines if the scenario runs different code.
     const isBent = Object.keys((config as { code?: object }).code ?? {}).length > 0
     return { recording, names: protocol, listing: isBent ? [] : listing, config }
   }, [recording, protocol, listing, config])
@@ -53,7 +56,7 @@ export function useQuiz(opened: Opened, own: readonly Asker[]): Quiz {
   const [pointed, point] = useState<Choice>()
   useLayoutEffect(beginAsking, [])
 
-  // The claim of a beat may tell what comes: nothing is asked beside it.
+  // A key step's claim may reveal the next step, so no question is shown with a claim.
   const step = posed?.step ?? (byBeats && claimAt(opened) ? undefined : frame.next?.index)
   const question = useMemo(() => (step === undefined ? undefined : questionOf(step, trace, own)), [step, trace, own])
   const all = question?.choices ?? []

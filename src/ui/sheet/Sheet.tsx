@@ -5,7 +5,10 @@ import { PropertyIcon } from '../PropertyIcon.tsx'
 import { type Size, useSize } from '../useSize.ts'
 import styles from './Sheet.module.css'
 
-/** A page that computes: a sentence over a figure or its table, a rail beside them, a foot under both. */
+/**
+ * The layout of a page that shows computed results: a sentence above a figure or its table view, a sidebar, and a
+ * footer.
+ */
 export function Sheet({
   title,
   sentence,
@@ -17,9 +20,9 @@ export function Sheet({
   foot,
 }: {
   title: string
-  /** What stands between asterisks is highlighted. */
+  /** The narration. Text between asterisks is highlighted. */
   sentence: string
-  /** Those that the sentence names in brackets. */
+  /** The nodes that the sentence mentions in brackets. */
   nodes?: readonly string[]
   tools: ReactNode
   figure(room: Size): ReactNode
@@ -63,7 +66,7 @@ export function Sheet({
   )
 }
 
-/** A part of the rail or the foot. A projection leaves it out, unless it `isProjected`. */
+/** A section of the sidebar or the footer. Presenter mode hides it unless `showInPresenterMode` is set. */
 export function Section({ title, isProjected, children }: { title: string; isProjected?: true; children: ReactNode }) {
   return (
     <section className={styles.section} aria-label={title} data-aside={isProjected ? undefined : true}>
@@ -73,7 +76,7 @@ export function Section({ title, isProjected, children }: { title: string; isPro
   )
 }
 
-/** Figures with their names; one that is a trouble has a cross. */
+/** A list of named values. A value that indicates a problem is marked with a cross. */
 export function Figures({ rows }: { rows: readonly (readonly [name: string, value: string, isTrouble?: boolean])[] }) {
   return (
     <dl className={styles.figures}>

@@ -1,4 +1,7 @@
-/** The values that an address names, as in `owned=6&show=load`; untrusted. What does not fit is undefined, and a fault. */
+/**
+ * Parses an untrusted URL query such as `owned=6&show=load`. An invalid value is returned as undefined and adds a
+ * message to `faults`.
+ */
 export class Query {
   readonly faults: string[] = []
   readonly #values: URLSearchParams
@@ -20,7 +23,7 @@ export class Query {
   }
 }
 
-/** The whole numbers from one to the other, both included. */
+/** Returns the integers from `from` to `to`, inclusive. */
 export const wholeNumbers = (from: number, to: number): readonly number[] =>
   Array.from({ length: to - from + 1 }, (_, i) => from + i)
 

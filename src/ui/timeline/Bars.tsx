@@ -3,11 +3,11 @@ import type { BarMark } from '../../scene/gantt.ts'
 import styles from './Bars.module.css'
 import { type PlayheadPlace, usePlayhead } from './usePlayhead.ts'
 
-/** Narrower bars have no room for their name. */
+/** Narrower bars have no space for a label. In pixels. */
 const LABEL_FROM = 16
 const CHARACTER = 7.6
 
-/** The work on each lane: vivid as far as the playhead, pale beyond it. */
+/** Draws the work on each lane as bars: filled up to the playhead and pale after it. */
 export function Bars({
   bars,
   place,
@@ -15,7 +15,7 @@ export function Bars({
 }: {
   bars: readonly BarMark[]
   place: PlayheadPlace
-  /** What is drawn over the work, and under its names. */
+  /** Content that is drawn above the bars and below their labels. */
   children?: ReactNode
 }) {
   const clip = useId()
@@ -63,7 +63,7 @@ function Label({ bar: { x1, x2, y, height, label, shortLabels } }: { bar: BarMar
   const width = x2 - x1
   if (width < LABEL_FROM || height < 9) return null
   const fits = Math.floor((width - 6) / CHARACTER)
-  // The first word is the task; what happened to it comes after.
+  // The first word of a label is the task's name, so it is the default short label.
   const labels = [label, ...(shortLabels ?? label.split(/[ ,]/, 1))]
   const text = labels.find(({ length }) => length <= fits) ?? labels.at(-1) ?? ''
   if (text.length > fits + 1) return null

@@ -1,7 +1,7 @@
 import { plainClaim } from '../../scene/beats.ts'
 import styles from './BeatTrack.module.css'
 
-/** Beats as dots at equal distances, and how many are passed. */
+/** Shows the key steps as evenly spaced dots, with a counter such as "3 of 8". */
 export function BeatTrack({ claims, now, onGo }: { claims: readonly string[]; now: number; onGo(beat: number): void }) {
   return (
     <div className={styles.track}>

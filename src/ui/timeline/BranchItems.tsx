@@ -6,13 +6,13 @@ import menu from '../Menu.module.css'
 import styles from './BranchItems.module.css'
 import { originWords } from './words.ts'
 
-/** What made a branch of a run's tree. */
+/** Describes the action that created a branch. */
 export function branchWords({ tree, protocol, recording }: Opened, id: BranchId): string {
   const branch = tree.branch(id)
   return originWords(branch, protocol, branch.origin && (tree.recording(branch.origin.parent) ?? recording))
 }
 
-/** The tree of branches, drawn, as the items of a menu. */
+/** Lists a run's branches as menu items, with lines that show the branch tree. */
 export function BranchItems({
   opened,
   chosen,
@@ -42,7 +42,7 @@ export function BranchItems({
 
 const WIDTH = 84
 const BEND = 10
-/** Beyond the edge of any row, however many lines its words take: the row cuts it off. */
+/** Vertical lines extend this many pixels, past the edge of even a multi-line row. The row clips them. */
 const FAR = 200
 
 function Lines({ twig: { id, from, forks, passing } }: { twig: Twig }) {

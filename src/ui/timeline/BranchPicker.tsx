@@ -7,7 +7,7 @@ import menu from '../Menu.module.css'
 import { BranchItems, branchWords } from './BranchItems.tsx'
 import picker from './pickers.module.css'
 
-/** Chooses among the branches of the session. A tree that is only a trunk leaves nothing to choose. */
+/** A menu for switching between the session's branches. Renders nothing if there is only one branch. */
 export function BranchPicker({ opened }: { opened: Opened }) {
   const switchTo = useSession((session) => session.switchTo)
   const { tree, branch, protocol } = opened
@@ -25,7 +25,7 @@ export function BranchPicker({ opened }: { opened: Opened }) {
         {branch + 1} of {branches.length}
       </DropdownMenu.Trigger>
       <DropdownMenu.Portal>
-        {/* Keys in an open menu choose in it; the page's own keys must not step at the same time. */}
+        {/* Keys pressed in the open menu must not also trigger the page's step shortcuts. */}
         <DropdownMenu.Content
           className={menu.menu}
           side="top"

@@ -18,10 +18,10 @@ import { playheadPlace, thumbPlace } from './playhead.ts'
 import { Touches } from './Touches.tsx'
 import type { Hover } from './useHover.ts'
 
-/** Room that marks may take beyond the ends of the axis: half a dot. */
+/** How far shapes may extend past the ends of the axis, in pixels: half a dot. */
 const BLEED = 8
 
-/** The space-time diagram: what happened where, and which message led from where to where. */
+/** The space-time diagram: one lane per node, with events as dots and messages as arrows between the lanes. */
 export function Diagram({
   opened,
   axis,
@@ -36,7 +36,7 @@ export function Diagram({
   opened: Opened
   axis: StepAxis
   layout: SpaceTime
-  /** The work on the lanes, where the lab has a Gantt chart. */
+  /** The bars on the lanes. Undefined if the lab has no Gantt chart. */
   gantt: readonly BarMark[] | undefined
   touches: readonly LaneTouch[]
   shown: ShownLanes
@@ -55,7 +55,7 @@ export function Diagram({
   const place = { axis, ...playheadPlace(opened) }
   const { top, bottom } = rows.lanes
   return (
-    // The pointer is a shortcut; the same is told by the step input and the button at the playhead.
+    // Pointer interaction is only a shortcut. The step input and the button at the playhead give the same information.
     // biome-ignore lint/a11y/noStaticElementInteractions: the drawing is hidden from assistive technology
     <g
       data-diagram
@@ -101,7 +101,7 @@ export function Diagram({
   )
 }
 
-/** The lanes of the event on screen: the ends of the message that arrives next, and who acted last. */
+/** Returns the lanes of the node that acted last and of the sender and receiver of the next message. */
 function activeLanes({ frame }: Opened, source: LaneSource | undefined): ReadonlySet<Address | null> {
   const { last, next } = frame
   const found = new Set<Address | null>([laneOf(source, last?.node, last?.input)])

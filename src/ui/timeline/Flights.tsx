@@ -5,14 +5,14 @@ import { type MessageMark, pointOnLine } from '../../scene/spaceTime.ts'
 import styles from './Diagram.module.css'
 import { type PlayheadPlace, usePlayhead } from './usePlayhead.ts'
 
-/** The messages on their way: solid as far as the playhead, with a dot where they are. */
+/** Draws each message in flight as a solid line up to the playhead, with a dot at its current position. */
 export function Flights({
   messages,
   tones,
   place,
 }: {
   messages: readonly MessageMark[]
-  /** What the sentence speaks of is the boldest, as on the figure. */
+  /** The emphasis of each message. As in the figure, the narrated message is the boldest. */
   tones: ReadonlyMap<MessageId, MessageTone>
   place: PlayheadPlace
 }) {

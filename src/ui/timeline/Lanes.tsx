@@ -8,12 +8,12 @@ import type { StepAxis } from '../../scene/stepAxis.ts'
 import { LaneSourceContext } from '../useNodeTone.ts'
 import styles from './Diagram.module.css'
 
-/** The names of the lanes begin this far left of the axis. */
+/** The x offset of the lane names from the start of the axis, in pixels. */
 const NAMES_X = -16
-/** Beside them stands what is going on. */
+/** The maximum width of a lane name, in pixels. The timeline controls take the space to its left. */
 const NAME_WIDTH = 76
 
-/** The lines of the nodes, with the parts on which a node is joining or down. */
+/** Draws a horizontal line for each node, and marks the periods in which the node is joining or down. */
 export const Lanes = memo(function Lanes({ lanes, axis }: { lanes: readonly Lane[]; axis: StepAxis }) {
   return (
     <g>
@@ -32,7 +32,7 @@ export const Lanes = memo(function Lanes({ lanes, axis }: { lanes: readonly Lane
   )
 })
 
-/** The names of the lanes; those of the event stand out. */
+/** Draws the lane names and emphasizes the lanes of the current event. */
 export function LaneNames({
   recording,
   lanes,

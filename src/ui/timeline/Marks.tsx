@@ -10,7 +10,9 @@ import {
 } from '../../scene/spaceTime.ts'
 import styles from './Diagram.module.css'
 
-/** The messages as lines. Only those whose tense or highlight changed are drawn again. */
+/**
+ * Draws the messages as arrows. A message re-renders only when its tense (past, now, future) or its highlight changes.
+ */
 export function Messages({
   messages,
   cursor,
@@ -20,7 +22,7 @@ export function Messages({
   messages: readonly MessageMark[]
   cursor: number
   highlighted: MessageId | undefined
-  /** Highlighted as well. */
+  /** Additional messages to highlight. */
   marked: ReadonlySet<MessageId>
 }) {
   return (
@@ -60,7 +62,7 @@ const Message = memo(function Message({
   )
 })
 
-/** The events on their lanes. */
+/** Draws the events on their lanes. */
 export function Events({
   events,
   scale,
@@ -119,7 +121,7 @@ const Event = memo(function Event({
   )
 })
 
-/** Steps of the network as a whole: a line across all lanes. */
+/** Draws each event that affects the whole network as a vertical line across all lanes. */
 export const World = memo(function World({
   marks,
   top,

@@ -3,10 +3,13 @@ import type { Opened } from '../../store/opened.ts'
 import { stepsAtATime } from '../../store/session.ts'
 import styles from './Scrubber.module.css'
 
-/** The narrowest window that can still be seen in the strip. */
+/** The minimum width of the window indicator, in pixels, so that it stays visible. */
 const NARROWEST = 10
 
-/** How many steps the strip stands for: the whole trace, or while it is recorded, what it may grow to. */
+/**
+ * Returns the number of steps that the overview spans: the whole trace or, while recording, the length at the end of
+ * the current batch.
+ */
 export function overviewTotal({
   recordingOn,
   length,
@@ -16,7 +19,7 @@ export function overviewTotal({
   return recordingOn ? atATime * Math.ceil((length + 1) / atATime) : Math.max(1, length)
 }
 
-/** A thin strip of the whole trace with the window of the axis in it. */
+/** A thin strip that represents the whole trace and marks the part that the axis shows. */
 export function Overview({ opened, axis, y }: { opened: Opened; axis: StepAxis; y: number }) {
   const total = overviewTotal(opened)
   const x = (step: number) => (step / total) * axis.width

@@ -29,10 +29,10 @@ import { UNMEASURED, useMilestones } from './useTrace.ts'
 
 const DESK_LOOK = { height: 5, dot: 5.5, thumb: 9 }
 const PHONE_LOOK = { height: 5, dot: 5, thumb: 10 }
-/** Dots nearer than this would cover each other. */
+/** Dots that are closer than this many pixels would overlap. */
 const DOT_GAP = 13
 
-/** The right part of the timeline: diagram, overview and scrubber over one axis. */
+/** The right part of the timeline: the space-time diagram, the overview and the scrubber on a shared axis. */
 export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
   const { recording, recordingOn, length, protocol, tree, branch } = opened
   const { config } = tree.branch(branch).scenario
@@ -160,14 +160,14 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
 
 const EMPTY: SpaceTime = { lanes: [], events: [], world: [], messages: [], scale: 1 }
 
-/** Beside a Gantt chart only the ends and returns of nodes are told by marks. */
+/** A Gantt chart shows no messages, and only the events in which a node goes down or comes back. */
 function withoutMessages(isGantt: boolean, layout: SpaceTime): SpaceTime {
   if (!isGantt) return layout
   const events = layout.events.filter(({ glyph }) => glyph === 'cross' || glyph === 'back')
   return { ...layout, events, messages: [] }
 }
 
-/** What a mark covers, so that its tip can stand beside it. */
+/** Returns the extent of an event or message in the diagram, so that its tooltip can be placed next to it. */
 function placeOf(target: Target, { events, world, messages }: SpaceTime, width: number): TipPlace | undefined {
   if ('event' in target) {
     const event = events.find(({ step }) => step === target.event)

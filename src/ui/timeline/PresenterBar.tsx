@@ -105,7 +105,7 @@ function formatNextKeyStep(beats: readonly PlacedBeat[], { cursor, frame }: Open
   return next && (frame.foretells ? (next.label ?? `Key step ${index + 1}`) : '?')
 }
 
-/** The beats of a run, each to be gone to. */
+/** The track of a run's key steps. A click on a dot moves the cursor to that key step. */
 export function Beats({ beats, cursor }: { beats: readonly PlacedBeat[]; cursor: number }) {
   return (
     <BeatTrack
@@ -116,7 +116,7 @@ export function Beats({ beats, cursor }: { beats: readonly PlacedBeat[]; cursor:
   )
 }
 
-/** The track alone, as high as the box that it is in. */
+/** The scrubber without the diagram and labels. It fills the height of its container. */
 export function Progress({ opened, look = LOOK }: { opened: Opened; look?: TrackLook }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)

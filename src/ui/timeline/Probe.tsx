@@ -4,8 +4,9 @@ import type { Opened } from '../../store/opened.ts'
 import styles from './Plot.module.css'
 
 /**
- * The way to the diagram without a pointer: while it has the focus, the tip tells about the step; up and down
- * lead on to the messages in flight. It stands at the top of the playhead and is seen only with the focus.
+ * Gives keyboard access to the diagram's tooltips. While the button has the focus, the tooltip describes the current
+ * step, and the up and down arrows cycle through the messages in flight. The button is at the top of the playhead and
+ * is visible only while focused.
  */
 export function Probe({
   opened,
@@ -27,7 +28,7 @@ export function Probe({
   ]
   const target = targets[Math.min(chosen, targets.length - 1)]
   const key = target && JSON.stringify(target)
-  // Stepping with the page's own keys moves on what is told.
+  // Update the tooltip when the user steps with the page's shortcuts.
   useEffect(() => {
     if (focused) point(key === undefined ? undefined : (JSON.parse(key) as Target))
   }, [focused, key, point])

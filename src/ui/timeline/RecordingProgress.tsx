@@ -4,10 +4,13 @@ import { useSession } from '../../store/session.ts'
 import styles from './Timeline.module.css'
 import { grouped } from './words.ts'
 
-/** A recording that is done sooner than this shows no progress: it would only flicker. */
+/** A recording that finishes within this time shows no progress indicator, which would only flicker. */
 const WORTH_SHOWING_ms = 200
 
-/** How far a long recording has come, and how to stop it; at the end of one that was stopped, how to go on. */
+/**
+ * Shows the progress of a long recording, with a Stop button. At the end of a stopped recording, shows a Continue
+ * button.
+ */
 export function RecordingProgress({ opened }: { opened: Opened }) {
   const cancelRecording = useSession((session) => session.cancelRecording)
   const recordOn = useSession((session) => session.recordOn)
@@ -40,7 +43,7 @@ export function RecordingProgress({ opened }: { opened: Opened }) {
   )
 }
 
-/** Whether `subject` has been the same for a while. */
+/** Whether `subject` has stayed the same for `SHOW_DELAY_ms`. */
 function useLasting(subject: object | undefined): boolean {
   const [lasting, setLasting] = useState<object>()
   useEffect(() => {

@@ -15,18 +15,18 @@ import { Track, type TrackLook } from './Track.tsx'
 import { usePlayhead } from './usePlayhead.ts'
 import { useScrubbing } from './useScrubbing.ts'
 
-/** Where the scrubber's parts lie, from the top of the drawing. */
+/** The vertical positions of the scrubber's parts, in pixels from the top of the drawing. */
 export interface ScrubberRows {
   readonly trackY: number
-  /** Top of the surface that takes the pointer. */
+  /** The top of the area that receives pointer events. */
   readonly gripTop: number
-  /** Top of the playhead's line; undefined draws none. */
+  /** The top of the playhead's line. If undefined, no line is drawn. */
   readonly lineTop: number | undefined
 }
 
 /**
- * The scrubber: a track with thumb, ticks and milestones. `children` is drawn behind the playhead on the same
- * axis, `surface` is laid over the drawing.
+ * A track with a draggable thumb, ticks and milestones. `children` is drawn behind the playhead on the same axis, and
+ * `surface` is placed on top of the drawing.
  */
 export function Scrubber({
   opened,
@@ -48,7 +48,7 @@ export function Scrubber({
   milestones: readonly PlacedMilestone[]
   forks: readonly Fork[]
   violations: readonly Violation[]
-  /** The element that the axis begins with. */
+  /** The element whose left edge is the start of the axis. */
   origin: RefObject<HTMLElement | null>
   onDragging: (on: boolean) => void
   children?: ReactNode

@@ -5,7 +5,6 @@ import menu from '../Menu.module.css'
 import picker from './pickers.module.css'
 import styles from './Transport.module.css'
 
-/** How fast a step plays. */
 export function SpeedMenu() {
   const speed = usePlayer((player) => player.speed)
   const setSpeed = usePlayer((player) => player.setSpeed)
@@ -20,7 +19,7 @@ export function SpeedMenu() {
         <ChevronDown size={15} className={styles.chevron} aria-hidden="true" />
       </DropdownMenu.Trigger>
       <DropdownMenu.Portal>
-        {/* Keys in an open menu choose in it; the page's own keys must not step at the same time. */}
+        {/* Keys pressed in the open menu must not also trigger the page's step shortcuts. */}
         <DropdownMenu.Content
           className={`${menu.menu} ${picker.narrow}`}
           side="top"
@@ -28,7 +27,7 @@ export function SpeedMenu() {
           sideOffset={6}
           collisionPadding={8}
           aria-label="Speed"
-          // Back on this button, the next Space would open it again instead of playing.
+          // If the focus returned to this button, Space would reopen the menu instead of starting playback.
           onCloseAutoFocus={(event) => event.preventDefault()}
           onKeyDown={(event) => event.stopPropagation()}
         >

@@ -5,7 +5,7 @@ import { usePlayer } from '../../store/player.ts'
 import { formatPosition } from './counter.ts'
 import styles from './Scrubber.module.css'
 
-/** The scrubber for keyboard and screen reader: a range input; what is drawn stands in its place for the eye. */
+/** An invisible range input that makes the scrubber accessible to keyboards and screen readers. */
 export function StepInput({ opened }: { opened: Opened }) {
   const { cursor, length, frame, protocol } = opened
   const { back, forward, seek, toStart } = usePlayer.getState()
@@ -18,12 +18,13 @@ export function StepInput({ opened }: { opened: Opened }) {
       toEnd: () => seek(Number.POSITIVE_INFINITY),
     }))
     if (act === undefined) return
-    // Neither the input's own way of stepping nor the page's keys may take the same press again.
+    // Keep the input's native stepping and the page's shortcuts from also handling this key press.
     event.preventDefault()
     event.stopPropagation()
     act()
   }
-  // A run that becomes shorter makes the browser move the value, and one that becomes longer leaves it there.
+  // The browser clamps the value when the run gets shorter and does not restore it when the run grows, so sync it after
+  // every render.
   const input = useRef<HTMLInputElement>(null)
   useLayoutEffect(() => {
     if (input.current !== null && input.current.valueAsNumber !== cursor) input.current.valueAsNumber = cursor

@@ -4,7 +4,7 @@ import type { Recording } from '../../engine/record/recording.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { eventWords, virtualTime } from './words.ts'
 
-/** The diagram as a table, for screen readers: one row a step of the window. */
+/** The space-time diagram as a table for screen readers, with a row for each step in the window. */
 export const StepTable = memo(function StepTable({
   recording,
   first,

@@ -12,10 +12,10 @@ import { Transport } from './Transport.tsx'
 import { UndoButton } from './UndoButton.tsx'
 
 /**
- * The bottom of the page: count and transport on the left; on the right the space-time diagram and the scrubber
- * on one shared axis.
+ * The bar at the bottom of the page. The step counter and the playback controls are on the left. The space-time diagram
+ * and the scrubber are on the right and share one axis.
  *
- * @param lab says which lanes there are. Every `Lab` does.
+ * @param lab Provides the lanes. Every `Lab` is a `LaneSource`.
  */
 export function Timeline({ lab }: { lab: LaneSource }) {
   const opened = useSession((session) => session.opened)

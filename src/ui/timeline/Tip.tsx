@@ -8,14 +8,16 @@ import { messageWords, virtualTime } from './words.ts'
 const WIDTH = 300
 const GAP = 14
 
-/** What a tip stands beside, in pixels: so it does not hide what it explains. */
+/**
+ * The extent of the shape that a tooltip describes, in pixels. The tooltip is placed next to it to avoid covering it.
+ */
 export interface TipPlace {
   readonly left: number
   readonly right: number
   readonly y: number
 }
 
-/** What a mark of the diagram is, beside it. */
+/** Describes an event or a message of the space-time diagram. */
 export function Tip({
   id,
   opened,
@@ -67,7 +69,7 @@ export function Tip({
   )
 }
 
-/** Inside the timeline whatever the text: the stage above stays free. */
+/** Keeps the tooltip inside the timeline, so that it never covers the stage above. */
 function topFor(at: TipPlace): number {
   return Math.max(4, Math.min(at.y - 30, 62))
 }

@@ -3,10 +3,10 @@ import type { Lane, LaneTouch } from '../../scene/spaceTime.ts'
 import type { StepAxis } from '../../scene/stepAxis.ts'
 import styles from './Touches.module.css'
 
-/** Half of a diamond. */
+/** Half the width of a diamond marker, in pixels. */
 const SIZE = 6
 
-/** The steps that touch the word that the user follows, and its way between the lanes. */
+/** Marks the steps that process the word that the user follows, and draws the word's path between the lanes. */
 export function Touches({
   touches,
   lanes,

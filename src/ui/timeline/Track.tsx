@@ -6,14 +6,14 @@ import { patternTile } from '../patternTile.ts'
 import styles from './Scrubber.module.css'
 import { type PlayheadPlace, usePlayhead } from './usePlayhead.ts'
 
-/** Sizes of a track, in pixels. */
+/** The track's height and the radii of its dots and its thumb, in pixels. */
 export interface TrackLook {
   readonly height: number
   readonly dot: number
   readonly thumb: number
 }
 
-/** The drawn scrubber behind the thumb. */
+/** Draws the track behind the scrubber's thumb, with its ticks, milestones and invariant violations. */
 export function Track({
   place,
   y,
@@ -59,7 +59,7 @@ export function Track({
   )
 }
 
-/** Ticks nearer than this would be a grey band. */
+/** Ticks that are closer than this many pixels would merge into a gray band. */
 const CLOSEST_TICKS = 5
 
 const Ticks = memo(function Ticks({ axis, y }: { axis: StepAxis; y: number }) {
@@ -93,7 +93,7 @@ const Violations = memo(function Violations({
         <rect width="2.4" height="5" fill="var(--fail)" />
       </pattern>
       {violations.map(({ from, to }) => (
-        // A state lasts until the next step, so the mark does too.
+        // A violating state lasts until the next step, so its marker extends to that step.
         <rect
           key={from}
           data-violation={from}

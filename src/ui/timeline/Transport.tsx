@@ -4,13 +4,13 @@ import { usePlayer } from '../../store/player.ts'
 import { SpeedMenu } from './SpeedMenu.tsx'
 import styles from './Transport.module.css'
 
-/** To start, back, play, forward, and the speed. */
+/** The buttons for go to start, step back, play and step forward, and the speed menu. */
 export const Transport = memo(function Transport({
   atStart,
   atLastStop,
 }: {
   atStart: boolean
-  /** There is nothing to step or play to. */
+  /** Whether there is no later step to move to. */
   atLastStop: boolean
 }) {
   const playing = usePlayer((player) => player.playing)

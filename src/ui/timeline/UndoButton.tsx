@@ -4,7 +4,7 @@ import { useSession } from '../../store/session.ts'
 import picker from './pickers.module.css'
 import { deedWords, undo } from './undo.ts'
 
-/** Takes back what was done last by hand. Absent where nothing was. */
+/** Undoes the user's last action. Renders nothing if there is nothing to undo. */
 export function UndoButton() {
   const deed = useSession((session) => lastDeed(session.deeds))
   if (deed === undefined) return null

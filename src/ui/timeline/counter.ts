@@ -14,7 +14,7 @@ export function formatPosition({ recording, cursor, length }: Opened): string {
   return `Step ${formatStepNumber(recording, cursor)} of ${formatStepNumber(recording, length)}`
 }
 
-/** Counts the steps that → visits in a mode. */
+/** Returns the counter text for a step. Counts only the steps at which the → key stops in the given mode. */
 export function counterAt(opened: Opened, pace: Pace, step: number): Counter {
   const { recording, length } = opened
   if (step > 0 && step === length && recording.complete) return { position: 'End of run' }

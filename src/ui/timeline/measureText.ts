@@ -1,14 +1,14 @@
 const widths = new Map<string, number>()
 let context: CanvasRenderingContext2D | null | undefined
 
-/** What a character of the interface's font takes at most, as a part of its size; used without a canvas. */
+/** The width of a wide character in the UI font, as a fraction of the font size. Used when no canvas is available. */
 const WIDEST_USUAL = 0.62
 
 /**
- * Width of a text in pixels, rounded up.
+ * Returns the width of a text in pixels, rounded up.
  *
- * @param font as in CSS, such as `500 13.5px Inter`.
- * @param final the fonts have come: what is measured now will not change.
+ * @param font A CSS font, such as `500 13.5px Inter`.
+ * @param fontsLoaded Whether the fonts have loaded. Only then is the result cached.
  */
 export function textWidth(text: string, font: string, final: boolean): number {
   const key = `${font}|${text}`
@@ -23,6 +23,6 @@ function measure(text: string, font: string): number {
   context ??= document.createElement('canvas').getContext('2d')
   if (context === null) return text.length * WIDEST_USUAL * Number(/(\d+(?:\.\d+)?)px/.exec(font)?.[1] ?? 14)
   context.font = font
-  // On the page all figures are as wide as a 0.
+  // The page uses tabular digits, so every digit is as wide as a 0.
   return context.measureText(text.replace(/\d/g, '0')).width
 }

@@ -13,7 +13,7 @@ export interface TrackMark {
 
 const MAX_LABEL_LENGTH = 22
 
-/** The key steps with their labels, and a last mark at the end of a complete run. */
+/** Returns a labeled marker for each key step, and a final marker at the end of a complete run. */
 export function keyStepMarks(opened: Opened): TrackMark[] {
   return labeledMarks(opened, beatsOf(opened), summaryStep(opened))
 }
@@ -25,7 +25,10 @@ export function summaryStep({ recording, length, scenario }: Opened): number | u
 
 type RecordedRun = Pick<Opened, 'recording' | 'protocol'>
 
-/** The same marks from values that do not change with the cursor, so that a caller can memoize them. */
+/**
+ * Like `getKeyStepMarkers`, but takes only values that do not change with the cursor, so that a caller can memoize the
+ * result.
+ */
 export function labeledMarks(
   run: RecordedRun,
   keySteps: readonly PlacedBeat[],

@@ -4,19 +4,19 @@ import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { actionWords } from './words.ts'
 
-/** What was done by hand: `crash 58`, `the change of W`. */
+/** Describes the user action of an undo entry: `crash 58`, `change to W`. */
 export function deedWords({ what, before }: Deed): string {
   if (typeof what === 'string') return `change to ${what}`
   const recording = before.tree.recording(before.branch)
   return what.map((action) => actionWords(action, before.protocol, recording)).join(', ')
 }
 
-/** Takes back what was done last by hand, and says what that was. */
+/** Undoes the user's last action and shows a notice that names it. */
 export function undo(): void {
   change('Undone', useSession.getState().undo)
 }
 
-/** Does again what was undone last. */
+/** Redoes the action that was undone last and shows a notice that names it. */
 export function redo(): void {
   change('Redone', useSession.getState().redo)
 }

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react'
 
-/** Whether the page's fonts have come: until then texts are measured in another font. */
+/** Whether the page's fonts have loaded. Until then, text is measured in a fallback font. */
 export function useFonts(): boolean {
   const [ready, setReady] = useState(false)
   useEffect(() => {
     let gone = false
-    // Absent where there is no layout, as in tests.
+    // `document.fonts` is undefined in environments without layout, such as tests.
     void document.fonts?.ready.then(() => {
       if (!gone) setReady(true)
     })

@@ -4,10 +4,10 @@ import { nearestMark, type SpaceTime, type Target } from '../../scene/spaceTime.
 import { usePlayer } from '../../store/player.ts'
 import { useView } from '../../store/view.ts'
 
-/** A pointer this near to a mark means it, in pixels: lines are too thin to be hit. */
+/** The pointer hits a shape within this many pixels, because lines are too thin to hit exactly. */
 const REACH = 9
 
-/** The mark under the pointer or in focus, and how to set it. */
+/** The hovered or focused event or message, and the handlers that update it. */
 export interface Hover {
   readonly target: Target | undefined
   readonly point: (target: Target | undefined) => void
@@ -16,7 +16,7 @@ export interface Hover {
   readonly onClick: (event: MouseEvent) => void
 }
 
-/** Follows the pointer over the diagram. What it means is marked on the stage too. */
+/** Tracks the pointer over the diagram. A hovered message is also highlighted on the stage. */
 export function useHover(
   origin: RefObject<HTMLElement | null>,
   layout: SpaceTime,
@@ -30,7 +30,7 @@ export function useHover(
     },
     [recording],
   )
-  // What is gone cannot be pointed at.
+  // Clear the highlight on the stage when the diagram unmounts.
   useEffect(() => () => useView.getState().hoverMessage(undefined), [])
 
   const targetOf = (event: MouseEvent) => {

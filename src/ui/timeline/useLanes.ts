@@ -4,13 +4,13 @@ import type { LaneSource } from '../../scene/spaceTime.ts'
 import type { StepWindow } from '../../scene/stepAxis.ts'
 import type { Opened } from '../../store/opened.ts'
 
-/** More lanes than this stand too close together. The overview of a long trace takes the room of one. */
+/** More lanes than this would be too close together. The overview of a long trace takes the space of one lane. */
 const MOST_LANES = 7
 const MOST_LANES_LOW = 5
-/** From this height of the plot on there is room for all of them, in pixels. */
+/** The minimum plot height, in pixels, that fits `MAX_LANES` lanes. */
 const FULL_HEIGHT = 145
 
-/** The lanes of the window, folded where there are too many. */
+/** Returns the lanes to show for the window of steps. If there are too many, some are hidden. */
 export function useLanes(
   opened: Opened,
   window: StepWindow,
@@ -20,12 +20,13 @@ export function useLanes(
   hasOverview: boolean,
 ): ShownLanes {
   const { recording, recordingOn, cursor, frame } = opened
-  // Who gets a lane later would tell where a message goes.
+  // In Predict mode, ignore later steps: a new lane would reveal where a message goes.
   const length = frame.foretells ? opened.length : frame.next?.kind === 'message' ? frame.next.index : cursor
-  // While recording goes on, nodes beyond the window may come at any time; those in it are known.
+  // While recording, new nodes may still appear after the window, so use only the nodes up to its end.
   const known = recordingOn ? Math.min(length, window.last) : length
   const lanes = useMemo(() => lab.lanes(recording, known), [lab, recording, known])
-  // On a Gantt chart a node that only reports, or stores, has an empty lane. One that is down has a mark.
+  // In a Gantt chart, a node that only reports or stores data has an empty lane. A crashed node's lane has a marker, so
+  // it is relevant.
   const telling = useMemo(() => {
     const atWork = lab.bars?.(recording, known)?.map(({ address }) => address)
     if (atWork === undefined) return undefined

@@ -1,6 +1,6 @@
 import { useCallback, useSyncExternalStore } from 'react'
 
-/** Whether a media query matches, followed as it changes. */
+/** Returns whether a media query matches, and re-renders when that changes. */
 export function useMedia(query: string): boolean {
   const subscribe = useCallback(
     (changed: () => void) => {
@@ -13,9 +13,12 @@ export function useMedia(query: string): boolean {
   return useSyncExternalStore(subscribe, () => matchMedia(query).matches)
 }
 
-/** A phone: the diagram gives way to the scrubber alone. */
+/** Matches a phone, where the timeline shows only the scrubber and no diagram. */
 export const PHONE = '(max-width: 599px), (max-height: 479px)'
-/** A low window, or one so narrow that the rail stands under the stage: the timeline is lower, with fewer lanes. */
+/**
+ * Matches a short window, or a window so narrow that the sidebar is below the stage. The timeline is then shorter and
+ * has fewer lanes.
+ */
 export const LOW = '(max-height: 799px), (max-width: 899px)'
-/** Fingers: what is pressed is larger. */
+/** Matches a touch screen, where controls are larger. */
 export const TOUCH = '(pointer: coarse)'

@@ -3,12 +3,12 @@ import type { StepAxis } from '../../scene/stepAxis.ts'
 import { currentMotion, type Motion, onMotion } from '../../store/motion.ts'
 import { type CursorPlace, playheadStep } from './playhead.ts'
 
-/** What the place of the playhead depends on. */
+/** A cursor position together with the axis that maps it to pixels. */
 export interface PlayheadPlace extends CursorPlace {
   readonly axis: StepAxis
 }
 
-/** Calls `write` with the playhead's x after every render and at every frame of a motion, outside React. */
+/** Calls `write` with the playhead's x coordinate after every render and on every animation frame, outside React. */
 export function usePlayhead(at: PlayheadPlace, write: (x: number) => void): void {
   useLayoutEffect(() => {
     const place = (motion: Motion) => write(at.axis.x(playheadStep(at, motion)))

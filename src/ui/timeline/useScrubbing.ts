@@ -2,10 +2,10 @@ import { type PointerEvent, type RefObject, useRef } from 'react'
 import type { StepAxis } from '../../scene/stepAxis.ts'
 import { usePlayer } from '../../store/player.ts'
 
-/** A press this near to the thumb takes hold of it; one farther away moves it there. */
+/** A press within this many pixels of the thumb grabs it. A press farther away moves the thumb to the pointer. */
 const THUMB_REACH = 13
 
-/** Handlers of a surface on which the pointer drags the cursor. */
+/** The pointer handlers of an element on which dragging moves the cursor. */
 export interface DragHandlers {
   readonly onPointerDown: (event: PointerEvent) => void
   readonly onPointerMove: (event: PointerEvent) => void
@@ -14,10 +14,10 @@ export interface DragHandlers {
 }
 
 /**
- * Scrubbing along the axis, without motion.
+ * Returns handlers that move the cursor along the axis while the user drags, without animation.
  *
- * @param origin the element whose left edge is the axis' start.
- * @param thumbX where the thumb is; it may rest between two steps.
+ * @param origin The element whose left edge is the start of the axis.
+ * @param thumbX The thumb's position, which may be between two steps.
  */
 export function useScrubbing(
   origin: RefObject<HTMLElement | null>,
@@ -27,7 +27,7 @@ export function useScrubbing(
   onDragging: (on: boolean) => void,
 ): DragHandlers {
   const { seek } = usePlayer.getState()
-  /** Distance from the pointer to where the cursor's step is; undefined while nothing is dragged. */
+  /** The offset in pixels from the pointer to the cursor's step. Undefined when no drag is in progress. */
   const held = useRef<number>(undefined)
   const xOf = (event: PointerEvent) => event.clientX - (origin.current?.getBoundingClientRect().left ?? 0)
   const go = (x: number) => {
@@ -56,7 +56,7 @@ export function useScrubbing(
   }
 }
 
-/** Dragging along the whole trace, `total` steps over `width` pixels. */
+/** Returns handlers for dragging on the overview, which maps `total` steps to `width` pixels. */
 export function useOverviewDrag(
   origin: RefObject<HTMLElement | null>,
   total: number,

@@ -2,14 +2,14 @@ import { useMemo, useState } from 'react'
 import { followWindow, type StepWindow } from '../../scene/stepAxis.ts'
 import type { Opened } from '../../store/opened.ts'
 
-/** How many stops a trace has, its end included. */
+/** Returns the number of steps at which playback stops in a trace, including the end. */
 export function stopsOf(recording: Opened['recording'], length = recording.length): number {
   return Math.ceil(recording.placeOf(length))
 }
 
 /**
- * The window of steps that the axis shows. It turns over when the cursor nears its end, but never while
- * `frozen`: what is being dragged must stay under the pointer. Its length counts stops.
+ * Returns the window of steps that the axis shows. Its length is counted in playback stops. The window moves when the
+ * cursor nears its end, but not while `frozen`, so that a dragged thumb stays under the pointer.
  */
 export function useStepWindow(opened: Opened, frozen: boolean): StepWindow {
   const { recording, length, cursor } = opened

@@ -8,10 +8,13 @@ import { labeledMarks, summaryStep } from './trackMarks.ts'
 
 /** The font of the current mark's label, which is the widest, as in Scrubber.module.css. */
 const LABEL_FONT = '650 13.5px Inter, system-ui, sans-serif'
-/** The size that is assumed until the page is laid out: that of the design. */
+/** The size from the design, in pixels. Used until the plot has been measured. */
 export const UNMEASURED = { width: 1064, height: 176 }
 
-/** The axis of a window, with room for one more step where messages are still in flight at the end. */
+/**
+ * Returns the axis for a window of steps. It has space for one more step if messages are still in flight at the end of
+ * the run.
+ */
 export function useAxis(opened: Opened, { first, last }: StepWindow, width: number): StepAxis {
   const { recording, recordingOn, length } = opened
   const openEnd = useMemo(
@@ -29,7 +32,10 @@ export function useAxis(opened: Opened, { first, last }: StepWindow, width: numb
 const MIN_LABEL_WIDTH = 70
 const LABEL_GAP = 10
 
-/** The marks on the track: the key steps, and the milestones where key steps would be too few to navigate by. */
+/**
+ * Returns the markers on the track: the key steps, plus the milestones if the key steps alone are too few to navigate
+ * by.
+ */
 export function useMilestones(
   opened: Opened,
   axis: StepAxis,

@@ -10,17 +10,17 @@ import type { Branch } from '../../store/branches.ts'
 
 const NUMBER = new Intl.NumberFormat('en', { maximumFractionDigits: 3 })
 
-/** A number as it stands in a sentence: 12,000. */
+/** Formats a number with thousands separators: 12,000. */
 export function grouped(value: number): string {
   return NUMBER.format(value)
 }
 
-/** A virtual time, in the unit that reads best: `90 ms`, `1.25 s`. */
+/** Formats a simulated time in milliseconds or seconds: `90 ms`, `1.25 s`. */
 export function virtualTime(time_us: Microseconds): string {
   return time_us >= 1_000_000 ? `${grouped(time_us / 1_000_000)} s` : `${grouped(time_us / 1_000)} ms`
 }
 
-/** A virtual time in four digits, for a place that has no room for more. */
+/** Formats a simulated time with four significant digits, for use where space is limited. */
 export function shortTime(time_us: Microseconds): string {
   const [value, unit] = time_us >= 1_000_000 ? [time_us / 1_000_000, 's'] : [time_us / 1_000, 'ms']
   return `${value >= 1000 ? grouped(Math.round(value)) : FOUR_DIGITS.format(value)} ${unit}`
@@ -28,13 +28,12 @@ export function shortTime(time_us: Microseconds): string {
 
 const FOUR_DIGITS = new Intl.NumberFormat('en', { maximumSignificantDigits: 4 })
 
-/** What is going on, beneath the count. */
 export function flightWords(inFlight: number): string {
   if (inFlight === 0) return 'Nothing in flight'
   return inFlight === 1 ? '1 message in flight' : `${grouped(inFlight)} messages in flight`
 }
 
-/** A step in a few words: its milestone, or what it is. */
+/** Returns a short description of a step: its milestone, its narration if that is short enough, or else its event. */
 export function shortWords(step: Step<unknown>, names: Names): string {
   if (step.milestone !== undefined) return step.milestone.label
   const says = step.notes.find((note) => note.says !== undefined)?.says
@@ -45,7 +44,7 @@ export function shortWords(step: Step<unknown>, names: Names): string {
 
 const LONGEST = 40
 
-/** What kind of event a step is, and where. */
+/** Describes the kind of event in a step and the node at which it happens. */
 export function eventWords(step: Step<unknown>, names: Names): string {
   const [node, from] = [formatNodeName(step.node), formatNodeName(step.from)]
   const own = names.eventWords?.(step)
@@ -80,7 +79,7 @@ export function eventWords(step: Step<unknown>, names: Names): string {
   }
 }
 
-/** Commands that are done at once, or whose name is nothing that one begins. */
+/** The phrases for commands that "starts <verb>" does not fit, such as commands that complete immediately. */
 const DOES: Readonly<Record<string, string>> = {
   start: 'starts',
   timeout: 'times out',
@@ -95,13 +94,16 @@ const DOES: Readonly<Record<string, string>> = {
   replicate: 'replicates',
 }
 
-/** What a node does when it is told to: `begins lookup 42`. A command has the fields of its action, or of what is `asked`. */
+/**
+ * Describes a command from the node's point of view: `starts lookup 42`. The arguments are in the command itself or in
+ * its `asked` field.
+ */
 function commandWords(command: Action): string {
   const [verb, ...rest] = partsOf({ ...command, ...(command.asked as Action | undefined) })
   return [DOES[command.do] ?? `starts ${verb}`, ...rest].join(' ')
 }
 
-/** Where a message is between, in steps and in virtual time. */
+/** Describes when a message was sent and when it arrives or is lost, in steps and in simulated time. */
 export function messageWords(
   record: MessageRecord,
   time: (step: number) => Microseconds | undefined,
@@ -120,7 +122,7 @@ export function messageWords(
     : `${sent}, still in flight${at === undefined ? '' : `, due at ${virtualTime(at)}`}`
 }
 
-/** What an intervention does, in the imperative: `drop notify(50)`, `crash 58`, `join 50 through 15`. */
+/** Describes an action in the imperative: `drop notify(50)`, `crash 58`, `join 50 through 15`. */
 export function actionWords(action: Action, names: Names, recording: Recording<unknown> | undefined): string {
   const { do: verb, message, ms } = action
   if (verb === 'steady') return 'stop random message loss'
@@ -132,7 +134,7 @@ export function actionWords(action: Action, names: Names, recording: Recording<u
   return partsOf(action).join(' ')
 }
 
-/** An action in parts of a sentence: `join`, `50`, `through 15`. */
+/** Splits an action into the parts of a phrase: `join`, `50`, `through 15`. */
 function partsOf(action: Action): readonly string[] {
   const part = (before: string, value: unknown, after = '') =>
     value === undefined || value === null ? '' : `${before}${shown(value)}${after}`
@@ -149,7 +151,7 @@ function partsOf(action: Action): readonly string[] {
   return parts.filter((part) => part !== '')
 }
 
-/** What made a branch. */
+/** Describes the action that created a branch and the step after which it happened. */
 export function originWords(branch: Branch, names: Names, recording: Recording<unknown> | undefined): string {
   const { origin } = branch
   if (origin === undefined) return 'the original scenario'
@@ -162,7 +164,7 @@ function spaced(verb: string): string {
   return verb.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
 }
 
-/** A value as a user wrote it. */
+/** Formats an argument as the user would type it. */
 function shown(value: unknown): string {
   if (Array.isArray(value)) return value.map(shown).join(', ')
   return typeof value === 'string' ? value : JSON.stringify(value)

@@ -14,7 +14,7 @@ import styles from './Why.module.css'
 
 const AT_A_TIME = 8
 
-/** The causes of what is asked about, or what follows from it. */
+/** Lists the causes or effects of the step or value in question. */
 export function Answer({ opened, question }: { opened: Opened; question: Question }) {
   const { recording, protocol, listing, cursor, length } = opened
   const { scenario } = opened.tree.branch(opened.branch)

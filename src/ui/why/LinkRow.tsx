@@ -6,7 +6,10 @@ import { QuietNarration } from '../Narration.tsx'
 import { useStepNumber } from '../useStepNumber.ts'
 import styles from './Why.module.css'
 
-/** A step of an answer: its number leads there, and it can be asked in turn. */
+/**
+ * Shows one step of a causal chain. Clicking its number moves to the step, and its "Why?" button shows the step's own
+ * causes.
+ */
 export function LinkRow({ link, isShown, isAsked }: { link: Link; isShown: boolean; isAsked: boolean }) {
   const { step, kind, how, sentence, found, otherwise } = link
   const number = useStepNumber()(step)

@@ -10,7 +10,10 @@ import styles from './LinksOnTimeline.module.css'
 
 const HEIGHT = 18
 
-/** The steps of the answer to "Why?" on their lanes, joined; on the track where their nodes have none. */
+/**
+ * Draws the steps of the causal chain on their timeline lanes and connects them. Steps of a node without a lane are
+ * drawn on the track.
+ */
 export function LinksOnTimeline({ axis, lanes, trackY }: { axis: StepAxis; lanes: readonly Lane[]; trackY: number }) {
   const recording = useSession((session) => session.opened?.recording)
   const source = use(LaneSourceContext)

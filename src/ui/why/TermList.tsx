@@ -5,7 +5,7 @@ import type { Opened } from '../../store/opened.ts'
 import { useExplaining } from './explaining.ts'
 import styles from './Why.module.css'
 
-/** The glossary of the lab, the terms of the sentence first. */
+/** Shows the lab's glossary, starting with the terms in the current narration. */
 export function TermList({ opened }: { opened: Opened }) {
   const { glossary } = useExplaining()
   const said = withTerms(plain(captionOf(opened.frame, opened.protocol, '')), glossary).map(({ term }) => term)

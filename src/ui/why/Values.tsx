@@ -15,7 +15,9 @@ import styles from './Why.module.css'
 
 const AT_A_TIME = 16
 
-/** What else can be asked about. It is also how the keyboard points at the parts of the sentence. */
+/**
+ * Lists the values that the user can ask about. It also gives keyboard access to the items that the narration mentions.
+ */
 export function Values({ opened }: { opened: Opened }) {
   const { frame, protocol } = opened
   const { words } = useExplaining()

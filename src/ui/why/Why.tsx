@@ -17,7 +17,7 @@ const SIDES = [
   ['terms', 'Glossary'],
 ] as const
 
-/** Why something is so, what follows from it, and what the words mean. */
+/** The "Why?" panel, with tabs for a step's causes, its effects, state values and the glossary. */
 export function Why() {
   const opened = useSession((session) => session.opened)
   const questions = useWhy((why) => why.questions)
@@ -27,7 +27,7 @@ export function Why() {
   useFocusWhileOpen(box, '[data-asks-why]')
   useEffect(() => {
     if (question === undefined) return
-    // The button that asked has gone with the answer before.
+    // The clicked button was unmounted with the previous answer, so move the focus to the panel.
     if (document.activeElement === document.body) box.current?.focus({ preventScroll: true })
     for (const around of ['[data-pane]', 'aside']) box.current?.closest(around)?.scrollTo(0, 0)
   }, [question])

@@ -7,7 +7,7 @@ import { toggleWhy, useWhy } from '../../store/why.ts'
 import { QuietNarration } from '../Narration.tsx'
 import styles from './WhyThisStep.module.css'
 
-/** The direct cause of the current step, with a button that opens the whole chain of causes. */
+/** Shows the direct cause of the current step, with a button that opens the whole chain of causes. */
 export function WhyThisStep() {
   return (
     <section className={styles.block} aria-label="Why this step?" data-why-block>
@@ -15,7 +15,7 @@ export function WhyThisStep() {
         <h2>Why this step?</h2>
         <WhyButton label="Show all causes" />
       </header>
-      {/* A cause may lie in another layer than the one on screen, so it is looked up in the whole run. */}
+      {/* A cause may be in a different layer from the one on screen, so it is looked up in the whole run. */}
       <SessionOverride value={undefined}>
         <CauseInWholeRun />
       </SessionOverride>

@@ -5,13 +5,16 @@ import type { Opened } from '../../store/opened.ts'
 import { useView } from '../../store/view.ts'
 import { askWhy } from '../../store/why.ts'
 
-/** Asks why something of the sentence is so; of a node, which of its values is meant. */
+/** Opens the causes of an item that the narration mentions. For a node, opens the list of its values instead. */
 export function askAbout(mention: Mention, { frame, protocol }: Opened): void {
   if (mention.kind === 'node') askAboutField(mention.text, '')
   else askWhy({ step: meantBy(mention, frame, protocol).origin ?? 0 })
 }
 
-/** A field that is put together from several values leads to the list of them. */
+/**
+ * Opens the causes of a node's field. If the field combines several state values, opens the list of the node's values
+ * instead.
+ */
 export function askAboutField(address: string | undefined, name: string): void {
   const frame = shownRun()?.frame
   const node = frame?.addresses.find((one) => String(one) === address)

@@ -5,17 +5,20 @@ import { isEmbedded } from '../../store/embedded.ts'
 import type { Opened } from '../../store/opened.ts'
 import { LaneSourceContext } from '../useNodeTone.ts'
 
-/** What a lab adds to "Why?". */
+/** The lab-specific content of the "Why?" panel. */
 export interface Explaining {
   readonly glossary: Glossary
-  /** Where data has a way of its own: the words that can be asked about, and the way of one as far as a step, backwards. */
+  /**
+   * For labs that can trace input data. Lists the words that the user can ask about, and returns the steps that
+   * processed a word up to a given step, latest first.
+   */
   readonly words?: {
     offered(opened: Opened): readonly string[]
     wayOf(opened: Opened, word: string, until: number): readonly Link[]
   }
 }
 
-/** That of the lab on screen; nothing where a sentence stands on another page. */
+/** Returns the current lab's explanations. They are empty in an embed and on pages without a lab. */
 export function useExplaining(): Explaining {
   return { glossary: {}, ...(isEmbedded ? undefined : use(LaneSourceContext)) }
 }

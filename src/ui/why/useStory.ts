@@ -4,7 +4,10 @@ import { useWhy } from '../../store/why.ts'
 
 const SLICE_ms = 25
 
-/** The first links of a story, found in slices so that the page stays alive. The timeline is told of them. */
+/**
+ * Collects the first `limit` links of a causal chain in short time slices, so that the page stays responsive. Stores
+ * the links for the timeline to highlight.
+ */
 export function useStory(tell: () => Story, most: number) {
   const [state, setState] = useState<'searching' | 'more' | 'whole'>('searching')
   useEffect(() => {
