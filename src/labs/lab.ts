@@ -14,101 +14,113 @@ import type { Lessons } from './lesson.ts'
 export interface BuiltIn {
   readonly name: string
   readonly title: string
-  /** A heading of the picker that it stands under, with those before and after it that have the same one. */
+  /** The heading in the scenario picker. Consecutive scenarios with the same group share one heading. */
   readonly group?: string
-  /** Words that the palette finds it by besides those of its title, with spaces between them. */
+  /** Extra search terms for the command palette, separated by spaces. */
   readonly keywords?: string
   /** Opens in key steps even if the run is short. A run of more than 25 steps always does. */
   readonly opensInKeySteps?: true
 }
 
-/** What the page of a lab is given. */
+/** The props of a lab page, such as a comparison or an experiment. */
 export interface PageProps {
-  /** The lab that it belongs to. */
+  /** The id of the page's lab. */
   readonly lab: string
-  /** What the address says after the page's own word; untrusted. */
+  /** The part of the URL after the page's id. This is untrusted input. */
   readonly rest: string
-  /** Keeps in the address what the page shows, so that a link or a reload shows the same. */
+  /** Stores the page's state in the URL, so that a link or a reload restores it. */
   keep(rest: string): void
-  /** Those of its entry. */
+  /** The two runs to compare, copied from the page's `LabPageEntry`. */
   readonly runs?: PageEntry['runs']
 }
 
-/** A moment that a lecture stops at on a page: values of the page, and one claim about what they show. */
+/** A key step on a lab page: a state of the page at which a lecture stops, and one claim about that state. */
 export interface PageBeat extends Omit<Beat, 'at'> {
-  /** What the address says of them, as the page itself writes it. */
+  /** The page's state, encoded as the page writes it to the URL. */
   readonly rest: string
 }
 
-/** The beats of a page. */
+/** The key steps of a lab page, with the functions that check and preview them. */
 export interface PageBeats {
   readonly beats: readonly PageBeat[]
-  /** What the page's own code computes for what an address says: the claims are judged by it. */
+  /**
+   * Computes the page's results for a URL state, using the page's own code. The claims are checked against these
+   * results.
+   */
   facts(rest: string): Promise<Facts>
-  /** A small, silent drawing of what the page shows for an address, without `style` attributes. The build asks for it. */
+  /** Draws a thumbnail of the page for a URL state, without text or `style` attributes. Called at build time. */
   draw(rest: string, size: { readonly width: number; readonly height: number }): Promise<ReactNode>
 }
 
-/** A page of a lab that is no run to step through, such as a comparison or measurements: `#/LAB/ID`. */
+/** A lab page that is not a step-by-step run, such as a comparison or an experiment. Its URL is `#/LAB/ID`. */
 export interface PageEntry {
-  /** Its word in the address; no name of a scenario. */
+  /** The page's segment in the URL. It must differ from every scenario name. */
   readonly id: string
   readonly title: string
-  /** A few words for the picker. */
+  /** A short description for the scenario picker. */
   readonly hint: string
-  /** Without it, the page sets two runs side by side. */
+  /** Loads the page's component. If omitted, the page shows `runs` side by side. */
   readonly load?: () => Promise<ComponentType<PageProps>>
-  /** These two, of any labs, as `/LAB/SCENARIO`. They meet at the actions that have the same `mark`. */
+  /**
+   * The two runs to compare, as `/LAB/SCENARIO`. They may belong to different labs. They are aligned at the actions
+   * that have the same `mark`.
+   */
   readonly runs?: readonly [string, string]
-  /** Of a page that a lecture stops at. */
+  /** Loads the page's key steps, if a lecture stops at this page. */
   readonly loadBeats?: () => Promise<PageBeats>
   /**
-   * What the address says of a file that the page reads by itself, however large; undefined where it leaves it to others.
-   * Throws, with words for the user, where it is nothing to read. `isHere` where the page is shown already.
+   * Lets the page read a file of any size itself, and returns the URL state that shows the file. Returns undefined if
+   * the page does not handle the file. Throws an error with a message for the user if the file is unreadable. `isHere`
+   * is true if the page is already open.
    */
   readonly ofFile?: (file: File, isHere: boolean) => Promise<string | undefined>
-  /** What the address says of a text of the user's own when the page shows it; undefined for what it does not show. */
+  /** Returns the URL state that shows the user's text on this page, or undefined if the page cannot show the text. */
   readonly ofText?: (name: string, text: string) => Promise<string | undefined>
 }
 
 /**
- * A lab as the app knows it before anybody opens it. Adding a lab is one folder with its views and its contents, and
- * one entry in `registry.ts`.
+ * The information about a lab that is available before the lab is loaded. A new lab needs one folder with its views and
+ * contents, and one entry in `registry.ts`.
  */
 export interface Lab {
   readonly id: string
   readonly title: string
   /** The built-in scenario that opens with the lab. */
   readonly first: string
-  /** Loads what there is to open in it. */
+  /** Loads the lists of the lab's scenarios and pages. */
   loadContents(): Promise<LabContents>
-  /** Loads what is on its page. */
+  /** Loads the components that show a run of the lab. */
   load(): Promise<LabViews>
-  /** Loads the layers of its runs that other labs can show. */
+  /** Loads the lenses, which show one layer of this lab's runs with the views of another lab. */
   loadLenses?(): Promise<readonly Lens[]>
 }
 
-/** What there is to open in a lab. */
+/** The scenarios and pages of a lab. */
 export interface LabContents {
   readonly scenarios: readonly BuiltIn[]
-  /** Its other pages, in the order of the picker. */
+  /** The pages that are not runs, in the order of the scenario picker. */
   readonly pages: readonly PageEntry[]
-  /** The file in `public/scenarios` that a user's own scenario begins with. */
+  /** The file in `public/scenarios` that is the template for a user's new scenario. */
   readonly blank: string
-  /** The scenario that an embed of the bare lab address shows, if the lab was released with a different `first`. */
+  /**
+   * The scenario that an embed shows if its URL names only the lab. Set it if the lab was released with a different
+   * `firstScenario`.
+   */
   readonly firstInEmbed?: string
-  /** A text file that is dropped on the page opens in this lab: its views have `ofText`. */
+  /**
+   * Whether a text file that is dropped on the page opens in this lab. If so, the lab's views must define
+   * `createTextScenario`.
+   */
   readonly readsText?: true
 }
 
-/** A lab whose contents are loaded. */
 export type ListedLab = Lab & LabContents
 
-/** Something of a lab's own that the palette offers while a run of it is shown. */
+/** A lab-specific command that the command palette offers while a run of the lab is open. */
 export interface LabCommand {
   readonly id: string
   readonly title: string
-  /** Where the palette lists it; actions where nothing is given. */
+  /** The section of the command palette. By default, the command is listed with the actions. */
   readonly group?: 'view'
   run(): void
   enabled(): boolean
@@ -120,17 +132,17 @@ export interface LabRemedy {
   run(): void
 }
 
-/** What is on the page of a lab. */
+/** The components and settings that a lab provides for showing a run. */
 export interface LabViews extends Explaining, LaneSource {
-  /** The figure with its actions and layer switches, under the narration. */
+  /** The figure with its actions and layer switches, shown below the narration. */
   readonly Stage: ComponentType
   /** The content of the header's Settings menu. On a narrow screen it is a pane. */
   readonly Parameters: ComponentType
-  /** Where a run stands beside another one, in half the room and without a rail. */
+  /** Settings for the side-by-side comparison, where a run has half the space and no sidebar. */
   readonly beside?: {
-    /** Layers that are switched otherwise than usual. */
+    /** The layers whose visibility differs from the default. */
     readonly layers?: Readonly<Record<string, boolean>>
-    /** The parameters that are otherwise set in the rail. */
+    /** Controls for the parameters that the user would otherwise set in the sidebar. */
     readonly Sliders?: ComponentType
   }
   /** The one or two parameters that the lesson invites users to change. They appear above the sidebar's tabs. */
@@ -154,59 +166,65 @@ export interface LabViews extends Explaining, LaneSource {
     isFor(opened: Opened): boolean
     readonly Screen: ComponentType<{ readonly topicLine: ReactNode }>
   }
-  /** What the lab asks of who predicts, before the questions that every trace answers. */
+  /** Loads the lab's own Predict questions, which take precedence over the generic questions. */
   readonly loadQuestions?: () => Promise<{ askers: readonly Asker[] }>
-  /** What violates a property, as a clause: for a lab whose figure does not show it. It stands under the sentence. */
+  /**
+   * Returns a clause that explains a property violation, for a lab whose figure does not show the violation. It appears
+   * below the narration.
+   */
   readonly breachWords?: (property: string, frame: Frame<unknown>) => string | undefined
-  /** The sidebar from top to bottom; on a narrow screen its panes are tabs. */
+  /** The sidebar's panes from top to bottom. On a narrow screen they become tabs. */
   readonly panes: readonly Pane[]
   /**
-   * A scenario about a text of the user's own.
-   * @param current what is open, if it is a scenario of this lab: everything but its input stays.
+   * Creates a scenario that uses the user's text as its input.
+   * @param current the open scenario, if it belongs to this lab. Everything except its input is kept.
    * @param isBuiltIn whether `current` is an unedited built-in scenario.
    */
   ofText?(name: string, text: string, current: Scenario | undefined, isBuiltIn: boolean): Scenario
-  /** What the shapes mean that only this lab draws; the help shows them. */
+  /** The legend entries for the shapes that only this lab draws. The help dialog shows them. */
   readonly signs: readonly Sign[]
-  /** What the palette offers besides, in the order that it has there. */
+  /** Extra commands for the command palette, in display order. */
   readonly commands?: readonly LabCommand[]
 }
 
-/** A shape and what it means. */
+/** A shape in the figure and its meaning. */
 export interface Sign {
-  /** As SVG, 64 by 32. */
+  /** SVG content for an area of 64 by 32. */
   readonly drawing: ReactNode
   readonly name: string
   readonly means: string
 }
 
-/** A part of the rail. */
+/** One section of the sidebar. */
 export interface Pane {
   readonly id: PaneId
-  /** The text of its tab, one short word. */
+  /** The tab's label, which should be one short word. */
   readonly label: string
   readonly Content: ComponentType
-  /** Whether it has something to say of a scenario; without this, it has of every one. */
+  /** Returns whether the pane is relevant to a scenario. By default, it is shown for every scenario. */
   isFor?(scenario: Scenario): boolean
   /**
-   * What becomes of it where height is scarce or plenty: the listing of the code takes what is left over,
-   * others keep their height. A projection shows the code when it is asked for.
+   * Decides how the pane is sized. A `code` pane fills the remaining height, and a `state` pane keeps its own height.
+   * Presenter mode shows the code only on request.
    */
   readonly kind: 'code' | 'state'
-  /** Shown as a tab only: on a wide screen the stage has it. */
+  /** Shows the pane only as a tab on narrow screens. On wide screens, the stage shows the same content. */
   readonly onlyNarrow?: true
-  /** The panes of this kind share one place of a wide screen's rail: one of them is shown at a time. */
+  /** On a wide screen, all tabbed panes share one area of the sidebar, which shows one of them at a time. */
   readonly tabbed?: true
   /** Until the user has chosen a pane, this pane's button replaces the whole row of tabs and has this label. */
   readonly collapsedLabel?: string
-  /** A projection shows it beside the figure while it is the one that the user chose. */
+  /** Whether presenter mode shows the pane beside the figure when the user has selected it. */
   readonly projected?: true
 }
 
-/** A small drawing of a frame without text, for lecture pages and the scenario picker. The build draws it. */
+/** A small drawing of a frame without text, for lecture pages and the scenario picker. It is rendered at build time. */
 export interface Thumbnail {
   readonly lab: string
-  /** Draws the frame into an SVG of this size, without `style` attributes: the page's policy forbids them. */
+  /**
+   * Draws the frame as an SVG of the given size. It must not use `style` attributes, which the content security policy
+   * forbids.
+   */
   readonly Drawing: ComponentType<{
     readonly frame: Frame<unknown>
     readonly config: unknown

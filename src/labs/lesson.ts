@@ -13,11 +13,11 @@ export type Suggestion = { readonly question: string; readonly label: string } &
   | { run(): void }
 )
 
-/** The texts that frame a run: its topic line, and the summary at its end. */
+/** The texts that introduce and conclude a run: the topic line, and the summary at the end. */
 export interface Lesson {
   /** The subject within the lab, such as "Joining the ring". */
   readonly subject: string
-  /** Where the lectures or a paper cover it, such as "slides 15 to 28". */
+  /** The slides or paper sections that cover the subject, such as "slides 15 to 28". */
   readonly source?: string
   /** The main idea in one or two sentences. It is shown only after the unchanged scenario. */
   readonly summary: string
@@ -25,14 +25,16 @@ export interface Lesson {
   readonly next: Destination
 }
 
-/** The lessons of a lab. */
 export interface Lessons {
-  /** By the name of a built-in scenario. */
+  /** The lessons by built-in scenario name. */
   readonly byScenario: Readonly<Record<string, Lesson>>
-  /** The lesson of an edited scenario, if the lab knows that it is true of that run. */
+  /** Returns the lesson for an edited scenario, if the lab can confirm that the lesson is still true of that run. */
   readonly forEdited?: (opened: Opened) => Lesson | undefined
   /** Replaces `fallback` for the runs of a second topic in the same lab. */
   readonly fallbackFor?: (opened: Opened) => Lessons['fallback'] | undefined
-  /** For the user's own scenarios, edited scenarios and branches. The last two keep their original's `next`. */
+  /**
+   * Used for the user's own scenarios, edited scenarios and branches. Edited scenarios and branches keep their
+   * original's `next`.
+   */
   readonly fallback: Pick<Lesson, 'suggestion' | 'next'>
 }

@@ -1,10 +1,10 @@
 import type { Destination, Lesson } from './lesson.ts'
 
 /**
- * Links each lesson of a lab to the one after it.
+ * Links each lesson of a lab to the next lesson.
  *
  * @param lessons by scenario name, in teaching order.
- * @param afterLast where the last lesson leads.
+ * @param afterLast the link that follows the last lesson.
  */
 export function inSequence(
   lab: string,

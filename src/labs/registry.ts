@@ -1,6 +1,6 @@
 import type { Lab, PageEntry } from './lab.ts'
 
-/** The measurements of a lab that has some. */
+/** Returns the entry for a lab's Experiments page. */
 const experiments = (hint: string): PageEntry => ({
   id: 'experiments',
   title: 'Experiments',
@@ -8,7 +8,10 @@ const experiments = (hint: string): PageEntry => ({
   load: async () => (await import('./experiments/ExperimentsPage.tsx')).ExperimentsPage,
 })
 
-/** The labs in the order of the header. All of this is in the first load; what grows with a lab comes later. */
+/**
+ * The labs in header order. This list is part of the initial bundle, so anything that grows with a lab is loaded
+ * lazily.
+ */
 export const labs: readonly Lab[] = [
   {
     id: 'chord',

@@ -9,12 +9,12 @@ export function showOutcome(setting: string, change: (scenario: Scenario) => Sce
   editScenario(setting, change, LAST_STEP)
 }
 
-/** The same for a change of some values in the scenario's `config`. */
+/** Like `editAndShowOutcome`, for a change of some values in the scenario's `config`. */
 export function showOutcomeWithConfig<Config extends object>(setting: string, values: Partial<Config>): void {
   showOutcome(setting, (old) => ({ ...old, config: { ...(old.config as Config), ...values } }))
 }
 
-/** The same with exactly these lines of the pseudocode disabled. */
+/** Like `editAndShowOutcome`, with exactly these lines of the pseudocode disabled. */
 export function showOutcomeWithout(...lines: string[]): void {
   showOutcome('the pseudocode', (old) => ({ ...old, without: lines }))
 }

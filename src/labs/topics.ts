@@ -2,11 +2,11 @@
 export interface Topic {
   readonly id: string
   readonly title: string
-  /** The id of its lab. */
+  /** The id of the topic's lab. */
   readonly lab: string
-  /** The URL after `#` that opens its first lesson. */
+  /** The URL after `#` that opens the topic's first lesson. */
   readonly path: string
-  /** Whether the lectures cover it in depth. */
+  /** Whether the lectures cover the topic in depth. */
   readonly isCore: boolean
 }
 
@@ -18,7 +18,7 @@ const topic = (id: string, title: string, isCore = false, path = `/${id}`, lab =
   isCore,
 })
 
-/** In teaching order. */
+/** All topics, in teaching order. */
 export const TOPICS: readonly Topic[] = [
   topic('quorum', 'Quorums', true),
   topic('chord', 'Chord', true),
@@ -36,7 +36,7 @@ export const TOPICS: readonly Topic[] = [
 const HDFS_NAMES = /^mapreduce-(hdfs-|challenge-lost-block)|^scan$/
 
 /**
- * The topic of a built-in scenario or page. Without a name, it is the lab's main topic.
+ * Returns the topic of a built-in scenario or page. Without a name, returns the lab's main topic.
  * @returns undefined for an unknown lab.
  */
 export function topicOf(lab: string, scenarioName = ''): Topic | undefined {

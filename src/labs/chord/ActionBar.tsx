@@ -17,13 +17,12 @@ import { layersOf } from './layers.ts'
 import { defaultContact, joinedNodes } from './picture/contacts.ts'
 import { isSameList } from './picture/ground.ts'
 
-/** The pointers that a lookup may travel by. */
 const BY = [
   { value: 'finger', text: 'Finger tables' },
   { value: 'successor', text: 'Successors only' },
 ] as const
 
-/** What a user can ask of the ring at any step. */
+/** The actions that the user can perform on the ring at any step, such as a lookup or a join. */
 export function ActionBar({
   config,
   frame,
@@ -73,5 +72,5 @@ export function ActionBar({
   )
 }
 
-/** The keys of the slides. */
+/** The keys used in the lecture slides. */
 const KEYS = { sought: 37, stored: 14 } as const

@@ -6,10 +6,10 @@ import { RunFields } from '../dht/RunFields.tsx'
 import { BitsStepper } from './BitsStepper.tsx'
 import { ProtocolFields } from './ProtocolFields.tsx'
 
-/** The parameters of a Chord scenario. Each change runs the scenario again. */
+/** The settings of a Chord scenario. Each change runs the scenario again. */
 export function ChordParameters() {
   const scenario = useSession((session) => session.opened?.scenario)
-  // A compared run has no quick settings, which is where m is otherwise set.
+  // The comparison page has no quick settings, where m is normally set, so show the stepper here.
   const isCompared = use(OnSide) !== undefined
   if (scenario === undefined) return null
   return (

@@ -42,13 +42,13 @@ import { RingTable } from './RingTable.tsx'
 import { useInspectedNode } from './useInspectedNode.ts'
 import { useStagePlan } from './useStagePlan.ts'
 
-/** A larger ring is not checked for splits after every step. */
+/** Larger rings are not checked for splits after every step. */
 const MAX_SURVEYED = 64
 /** In pixels before zoom. */
 const PLOT_WIDTH = 246
 const CRASH_ACTIONS: readonly string[] = ['crash', 'fail', 'failPart']
 
-/** The ring with its finger table or node cards, its actions and its View menu. */
+/** The Chord stage: the ring with its finger table or node cards, the action bar and the View menu. */
 export function ChordStage() {
   const opened = useSession((session) => session.opened)
   return opened === undefined ? null : <Stage opened={opened} />
@@ -75,7 +75,8 @@ function Stage({ opened }: { opened: Opened }) {
   const candidate = useFingerTable(frame, clicked, config.bits)
   const isSearching = candidate?.table.search !== undefined
   const fingersMatter = config.routing === 'finger' ? layers.fingers : isSearching
-  // Compared lookups share the panel with the table, and give way when a node is clicked or searches its fingers.
+  // The compared lookups share the side panel with the finger table. The table wins when a node is clicked or searches
+  // its fingers.
   const hasTable = fingersMatter && !layers.table && (comparison === undefined || isSearching || clicked !== undefined)
   const fingers = hasTable ? candidate : undefined
   const hasSidePanel = fingers !== undefined || (comparison !== undefined && !layers.table)
@@ -152,7 +153,7 @@ function Stage({ opened }: { opened: Opened }) {
   const width = size?.width ?? 0
   const columns = size && !side && hasTwoColumns(size, zoom, presenting) ? 'two' : undefined
   const hasOuterIntervals = hasFingerTable && marks !== undefined && hasFreeOutside(marks)
-  // A phone shows the statistics of the whole ring in its state pane.
+  // On a phone, the statistics of the whole ring appear in the State pane instead.
   const hasSurvivors =
     !layers.table &&
     width >= MEDIUM &&
@@ -185,7 +186,7 @@ function Stage({ opened }: { opened: Opened }) {
       selected={frame.status(selected as Id) === undefined ? undefined : selected}
       menuOf={(id) => [...nodeActions(id as Id, world, opened.scenario), ...moveItems(drawn, id as Id)]}
       holdOf={(thing) =>
-        // Where a drag moves the camera, only the clicked node can be dragged.
+        // If dragging pans the camera, only the selected node can be dragged.
         drawn && 'node' in thing && (!ring.movable || thing.node === clicked)
           ? nodeHold(drawn, thing.node as Id)
           : undefined
@@ -201,7 +202,7 @@ function Stage({ opened }: { opened: Opened }) {
               chosen={fingers?.table.owner ?? clicked}
               hasInnerDial={hasOuterIntervals}
               beneath={
-                // A painted ring has too many machines to tell apart.
+                // A ring that is drawn on a canvas has too many machines to tell apart.
                 marks.scene.painted || <MachineArcs world={world} marks={marks} ids={ids} scenario={opened.scenario} />
               }
               above={

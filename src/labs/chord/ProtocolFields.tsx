@@ -17,7 +17,7 @@ const edit = (what: string, change: (config: ChordConfig) => Partial<ChordConfig
     return { ...old, config: { ...config, ...change(config) } }
   })
 
-/** The variant that runs and what each node keeps; a change runs the scenario again at once. */
+/** Controls for the protocol variant, routing and replication. Each change immediately runs the scenario again. */
 export function ProtocolFields({ config }: { config: ChordConfig }) {
   const { successors, replicas, variant, nodes, virtualNodes, bits } = config
   const fewest = variant === 'corrected' ? 2 : 1
@@ -27,7 +27,7 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
         label="Protocol"
         options={VARIANTS}
         value={variant}
-        // The corrected protocol is not one with a list of one.
+        // The corrected protocol requires a successor list of at least two nodes.
         onChange={(chosen) =>
           edit('the protocol', (old) => ({
             variant: chosen,
@@ -53,7 +53,7 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
         value={successors}
         min={fewest}
         max={MAX_SUCCESSORS}
-        // A key has its replicas on nodes that its owner knows.
+        // Replicas are stored on the nodes in the owner's successor list, so the list length limits their number.
         onChange={(length) =>
           edit('the successor list', (old) => ({
             successors: length,
@@ -83,7 +83,7 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
   )
 }
 
-/** As many identifiers for each machine as a quarter of the ring holds: the figure shows more of them no better. */
+/** Limits the virtual nodes to a quarter of the identifier space. The figure cannot show more of them clearly. */
 function mostVirtualNodes(machines: number, size: number): number {
   return Math.max(1, Math.min(100, Math.floor(size / (4 * Math.max(1, machines)))))
 }

@@ -9,10 +9,10 @@ import { parseNodeList, stableRing } from './ownRing.ts'
 import { ascending } from './picture/ground.ts'
 import styles from './RingSettings.module.css'
 
-/** A larger ring shows its number of nodes instead of their list. */
+/** For a larger ring, the field shows the number of nodes instead of listing them. */
 const MAX_LISTED = 64
 
-/** Text in the node list that has not been applied. */
+/** Text in the Nodes field that has not been applied yet. */
 interface Draft {
   readonly text: string
   readonly error?: string
@@ -20,7 +20,10 @@ interface Draft {
   readonly isSubmitted?: true
 }
 
-/** The node list and m. Submitting a new list replaces the scenario with a stable ring of those nodes. */
+/**
+ * Quick settings for the node list and m. Submitting a new list replaces the scenario with a stable ring of those
+ * nodes.
+ */
 export function RingSettings() {
   const opened = useSession((session) => session.opened)
   // Opening another scenario discards the text that was being typed.

@@ -15,7 +15,9 @@ import styles from './RingTable.module.css'
 import { useInspectedNode } from './useInspectedNode.ts'
 import { ownedWords, pointerText } from './words.ts'
 
-/** The ring as a table: what the figure shows, for screen readers and for reading exactly. */
+/**
+ * The table view of the ring. It shows the same data as the figure, for screen readers and for reading exact values.
+ */
 export function RingTable({
   frame,
   focus,
@@ -104,7 +106,7 @@ function Fingers({ id, world, focus, bits }: { id: Id; world: World<ChordState>;
   )
 }
 
-/** The successor list after its head. */
+/** Renders the successor list without its first entry. */
 function rest(id: Id, state: ChordState, focus: Focus) {
   const { before, after } = successorLists(id, state, focus)
   const [old, now] = [before.slice(1).join(', '), after.slice(1).join(', ')]

@@ -7,13 +7,13 @@ import type { Thumbnail } from '../lab.ts'
 import { ringMarks } from './drawing/marks.ts'
 import { RingFigure } from './figure/RingFigure.tsx'
 
-/** What a small ring leaves out. */
+/** A thumbnail shows only the keys and key ranges. */
 const LAYERS = { keys: true, ownership: true, pointers: false, route: false, table: false } as const
 const ZOOM = 0.55
-/** Of more nodes than these a picture so small shows some, as far apart as each other. */
+/** For a larger ring, the thumbnail shows an evenly spaced sample of the nodes. */
 const MOST = 64
 
-/** The ring of a frame, small and without words. */
+/** A small drawing of the ring without text. */
 function RingThumbnail({
   frame,
   config,

@@ -1,15 +1,15 @@
 import type { LabContents, PageEntry } from '../lab.ts'
 
-/** Headings of Chord's scenarios, in the order of the lecture. */
+/** The group headings of the Chord scenarios, in the order of the lecture. */
 const FINGERS = 'Finger tables'
 const STORAGE = 'Replication and load balancing'
 const LARGE = 'Larger rings'
 const BROKEN = 'Known bugs in the original Chord (Zave)'
 
-/** Runs with a goal, from easy to hard. */
+/** Scenarios with a goal, ordered from easy to hard. */
 const CHALLENGES = 'Challenges'
 
-/** @param experiments the page of measurements, which labs share, with a few words for the picker. */
+/** @param experiments creates the entry for the shared experiments page, with a hint for the scenario picker. */
 export const contents = (experiments: (hint: string) => PageEntry): LabContents => ({
   scenarios: [
     {

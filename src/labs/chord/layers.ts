@@ -1,14 +1,14 @@
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 
-/** What is drawn of a frame besides the nodes. */
+/** The optional parts of the ring figure that are switched on. */
 export interface Layers {
   readonly keys: boolean
   readonly ownership: boolean
-  /** The successors of all nodes, not only of those in the event. */
+  /** Show the successor pointers of all nodes, not only of the nodes in the current event. */
   readonly pointers: boolean
-  /** The way of the message so far. */
+  /** Show the path that the message has taken so far. */
   readonly route: boolean
-  /** The fingers of the selected node, on a ring that has them. */
+  /** Show the fingers of the selected node, if the ring uses fingers. */
   readonly fingers?: boolean
 }
 
@@ -23,7 +23,7 @@ const REST = [
 const BY_SUCCESSORS = [KEYS, ...REST] as const
 const BY_FINGERS = [KEYS, { name: 'fingers', label: 'Finger table', on: true }, ...REST] as const
 
-/** What the ring can show, in the order of the switches. There are fingers where lookups travel by them. */
+/** Returns the layer switches in menu order. The finger table is offered only if lookups use fingers. */
 export function layersOf(routing: ChordConfig['routing'] | undefined) {
   return routing === 'finger' ? BY_FINGERS : BY_SUCCESSORS
 }

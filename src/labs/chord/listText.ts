@@ -1,9 +1,12 @@
 import type { Id } from '../../protocols/dht/identifiers.ts'
 
-/** What ", " and " …" take, in characters. */
+/** The length of ", " and of " …", in characters. */
 const BETWEEN = 2
 
-/** "15, 20, 32 …": what `most` characters hold, but one entry at least; "nil" when the list is empty. */
+/**
+ * Formats as many identifiers as fit in `maxLength` characters, but at least one: "15, 20, 32 …". Returns "nil" for an
+ * empty list.
+ */
 export function listText(list: readonly Id[], most: number): string {
   if (list.length === 0) return 'nil'
   const shown = countThatFits(
@@ -14,7 +17,10 @@ export function listText(list: readonly Id[], most: number): string {
   return `${list.slice(0, shown).join(', ')}${shown < list.length ? ' …' : ''}`
 }
 
-/** How many entries fit a room, one at least. Where they are not all, there must be room for `more`, too. */
+/**
+ * Returns how many entries fit in the available width, but at least one. If some are left out, reserves `overflowWidth`
+ * for the overflow marker.
+ */
 export function countThatFits(widths: readonly number[], room: number, more: number): number {
   const sum = (count: number) => widths.slice(0, count).reduce((total, width) => total + width, 0)
   if (sum(widths.length) <= room) return widths.length

@@ -7,7 +7,7 @@ import { perform } from '../../store/perform.ts'
 import { useView } from '../../store/view.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 
-/** What else a node does of its maintenance, where its variant does it. */
+/** The maintenance operations besides stabilize. Each is offered only if the protocol variant has it. */
 const UPKEEP: Readonly<Partial<Record<Maintenance, { readonly label: string; readonly hint: string }>>> = {
   fixFingers: { label: 'Fix fingers', hint: 'Refresh every entry of the finger table' },
   checkPredecessor: {
@@ -21,7 +21,7 @@ const UPKEEP: Readonly<Partial<Record<Maintenance, { readonly label: string; rea
   update: { label: 'Update', hint: 'Remove dead nodes from the front of the successor list' },
 }
 
-/** What can be done to a node now: items of its menu. */
+/** Returns the items of a node's menu at the current step. */
 export function nodeActions(node: Id, world: World<ChordState>, scenario: Scenario): MenuItem[] {
   const buttons = nodeButtons(node, world)
   if (world.status(node) !== 'up') return buttons
@@ -36,7 +36,10 @@ export function nodeActions(node: Id, world: World<ChordState>, scenario: Scenar
   return stabilize === undefined ? upkeep : [...lookups, stabilize, ...upkeep, ...rest]
 }
 
-/** The node's latest lookup by the other pointers, so that both can be compared. */
+/**
+ * Returns an item that repeats the node's latest lookup with the other routing method, so that the user can compare the
+ * two.
+ */
 function otherWays(node: Id, world: World<ChordState>, scenario: Scenario): MenuItem[] {
   const latest = world.operations.findLast((one) => one.node === node)?.description as Asked | undefined
   if (latest?.do !== 'lookup') return []
@@ -55,7 +58,7 @@ function otherWays(node: Id, world: World<ChordState>, scenario: Scenario): Menu
   ]
 }
 
-/** The most usual of them: buttons of the inspector. */
+/** Returns the most common node actions, which the inspector shows as buttons. */
 export function nodeButtons(node: Id, world: World<ChordState>): MenuItem[] {
   if (world.status(node) === 'stopped') return []
   if (world.status(node) !== 'up') {

@@ -6,10 +6,10 @@ import { isPrefixedNumber } from '../../protocols/dht/naming.ts'
 import { fewestBits } from '../dht/fewestBits.ts'
 
 export const MAX_BITS = 32
-/** A longer list does not fit into the scenario picker. */
+/** A title with a longer node list does not fit in the scenario picker. */
 const MAX_TITLE_LIST = 30
 
-/** Reads identifiers that are separated by commas, semicolons or spaces. The nodes are returned in ascending order. */
+/** Parses identifiers separated by commas, semicolons or spaces. Returns the nodes in ascending order. */
 export function parseNodeList(text: string, bits: number): { readonly nodes: Id[] } | { readonly error: string } {
   const words = text.split(/[\s,;]+/).filter(Boolean)
   if (words.length === 0) return { error: 'Enter at least one node, for example 1, 4, 7.' }
@@ -29,7 +29,10 @@ export function parseNodeList(text: string, bits: number): { readonly nodes: Id[
   return { nodes: [...nodes].sort((a, b) => a - b) }
 }
 
-/** A ring of these nodes with correct pointers and no actions. It keeps the scenario's keys and protocol settings. */
+/**
+ * Creates a scenario with a ring of these nodes, correct pointers and no actions. It keeps the original keys and
+ * protocol settings.
+ */
 export function stableRing(scenario: Scenario, nodes: readonly Id[]): Scenario {
   const { schema, lab, seed, network, without, instead } = scenario
   const { state: _state, names, ...config } = scenario.config as ChordConfig
@@ -59,7 +62,10 @@ export function stableRing(scenario: Scenario, nodes: readonly Id[]): Scenario {
   }
 }
 
-/** The smallest m that holds the nodes and the actions. Stored keys do not count, because `resizeRing` drops them. */
+/**
+ * Returns the smallest m that fits all identifiers of the nodes and actions. Stored keys do not count, because
+ * `resizeRing` drops them.
+ */
 export const minRingBits = (scenario: Scenario): number =>
   fewestBits({ ...scenario, config: { ...(scenario.config as ChordConfig), keys: {} } })
 

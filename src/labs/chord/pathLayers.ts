@@ -1,11 +1,11 @@
 import { useView } from '../../store/view.ts'
 
-/** Which of two compared lookups are drawn. Both, as long as the user has not said otherwise. */
+/** Selects which of two compared lookups are drawn. The default is both. */
 export type ShownPaths = 'first' | 'second' | 'both'
 
 const LAYERS = ['first path', 'second path'] as const
 
-/** The switch of the paths; it is kept with the other layers. */
+/** Returns the selection of lookup paths and its setter. The selection is stored with the other layer switches. */
 export function useShownPaths(): readonly [ShownPaths, (shown: ShownPaths) => void] {
   const layers = useView((view) => view.layers)
   const setLayer = useView((view) => view.setLayer)

@@ -5,7 +5,9 @@ import { askReceiver } from '../../scene/predict/askers.ts'
 import { type Asker, type Choice, occasionOf } from '../../scene/predict/question.ts'
 
 const POINTERS = ['successor', 'predecessor'] as const
-/** Asked whether or not a pointer changes in them: that it is asked must not tell. */
+/**
+ * Predict asks about these procedures even when no pointer changes, so that the question does not reveal the answer.
+ */
 const MAY_CHANGE = /^(?:join|stabilize|notify|rectify)\./
 
 const askPointer: Asker = (step, trace) => {
@@ -26,7 +28,7 @@ const askPointer: Asker = (step, trace) => {
           label: `Node ${id}’s ${kind}`,
           detail: `currently ${was}`,
           isRight: was !== is,
-          // A pointer that is nil has no arrow, but its row on the card.
+          // A nil pointer has no arrow, so also highlight its row on the node card.
           marks: `[data-pointer^="${kind} ${id} "]:not([data-tone=old]), [data-card="${id}"] [data-field=${kind}]`,
           whyNot: `This pointer stays ${was}${why}.`,
         }
@@ -39,7 +41,7 @@ const askPointer: Asker = (step, trace) => {
   }
 }
 
-/** Where a query goes next can be told only from the finger table. */
+/** The user needs the finger table to predict the next hop, so the question lists the fingers. */
 const askHop: Asker = (step, trace) => {
   const own = step.before as ChordState | undefined
   if (step.kind !== 'message' || own === undefined) return undefined

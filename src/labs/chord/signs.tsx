@@ -1,6 +1,6 @@
 import type { Sign } from '../lab.ts'
 
-/** The pointers of a ring. */
+/** The legend entries for the Chord figure. */
 export const chordSigns: readonly Sign[] = [
   {
     drawing: (

@@ -16,8 +16,8 @@ import { joinedNodes } from './picture/contacts.ts'
 const MAX_NODES = 64
 
 /**
- * A node that knows only one successor cannot get past that successor's crash. This remedy runs the scenario again
- * with successor lists, and then lets the ring repair itself while the crashed nodes stay down.
+ * A node with only one successor pointer cannot route past a crashed successor. This fix runs the scenario again with
+ * successor lists, then lets the ring repair itself while the crashed nodes stay down.
  */
 export function successorListRemedy({ frame, scenario }: Opened): LabRemedy | undefined {
   const { successors } = scenario.config as ChordConfig
@@ -42,8 +42,8 @@ function stabilizeAtEnd({ recording, length, scenario }: Opened): void {
 }
 
 /**
- * One round of stabilization, beginning at a crashed node's predecessor. It goes counterclockwise, because each node
- * builds its successor list from the list of the next node.
+ * Returns one round of stabilization, starting at a crashed node's predecessor. The round goes counterclockwise,
+ * because each node builds its successor list from the list of the next node.
  */
 function repairActions(frame: Frame<unknown>, { variant }: ChordConfig): Action[] {
   const nodes = joinedNodes(frame).toReversed()

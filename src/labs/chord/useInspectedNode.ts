@@ -8,8 +8,8 @@ import { useSelectedNode } from '../../ui/useSelectedNode.ts'
 import { comparisonAt } from './picture/lookups.ts'
 
 /**
- * The node in the inspector: the user's choice; without one, at a step of a lookup whose ways are shown or whose
- * fingers were searched, or after a timeout, the node that has just chosen the next one.
+ * Returns the node that the inspector shows. The user's selection has priority. Otherwise it is the node that has just
+ * chosen a next hop, if that node searched its fingers, retried after a timeout, or is part of a compared lookup.
  */
 export function useInspectedNode(): Id | undefined {
   const selected = useSelectedNode() as Id | undefined

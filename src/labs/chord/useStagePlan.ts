@@ -11,7 +11,7 @@ import type { Size } from '../../ui/useSize.ts'
 import { type SidePanel, sidePanelLayout } from './drawing/sidePanelLayout.ts'
 import { MEDIUM, stageLayout, summaryWidth, withLetters } from './drawing/stageLayout.ts'
 
-/** How the stage is divided. The ring has either a side panel, or node cards and space for the summary. */
+/** The division of the stage. Beside the ring there is either a side panel, or node cards and space for the summary. */
 export interface StagePlan {
   readonly ring: RingLayout
   readonly side?: { readonly panel: SidePanel; readonly bounds: Box }
@@ -19,7 +19,7 @@ export interface StagePlan {
   readonly summary?: number | undefined
 }
 
-/** A phone's ring is drawn a little smaller. */
+/** The ring is drawn slightly smaller on a phone. */
 const PHONE_ZOOM = 0.88
 
 export function useStagePlan(

@@ -17,7 +17,7 @@ import { RingSettings } from './RingSettings.tsx'
 import { chordSigns } from './signs.tsx'
 import { successorListRemedy } from './successorListRemedy.ts'
 
-/** The page of the Chord lab. */
+/** The components and hooks that the Chord lab provides to the run page. */
 export const chordViews: LabViews = {
   Stage: ChordStage,
   Parameters: ChordParameters,

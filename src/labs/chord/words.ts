@@ -3,7 +3,7 @@ import type { Id } from '../../protocols/dht/identifiers.ts'
 import type { NodeTone } from '../../ui/NodeId.tsx'
 import type { Standing } from './picture/ground.ts'
 
-/** "45 to 58": the keys between a node's predecessor and itself (CS162 slide 10). */
+/** Formats the range of keys between a node's predecessor and the node, such as "45 to 58" (CS162 slide 10). */
 export function ownedWords(id: Id, state: ChordState, size: number): string {
   if (state.predecessor === null) return 'unknown'
   if (state.predecessor === id) return 'all keys'
@@ -16,7 +16,7 @@ export function toneOfStanding(standing: Standing): NodeTone {
   return standing === 'member' ? 'plain' : standing
 }
 
-/** A pointer in words. `pointer` is a value of a change: an identifier or null. */
+/** Formats the old or new value of a pointer, which is an identifier or null. */
 export function pointerText(pointer: unknown): string {
   return typeof pointer === 'number' ? String(pointer) : 'nil'
 }

@@ -10,10 +10,10 @@ import { useOneOpen } from '../../ui/useOneOpen.ts'
 import { failPart } from './halfFailure.ts'
 import { identifierField, nameOfNode, performNamed, typed, useNames } from './names.ts'
 
-/** More nodes than this are not offered one by one. */
+/** With more nodes, the form shows a text field instead of a list. */
 const MOST_OPTIONS = 256
 
-/** What a user can ask of any lookup service that has a live node. */
+/** The action forms that every DHT lab offers while it has a live node: look up, join, read, write and crash. */
 export function DhtForms({
   bits,
   world,
@@ -28,21 +28,25 @@ export function DhtForms({
   /** The live nodes that have joined, in ascending order. */
   live: readonly Id[]
   selected: Id | undefined
-  /** What the forms begin with. */
+  /** The initial values of the key fields. */
   keys: { readonly sought: Id; readonly stored: Id }
-  /** Where lookups can travel in several ways: the action names any but the usual one. */
+  /**
+   * The routing field, if the lab has several routing methods. The action includes the method only if it is not the
+   * default.
+   */
   way?: { readonly field: ActionField; readonly usual: string }
-  /** The lab's own entries of the More actions menu. */
+  /** The lab's own entries in the "More actions" menu. */
   children?: ReactNode
 }) {
   const last = 2 ** bits - 1
   const first = selected !== undefined && live.includes(selected) ? selected : live[0]
-  // Who looks up again changes one thing: the key, the start, the way, or the ring.
+  // Start from the previous lookup, because users usually repeat it with one change: the key, start node, routing or
+  // ring.
   const latest = latestLookup(world)
   const start = latest !== undefined && live.includes(latest.from) ? latest.from : first
   const identifier = identifierField(bits)
   const names = useNames()
-  // A list of very many is no help: the identifiers of nodes are on the figure.
+  // A very long list would not help. The user can read the node identifiers from the figure.
   const options = useMemo(
     () =>
       live
@@ -136,7 +140,7 @@ export function latestLookup({ operations }: World<unknown>): Question | undefin
   return operations.map(({ description }) => description as Question).findLast((one) => one.do === 'lookup')
 }
 
-/** An identifier for a new node: the middle of the widest gap between live nodes. */
+/** Returns an identifier for a new node: the middle of the widest gap between live nodes. */
 function freeIdentifier(world: World<unknown>, live: readonly Id[], last: number): Id {
   const size = last + 1
   let best: { gap: number; id: Id } = { gap: 0, id: 0 }

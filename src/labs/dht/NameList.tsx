@@ -4,10 +4,10 @@ import { NodeId } from '../../ui/NodeId.tsx'
 import styles from './NameList.module.css'
 import { useNames } from './names.ts'
 
-/** More names than these are looked up in the result of the command line. */
+/** Further names are listed only in the output of the command-line tool. */
 const MOST = 200
 
-/** What each name was hashed to: figures and sentences go by the numbers. */
+/** Lists the identifier that each name hashes to, because the figure and narration use only identifiers. */
 export function NameList() {
   const names = useNames()
   if (names.length === 0) return null

@@ -3,7 +3,7 @@ import { editScenario } from '../../store/editScenario.ts'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
 
-/** What holds for the run rather than for the protocol: delay and seed. */
+/** Controls for the settings that do not belong to the protocol: message delay and random seed. */
 export function RunFields({ latency }: { latency: Latency }) {
   return (
     <>

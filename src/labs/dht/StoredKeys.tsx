@@ -3,11 +3,11 @@ import type { Focus } from '../../scene/focus.ts'
 import { changeOf } from '../../scene/focus.ts'
 import pane from '../../ui/Inspector.module.css'
 
-/** So many keys fit the pane, and so many digits of more. */
+/** Up to this many keys are always shown in full. A longer list is limited by its total number of digits. */
 const FEW = 3
 const KEY_DIGITS = 10
 
-/** Stored keys; those that come or go with the event are on the highlighter. */
+/** Lists a node's stored keys, and highlights the keys that the current event adds or removes. */
 export function StoredKeys<K extends object>({
   id,
   keys,

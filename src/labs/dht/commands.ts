@@ -3,10 +3,10 @@ import type { LabCommand } from '../lab.ts'
 import { failPart } from './halfFailure.ts'
 import { maintainAll } from './maintenance.ts'
 
-/** The seed of a failure that nobody has chosen one for: that of the form under the figure. */
+/** The same default seed as in the "Crash many nodes" form. */
 const SEED = 1
 
-/** What the palette offers for a lookup service. `maintain`: what the lab calls a round of maintenance. */
+/** Returns the palette commands of a DHT lab. `maintenanceTitle` is the lab's name for one round of maintenance. */
 export const dhtCommands = (lab: string, maintain: string): readonly LabCommand[] => [
   {
     id: `${lab}-fail-half`,

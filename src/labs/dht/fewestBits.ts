@@ -2,7 +2,10 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { Id } from '../../protocols/dht/identifiers.ts'
 import { asWritten } from '../../protocols/dht/names.ts'
 
-/** The fewest bits that hold every identifier of a scenario. Names fit any number of bits. */
+/**
+ * Returns the smallest number of bits that fits every identifier of a scenario. Names are hashed, so they fit any
+ * number of bits.
+ */
 export function fewestBits(scenario: Scenario): number {
   const { config, actions } = asWritten(scenario)
   const { nodes, keys } = config as {

@@ -2,10 +2,10 @@ import { drawnToFail } from '../../protocols/dht/liveNodes.ts'
 import { perform } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
 
-/** A part of the live nodes fails at once after the current step. Returns whether it was done. */
+/** Crashes a percentage of the live nodes after the current step. Returns whether the action was applied. */
 export function failPart(percent: number, seed: number): boolean {
   const frame = useSession.getState().opened?.frame
   if (frame === undefined) return false
-  // Each node crashes in a step of its own; shown is the last one, after which all are down.
+  // Each node crashes in its own step. Go to the last of these steps, when all of the nodes are down.
   return perform({ do: 'failPart', percent, seed }, drawnToFail(frame, percent, seed).length)
 }

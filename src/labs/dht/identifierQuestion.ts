@@ -2,7 +2,7 @@ import { type IdentifierNotation, identifierLookalike } from '../../protocols/dh
 import { idOfName, isNumeral } from '../../protocols/dht/naming.ts'
 import type { FieldQuestion } from '../../ui/ActionForm.tsx'
 
-/** The question that a form asks before it hashes a name that looks like an identifier. */
+/** Returns the confirmation that a form shows before it hashes a name that looks like an identifier. */
 export function identifierQuestion(text: string, notation: IdentifierNotation): FieldQuestion | undefined {
   const lookalike = isNumeral(text) ? undefined : identifierLookalike(text, notation)
   if (lookalike === undefined) return undefined

@@ -3,7 +3,7 @@ import type { Recording } from '../../engine/record/recording.ts'
 import type { Id } from '../../protocols/dht/identifiers.ts'
 import { nodeOfStep } from '../../scene/laneFolding.ts'
 
-/** The nodes that take part in a run, in the order of their identifiers. */
+/** Returns the nodes that take part in a run, sorted by identifier. */
 export function lanes(recording: Recording<unknown>, length: number): readonly Address[] {
   const taking = new Set<Id>()
   for (const step of recording.steps.slice(0, length)) {

@@ -1,6 +1,8 @@
 import { perform } from '../../store/perform.ts'
 
-/** Every live node runs its maintenance once, one after the other: what repairs tables after joins and crashes. */
+/**
+ * Runs one round of maintenance on every live node in turn. This repairs the routing tables after joins and crashes.
+ */
 export function maintainAll(): boolean {
   return perform({ do: 'maintain', rounds: 1 })
 }

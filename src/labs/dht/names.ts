@@ -9,7 +9,7 @@ import { useSession } from '../../store/session.ts'
 import type { FieldQuestion } from '../../ui/ActionForm.tsx'
 import { identifierQuestion } from './identifierQuestion.ts'
 
-/** The names of nodes and keys in the branch on screen. */
+/** Returns the names of the nodes and keys in the current branch. */
 export function useNames(): readonly Named[] {
   const scenario: Scenario | undefined = useSession(({ opened }) => opened && shownScenario(opened))
   return useMemo(() => (scenario === undefined ? [] : namesIn(scenario)), [scenario])
@@ -18,7 +18,7 @@ export function useNames(): readonly Named[] {
 export const nameOfNode = (names: readonly Named[], id: Id): string | undefined =>
   names.find(({ kind, identifier }) => kind === 'node' && identifier === id)?.name
 
-/** A field that takes a number or a name. */
+/** Creates a form field that accepts an identifier or a name. */
 export const identifierField = (bits: number) =>
   ({
     kind: 'text',
@@ -34,17 +34,17 @@ function askUnlessKnown(text: string, bits: number): FieldQuestion | undefined {
   return identifierQuestion(text, { ...(scenario?.config as object | undefined), bits })
 }
 
-/** What was typed into such a field. */
+/** Parses the text of an identifier field as a number, or else returns it as a name. */
 export const typed = (text = ''): Id | string => (isNumeral(text.trim()) ? Number(text) : text.trim())
 
-/** Errors name nodes in decimal, so a node that was typed as "0x2c" needs this explanation. */
+/** Error messages name nodes in decimal, so a node that was typed as "0x2c" needs this explanation. */
 export function describeTypedNumber(text = ''): string[] {
   const input = text.trim()
   return isPrefixedNumber(input) ? [`“${input}” is identifier ${Number(input)}.`] : []
 }
 
 /**
- * Does an action whose nodes and keys may be names.
+ * Hashes the names in an action to identifiers, then performs it.
  *
  * @param typedNode the action's node as the user typed it.
  */

@@ -1,14 +1,14 @@
 import { bisectLeft } from 'd3-array'
 import type { Id } from '../../protocols/dht/identifiers.ts'
 
-/** A table of more nodes takes longer to draw than a step may. */
+/** A larger table takes too long to render at every step. */
 const MOST_ROWS = 200
 
 /**
- * The nodes that the table of a ring has rows for: all of a small ring; of a larger one those of the event and the
- * selected one, each with the node before and after it, in ascending order.
+ * Returns the nodes for the table view of a ring, in ascending order. A small ring lists all nodes. A large ring lists
+ * the nodes in the event and the selected node, each with its two neighbors.
  *
- * @param ids every node, in ascending order.
+ * @param ids all nodes, in ascending order.
  */
 export function shownRows(ids: readonly Id[], inFocus: readonly Id[], selected: Id | undefined): readonly Id[] {
   if (ids.length <= MOST_ROWS) return ids

@@ -5,7 +5,7 @@ import type { PageProps } from '../lab.ts'
 import styles from './ExperimentsPage.module.css'
 import { Workbench } from './Workbench.tsx'
 
-/** The experiments of a lab: chosen, run in a thread of their own, and drawn. */
+/** The page on which the user picks one of a lab's experiments, runs it in a web worker, and sees its charts. */
 export function ExperimentsPage({ lab, rest, keep }: PageProps) {
   const loaded = useExperiments(lab)
   if (loaded === undefined) return null
@@ -21,13 +21,13 @@ export function ExperimentsPage({ lab, rest, keep }: PageProps) {
   return <Workbench key={lab} experiments={loaded} rest={rest} keep={keep} />
 }
 
-/** The lab of MapReduce has the file system under it, too. */
+/** The MapReduce lab also includes the HDFS experiments. */
 function namesOf(lab: string): readonly string[] {
   const parts = lab === 'mapreduce' ? [lab, 'hdfs'] : [lab]
   return experimentNames.filter((name) => parts.some((part) => name.startsWith(`${part}/`)))
 }
 
-/** The experiments of a lab; undefined while they are being loaded. */
+/** Loads the experiments of a lab. Returns undefined while they are loading. */
 function useExperiments(lab: string): readonly Experiment[] | 'failed' | undefined {
   const [loaded, setLoaded] = useState<{ lab: string; experiments: readonly Experiment[] | 'failed' }>()
   useEffect(() => {

@@ -4,7 +4,7 @@ import { deviation, type Published, publishedFor } from './comparison.ts'
 import styles from './Figures.module.css'
 import { parameterTitle } from './words.ts'
 
-/** The figures of a run, beside what others measured or derived where they did. */
+/** Lists the summary metrics of a run, next to published values if there are any. */
 export function Figures({ experiment, result }: { experiment: Experiment; result: ExperimentResult }) {
   const rows = Object.entries(result.summary).map(([name, value]) => ({
     name,
@@ -66,7 +66,7 @@ function labelInSweep({ sweeps = [] }: Experiment, figure: string): string | und
   return curve && labelOf(curve)
 }
 
-/** Where a published value comes from, and why this run may come to another one. */
+/** Names the source of a published value, and explains why this run's value may differ. */
 function sourceWords({ source, differs, note }: Published): string {
   if (differs.length === 0) return note === undefined ? source : `${source}; ${note}`
   return `${source}; this run differs from that source in these parameters: ${differs.map(parameterTitle).join(', ')}`

@@ -18,13 +18,13 @@ import { picturesOf } from './pictures.ts'
 import type { Entry } from './runs.ts'
 
 const CHART_HEIGHT_px = 380
-/** On a projection, which is read from the back row. */
+/** A taller chart for a large screen, such as a projector that must be readable from the back row. */
 const TALL_CHART_HEIGHT_px = 560
 const TALL = '(min-width: 1680px) and (min-height: 1000px)'
-/** Of the line under a chart that says where its dashed curves come from. */
+/** The height of the caption under a chart that names the sources of its dashed curves. */
 const SOURCES_px = 32
 
-/** What an entry gave: its charts, its figures, its files and the command that gives the same. */
+/** Shows the result of a run or sweep: its charts, its metrics, a CSV download and the command that reproduces it. */
 export function Outcome({
   experiment,
   shown,
@@ -34,13 +34,13 @@ export function Outcome({
   experiment: Experiment
   shown: Entry
   compared: readonly Entry[]
-  /** What stands under the charts: the other entries. */
+  /** The content below the charts, which is the list of runs. */
   children: ReactNode
 }) {
   const tall = useMedia(TALL)
   const presenting = useView((view) => view.presenting)
   const pictures = useMemo(() => picturesOf(experiment, shown, compared), [experiment, shown, compared])
-  // A projection shows one chart after the other.
+  // Presenter mode shows one chart at a time.
   const [turn, setTurn] = useState(0)
   const at = Math.min(turn, pictures.length - 1)
   const projected = presenting ? pictures.slice(at, at + 1) : pictures
@@ -86,7 +86,7 @@ export function Outcome({
   )
 }
 
-/** Which of several charts is shown. The arrows go through them, as through steps. */
+/** Switches between several charts. The arrow keys move through the charts, as they move through steps elsewhere. */
 function Turn({
   title,
   at,
@@ -125,7 +125,7 @@ function csvOf({ sweeps = [] }: Experiment, { sweep, results }: Entry): string {
   return results[0] === undefined ? '' : csvOfRun(results[0])
 }
 
-/** The command line that gives the same result. */
+/** Shows the command line that reproduces the result, with a copy button. */
 function Command({ text }: { text: string }) {
   return (
     <div className={styles.command}>

@@ -8,7 +8,10 @@ import { isStandard } from './address.ts'
 import styles from './ParameterForm.module.css'
 import { boundsText, faultLine, faultText, named, parameterTitle } from './words.ts'
 
-/** The values of an experiment, and what is done with them. `drafts` are as they were typed. */
+/**
+ * A form for an experiment's parameters, with buttons that start a run or a sweep. `drafts` holds the values as they
+ * were typed.
+ */
 export function ParameterForm({
   experiment,
   drafts,
@@ -18,16 +21,16 @@ export function ParameterForm({
 }: {
   experiment: Experiment
   drafts: Readonly<Record<string, Value>>
-  /** Something is at work: nothing else can be started. */
+  /** Whether an experiment is running, so that no other can be started. */
   busy: boolean
   onChange(drafts: Readonly<Record<string, Value>>): void
-  /** @param sweep which sweep; undefined for one run. */
+  /** @param sweep the index of the sweep, or undefined for a single run. */
   onRun(sweep?: number): void
 }) {
   const checked = checkValues(experiment, drafts)
   const faults = 'faults' in checked ? checked.faults : []
   const stopped = busy || faults.length > 0
-  // A lecturer who talks about it changes what its curves are about.
+  // The parameter that a lecturer is most likely to change: the swept parameter, or else the first.
   const main = experiment.sweeps?.[0]?.parameter ?? experiment.parameters[0]?.name
   return (
     <form
@@ -95,7 +98,7 @@ function sweepWords(parameter: string, count: number, fixed: Values = {}): strin
   return `Tries ${count} values of “${parameterTitle(parameter)}”${others}`
 }
 
-/** Whether the other values leave a parameter without a meaning. */
+/** Whether the parameter has no effect with the current values of the other parameters. */
 function isIdle(parameter: Parameter, drafts: Readonly<Record<string, Value>>): boolean {
   if (parameter.kind !== 'number' || parameter.only === undefined) return false
   return drafts[parameter.only.parameter] !== parameter.only.value
@@ -111,9 +114,9 @@ function Field({
 }: {
   parameter: Parameter
   draft: Value
-  /** A projection shows it, too. */
+  /** Whether the field is also shown in presenter mode. */
   isMain: boolean
-  /** Shown, but without a meaning now. */
+  /** Whether the field is disabled because it currently has no effect. */
   isIdle: boolean
   fault: ParameterFault | undefined
   onChange(value: Value): void

@@ -4,7 +4,10 @@ import styles from './Progress.module.css'
 import { useRuns } from './runs.ts'
 import { announcement, workWords } from './words.ts'
 
-/** How far the work is, in a place of its own, so that nothing moves when it begins or ends. */
+/**
+ * Shows the progress of the current experiment. It is always rendered, so that the layout does not shift when a run
+ * starts or ends.
+ */
 export function Progress() {
   const work = useRuns((runs) => runs.work)
   const cancel = useRuns((runs) => runs.cancel)
@@ -37,7 +40,7 @@ export function Progress() {
   )
 }
 
-/** How often the time so far is written anew. */
+/** The interval at which the elapsed time is updated. */
 const TICK_ms = 200
 
 function useClock(on: boolean): number {

@@ -5,7 +5,7 @@ import styles from './RunList.module.css'
 import { type Entry, keyOf, useRuns } from './runs.ts'
 import { entryWords } from './words.ts'
 
-/** The results of this visit: which one is shown, and which stand behind it. */
+/** Lists the runs since the page was loaded. The user picks which run is shown and which runs are compared with it. */
 export function RunList({
   experiment,
   entries,
@@ -15,7 +15,7 @@ export function RunList({
   experiment: Experiment
   entries: readonly Entry[]
   shown: Entry
-  /** Those that are drawn. */
+  /** The runs that are drawn behind the shown run. */
   compared: readonly Entry[]
 }) {
   const { show, compare, clear } = useRuns.getState()

@@ -13,20 +13,20 @@ import { MOST_COMPARED } from './pictures.ts'
 import { RunList } from './RunList.tsx'
 import { keyOf, shownEntry, useRuns } from './runs.ts'
 
-/** How long after an edit the address is written: browsers refuse to write it at every key. */
+/** The delay between an edit and the URL update. Browsers refuse to update the URL on every keystroke. */
 const WRITE_AFTER_ms = 300
 
-/** As in SetupPage.module.css: the result stands under the form. */
+/** The breakpoint from SetupPage.module.css, below which the result appears under the form. */
 const NARROW = '(max-width: 899px)'
 
-/** What is being set up: the experiment and its values as they were typed, and the address that they came from. */
+/** The selected experiment, its values as they were typed, and the URL state that they came from. */
 interface Setup {
   readonly rest: string
   readonly experiment: Experiment
   readonly drafts: Readonly<Record<string, Value>>
 }
 
-/** The experiments beside the result of the one that is chosen. */
+/** Shows the list of experiments and the parameter form beside the results of the selected experiment. */
 export function Workbench({
   experiments,
   rest,
@@ -38,10 +38,11 @@ export function Workbench({
   const { experiment, drafts } = setup
   const busy = useRuns(({ work }) => work?.state === 'running' && !work.unasked)
   const start = useRuns((runs) => runs.start)
-  // The work ends with the page; its results stay for the way back.
+  // Cancel the running job when the user leaves the page. The results are kept for when the user returns.
   useEffect(() => useRuns.getState().cancel, [])
   const isUnchanged = isStandard(experiment, drafts)
-  // An empty page teaches nothing, and standard values take seconds. Others, such as a link's, wait for Run.
+  // Run automatically with the default values, which takes seconds, so that the page is not empty. Other values, such
+  // as those from a link, wait for the Run button.
   useEffect(() => {
     if (isUnchanged) useRuns.getState().begin(experiment)
   }, [experiment, isUnchanged])
@@ -51,7 +52,7 @@ export function Workbench({
     const checked = valuesOf(experiment, drafts)
     if (!('values' in checked)) return
     start(experiment, checked.values, sweep)
-    // Where the result stands under the form, it is out of sight.
+    // On a narrow screen, the result is below the form and out of view.
     if (narrow) result.current?.scrollIntoView({ block: 'start' })
   }
   return (
@@ -94,7 +95,7 @@ export function Workbench({
   )
 }
 
-/** The results of an experiment, or what to do to get one. */
+/** Shows the results of an experiment, or a hint on how to run it. */
 function Results({ experiment }: { experiment: Experiment }) {
   const all = useRuns((runs) => runs.entries)
   const chosen = useRuns((runs) => runs.shown)
@@ -122,7 +123,7 @@ function Results({ experiment }: { experiment: Experiment }) {
   )
 }
 
-/** What is set up, kept in step with the address both ways. */
+/** Holds the selected experiment and its values, synchronized with the URL in both directions. */
 function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest: string) => void) {
   const [setup, setSetup] = useState<Setup>(() => setupOf(rest, experiments))
   const current = setup.rest === rest ? setup : setupOf(rest, experiments)
@@ -138,7 +139,7 @@ function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest:
     const checked = valuesOf(experiment, drafts)
     if (!('values' in checked)) return
     const next = addressOf(experiment, checked.values)
-    // Standard values of the first experiment need no address; what was linked to is written in full.
+    // The first experiment with default values needs no URL state. Anything else is written out in full.
     if (next === rest || (rest === '' && isUntouched(current, experiments))) return
     const timer = setTimeout(() => {
       setSetup((old) => ({ ...old, rest: next }))
@@ -148,7 +149,7 @@ function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest:
   }, [experiment, drafts, rest, keep, current, experiments])
 
   const change = (chosen: Experiment, next: Setup['drafts']) => {
-    // What was said of the values before does not hold for these.
+    // Dismiss notices about the previous values, because they no longer apply.
     useNotices.getState().leavePlace()
     setSetup({ rest, experiment: chosen, drafts: next })
   }

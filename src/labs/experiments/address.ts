@@ -2,29 +2,32 @@ import type { Experiment, ParameterFault, Value, Values } from '../../experiment
 import { checkValues, defaultsOf } from '../../experiments/values.ts'
 import { faultLine } from './words.ts'
 
-/** What an address asks for, as far as it can be had, and what is wrong with it. */
+/** The experiment and the valid parameter values in a URL, with an error for the invalid parts. */
 export interface Asked {
   readonly experiment: Experiment
   readonly values: Values
-  /** Undefined where nothing is wrong. */
+  /** Undefined if the URL is valid. */
   readonly wrong?: { readonly title: string; readonly lines: readonly string[] }
 }
 
-/** The name of an experiment within its lab: `path-length` of `chord/path-length`. */
+/** Returns the name of an experiment within its lab, such as `path-length` for `chord/path-length`. */
 export function slugOf({ name }: Experiment): string {
   return name.slice(name.indexOf('/') + 1)
 }
 
-/** `path-length/nodes=1024&seed=1`: every value, so that a link holds when a default changes. */
+/**
+ * Returns URL state such as `path-length/nodes=1024&seed=1`. It includes every value, so that a link keeps its meaning
+ * if a default changes.
+ */
 export function addressOf(experiment: Experiment, values: Values): string {
   const query = new URLSearchParams(Object.entries(values).map(([name, value]) => [name, String(value)]))
   return `${slugOf(experiment)}/${query}`
 }
 
 /**
- * What an address asks for. It is untrusted: a value that does not fit gives way to its default.
+ * Parses the untrusted URL state. An invalid value falls back to its default.
  *
- * @param experiments those of the lab, at least one.
+ * @param experiments the lab's experiments. There must be at least one.
  */
 export function askedBy(rest: string, experiments: readonly Experiment[]): Asked {
   const [slug, query] = split(rest)
@@ -49,13 +52,14 @@ export function askedBy(rest: string, experiments: readonly Experiment[]): Asked
   }
 }
 
-/** What is wrong with values, a fault for each. */
 function faultsOf(experiment: Experiment, given: Readonly<Record<string, Value>>): readonly ParameterFault[] {
   const checked = checkValues(experiment, given)
   return 'faults' in checked ? checked.faults : []
 }
 
-/** Whether these are the values that an experiment comes with, typed or not. */
+/**
+ * Whether all values equal the experiment's defaults. Values are compared as text, because typed values are strings.
+ */
 export function isStandard({ parameters }: Experiment, drafts: Readonly<Record<string, Value>>): boolean {
   return parameters.every((one) => String(drafts[one.name]) === String(one.default))
 }

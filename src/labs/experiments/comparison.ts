@@ -1,17 +1,20 @@
 import { type Experiment, labelOf, type Sweep, type Values } from '../../experiments/experiment.ts'
 
-/** What others measured or derived for a figure at the values of a run. */
+/** A published or theoretical value of a metric, for the parameter values of a run. */
 export interface Published {
   readonly value: number
   readonly name: string
   readonly source: string
-  /** Parameters in which the run differs from those that the sweep would measure it with. */
+  /** The parameters in which the run differs from the settings that the published value assumes. */
   readonly differs: readonly string[]
-  /** Why an exact measurement differs from it. */
+  /** An explanation of why even an exact measurement differs from the published value. */
   readonly note?: string | undefined
 }
 
-/** The published values of a figure of the summary: its own, and points of the sweeps' references at the run's value. */
+/**
+ * Returns the published values for a summary metric. They come from the experiment's own list, and from the sweeps'
+ * reference curves at the run's parameter value.
+ */
 export function publishedFor(experiment: Experiment, values: Values, figure: string): readonly Published[] {
   const given = (experiment.published ?? [])
     .filter((one) => one.figure === figure)
@@ -40,7 +43,10 @@ function differing({ parameters }: Experiment, { parameter, fixed = {} }: Sweep,
     .map(({ name }) => name)
 }
 
-/** How far a value is from a published one, in words; undefined where that one is zero. */
+/**
+ * Formats the difference from a published value as a signed percentage. Returns undefined if the published value is
+ * zero.
+ */
 export function deviation(value: number, published: number): string | undefined {
   if (published === 0 || !Number.isFinite(value)) return undefined
   const percent = (100 * (value - published)) / Math.abs(published)

@@ -10,10 +10,10 @@ import { curvesOf } from '../../experiments/sweeps.ts'
 import { type Curve, type Picture, TONES } from '../../ui/chart/picture.ts'
 import type { Entry } from './runs.ts'
 
-/** More entries than this are not drawn behind the one that is shown. */
+/** At most this many earlier runs are drawn behind the current run. */
 export const MOST_COMPARED = 4
 
-/** The charts of an entry, with others of its kind behind it. */
+/** Builds the charts for a run or sweep, with the compared runs drawn behind it. */
 export function picturesOf(experiment: Experiment, shown: Entry, compared: readonly Entry[]): readonly Picture[] {
   if (shown.sweep !== undefined) {
     const sweep = experiment.sweeps?.[shown.sweep]
@@ -33,7 +33,7 @@ function pictureOfRun(chart: Chart, shown: Entry, compared: readonly Entry[]): P
 
 function pictureOfSweep(sweep: Sweep, shown: Entry, compared: readonly Entry[]): Picture {
   const xs = sweep.values.map(Number)
-  // The axis has its whole length from the first point on.
+  // Fix the range of the axis, so that it does not change while points are added.
   const x = { ...sweep.x, from: sweep.x.from ?? Math.min(...xs), to: sweep.x.to ?? Math.max(...xs) }
   const measured = ({ results }: Entry) =>
     curvesOf(sweep, results).map((curve) => ({
@@ -44,7 +44,9 @@ function pictureOfSweep(sweep: Sweep, shown: Entry, compared: readonly Entry[]):
   return assemble({ ...sweep, x }, measured(shown), [...sweep.reference, ...cutOffLine(sweep, shown)], earlier, 'line')
 }
 
-/** The level at which measuring stopped, where a figure got there; its caption says which. */
+/**
+ * Returns a horizontal line at the measurement limit, if any metric reached it. Its caption lists the omitted points.
+ */
 function cutOffLine(sweep: Sweep, { results }: Entry): Reference[] {
   if (sweep.cutOff === undefined) return []
   const { at, means } = sweep.cutOff
@@ -76,7 +78,7 @@ function assemble(
   const names = new Set(measured.map(({ name }) => name))
   const published = references.map(labeled).map(
     ({ name, points, source }, i): Curve => ({
-      // What was measured and what was published often have one name.
+      // A measured curve and its published curve often have the same name.
       name: distinct(names.has(name) ? `${name}, ${shortSource(source)}` : name, names),
       points,
       source,
@@ -100,22 +102,22 @@ function assemble(
   return { title, x, y, curves: [...measured, ...published, ...before] }
 }
 
-/** A picture shows the name of each curve, so the label replaces the name. */
+/** A chart shows the name of each curve, so the label replaces the name. */
 function labeled<S extends Series>(series: S): S {
   return { ...series, name: labelOf(series) }
 }
 
-/** `Run 3` or `Sweep 3`. */
+/** Returns a title such as `Run 3` or `Sweep 3`. */
 export function titleOf({ number, sweep }: Entry): string {
   return `${sweep === undefined ? 'Run' : 'Sweep'} ${number}`
 }
 
-/** A source without its figure or table: `Stoica et al. 2003`. */
+/** Returns a source without its figure or table, such as `Stoica et al. 2003`. */
 function shortSource(source: string): string {
   return /^[^,:;]*/.exec(source)?.[0] ?? source
 }
 
-/** A name that no other curve has; it is one from here on. */
+/** Returns a name that no other curve has, and adds it to `taken`. */
 function distinct(name: string, taken: Set<string>): string {
   let result = name
   for (let i = 2; taken.has(result); i++) result = `${name} (${i})`

@@ -5,65 +5,68 @@ import { startInWorker } from '../../experiments/inWorker.ts'
 import { pointsOf } from '../../experiments/sweeps.ts'
 import { defaultsOf } from '../../experiments/values.ts'
 
-/** One run of an experiment on the page, or one sweep, with what it gave. */
+/** One run or sweep that was started on the page, with its results. */
 export interface Entry {
-  /** Counts from 1 within the experiment. */
+  /** The sequence number within the experiment, starting at 1. */
   readonly number: number
   readonly experiment: string
   readonly values: Values
-  /** Which of the experiment's sweeps; undefined for a single run. */
+  /** The index of the sweep, or undefined for a single run. */
   readonly sweep: number | undefined
-  /** One for each point that is done: of a single run one, at its end. */
+  /** One result per finished point. A single run has one result once it has finished. */
   readonly results: readonly ExperimentResult[]
 }
 
-/** The work in hand, or how the last one ended. */
+/** The status of the running job, or the outcome of the last job. */
 export interface Work {
   readonly entry: Entry
   readonly title: string
   readonly state: 'running' | 'done' | 'cancelled' | 'failed'
-  /** The page began it by itself: whatever the user starts takes its place. */
+  /** Whether the page started the job by itself. Any job that the user starts replaces it. */
   readonly unasked: boolean
-  /** 0..1. */
+  /** The progress from 0 to 1. */
   readonly share: number
-  /** As `performance.now()` counts. */
+  /** A timestamp from `performance.now()`. */
   readonly startedAt_ms: number
   readonly endedAt_ms?: number
-  /** Why it failed. */
+  /** The error message, if the job failed. */
   readonly why?: string
 }
 
 interface Runs {
-  /** In the order in which they were started; those that gave nothing are left out. */
+  /** The runs in the order in which they were started. Runs without any result are omitted. */
   readonly entries: readonly Entry[]
   readonly work: Work | undefined
-  /** The number of the entry that is shown of an experiment, if it is not the last one. */
+  /** The number of the entry to show, by experiment name. The default is the latest entry. */
   readonly shown: Readonly<Record<string, number>>
-  /** Entries that are drawn behind the one that is shown: `chord/path-length 2`. */
+  /** The keys of the entries that are drawn behind the shown entry, such as `chord/path-length 2`. */
   readonly compared: readonly string[]
-  /** Starts a run or a sweep; nothing while another one that was asked for is at work. */
+  /** Starts a run or a sweep. Does nothing while another job that the user started is running. */
   start: (experiment: Experiment, values: Values, sweep?: number) => void
-  /** Runs an experiment that has no results yet with its standard values. */
+  /** Runs an experiment with its default values, if it has no results yet. */
   begin: (experiment: Experiment) => void
-  /** Ends the work at once. What a sweep has got by then stays. */
+  /** Cancels the running job immediately. A sweep keeps the points that it has finished. */
   cancel: () => void
   show: (entry: Entry) => void
   compare: (entry: Entry, on: boolean) => void
-  /** Forgets the results of an experiment. */
+  /** Deletes the results of an experiment. */
   clear: (experiment: string) => void
 }
 
-/** Results of one experiment that are kept; what is older is forgotten. */
+/** The number of results that are kept per experiment. Older results are dropped. */
 const MOST_ENTRIES = 12
 
-/** Ends the work in hand; nothing is heard of it after that. */
+/** Terminates the running job. Its later reports are ignored. */
 let end: () => void = () => {}
 
 export const keyOf = ({ experiment, number }: Entry) => `${experiment} ${number}`
 
-/** The results of this visit, and the work in hand. They outlive the page of experiments, the work does not. */
+/**
+ * The store for experiment results and the running job. The results survive leaving the experiments page, but the job
+ * is canceled.
+ */
 export const useRuns = create<Runs>()((set, get) => {
-  /** Starts work in a thread of its own, unless what was asked for is still at work. */
+  /** Starts a job in a web worker, unless a job that the user started is still running. */
   const launch = (experiment: Experiment, values: Values, sweep: number | undefined, unasked: boolean) => {
     const old = get().work
     if (old?.state === 'running') {
@@ -98,7 +101,7 @@ export const useRuns = create<Runs>()((set, get) => {
     let isOver = false
     const terminate = startInWorker({ experiment: name, points, folder: document.baseURI }, (report) => {
       const { work: current, entries, compared, shown } = get()
-      // What a thread still has to say when it has been ended is not about the work in hand.
+      // Ignore late reports from a worker that has already been terminated.
       if (isOver || current === undefined) return
       isOver = report.kind === 'done' || report.kind === 'failed'
       const endedAt_ms = performance.now()
@@ -112,7 +115,7 @@ export const useRuns = create<Runs>()((set, get) => {
             work: { ...current, entry },
             entries: kept([...entries.filter((one) => keyOf(one) !== keyOf(entry)), entry]),
             shown: isFirst ? { ...shown, [name]: entry.number } : shown,
-            // What was on screen stays to compare with, when it is of the same kind and has other values.
+            // Keep the previously shown run for comparison if it is of the same kind and has different values.
             compared:
               isFirst &&
               before !== undefined &&
@@ -169,13 +172,13 @@ export const useRuns = create<Runs>()((set, get) => {
   }
 })
 
-/** The entry on screen of an experiment: the one that was chosen, else the last one. */
+/** Returns the entry to show for an experiment: the selected entry, or else the latest. */
 export function shownEntry({ entries, shown }: Pick<Runs, 'entries' | 'shown'>, experiment: string): Entry | undefined {
   const own = entries.filter((one) => one.experiment === experiment)
   return own.find(({ number }) => number === shown[experiment]) ?? own.at(-1)
 }
 
-/** At most so many of each experiment. */
+/** Keeps at most `MAX_ENTRIES` entries of the newest entry's experiment. */
 function kept(entries: readonly Entry[]): readonly Entry[] {
   const newest = entries.at(-1)
   const own = entries.filter((one) => one.experiment === newest?.experiment)

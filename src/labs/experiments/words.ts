@@ -5,7 +5,10 @@ import type { Entry, Work } from './runs.ts'
 
 const GROUPED = new Intl.NumberFormat('en', { maximumSignificantDigits: 12 })
 
-/** `virtualNodes` → `virtual nodes`, `rateW` → `rate W`, `stabilizeMin_s` → `stabilize min, s`, `clone_mb_s` → `clone, mb/s`. */
+/**
+ * Turns an identifier into a label: `virtualNodes` → `virtual nodes`, `rateW` → `rate W`, `stabilizeMin_s` → `stabilize
+ * min, s`, `clone_mb_s` → `clone, mb/s`.
+ */
 export function parameterTitle(name: string): string {
   const [words = '', ...units] = name.split('_')
   const title = words
@@ -20,13 +23,13 @@ export function valueText(value: Value | undefined): string {
   return value === true ? 'on' : value === false ? 'off' : (value ?? '')
 }
 
-/** The bounds of a number, after its meaning: `1 to 100,000`. */
+/** Returns the bounds of a numeric parameter, such as `1 to 100,000`. */
 export function boundsText(parameter: Parameter): string {
   if (parameter.kind !== 'number') return ''
   return `${valueText(parameter.min)} to ${valueText(parameter.max)}`
 }
 
-/** What is wrong with a value, for who reads the name of its field beside it: `Must be a whole number from 1 to 64.` */
+/** Formats an error for display next to its field, such as `Must be a whole number from 1 to 64.` */
 export function faultText({ text, requirement }: ParameterFault): string {
   switch (requirement?.kind) {
     case undefined:
@@ -47,14 +50,14 @@ function formatDomain(parameter: Parameter): string {
   return `${parameter.integer ? 'a whole number' : 'a number'} from ${boundsText(parameter)}`
 }
 
-/** The same with the name of the field: `Nodes: must be a whole number from 1 to 64.` */
+/** Formats an error with the name of its field, such as `Nodes: must be a whole number from 1 to 64.` */
 export function faultLine(fault: ParameterFault): string {
   const title = parameterTitle(fault.path)
   const text = faultText(fault)
   return `${title.charAt(0).toUpperCase()}${title.slice(1)}: ${text.charAt(0).toLowerCase()}${text.slice(1)}`
 }
 
-/** What sets an entry apart from the others: `nodes 1,024, seed 2`; all that is not standard where nothing does. */
+/** Lists the values in which a run differs from the other runs or from the defaults, such as `nodes 1,024, seed 2`. */
 export function entryWords(experiment: Experiment, entry: Entry, others: readonly Entry[]): string {
   const differ = (name: string) => others.some(({ values }) => values[name] !== entry.values[name])
   const sweep = entry.sweep === undefined ? undefined : experiment.sweeps?.[entry.sweep]
@@ -65,12 +68,12 @@ export function entryWords(experiment: Experiment, entry: Entry, others: readonl
   return words.length === 0 ? 'default values' : words.join(', ')
 }
 
-/** `lookups 2,000`. */
+/** Returns a parameter's label with its value, such as `lookups 2,000`. */
 export function named(name: string, values: Values): string {
   return `${parameterTitle(name)} ${valueText(values[name])}`
 }
 
-/** A time as it is read off a clock: `0.4 s`, `12 s`, `2 min 5 s`. */
+/** Returns a text such as `0.4 s`, `12 s` or `2 min 5 s`. */
 export function durationText(time_ms: number): string {
   const seconds = time_ms / 1000
   if (seconds < 10) return `${seconds.toFixed(1)} s`
@@ -78,7 +81,7 @@ export function durationText(time_ms: number): string {
   return `${Math.floor(seconds / 60)} min ${Math.floor(seconds % 60)} s`
 }
 
-/** How the work stands; `now_ms` as `performance.now()` counts. */
+/** Formats the status of a job. `now_ms` is a timestamp from `performance.now()`. */
 export function workWords({ state, share, startedAt_ms, endedAt_ms, why }: Work, now_ms: number): string {
   const time = durationText(Math.max(0, (endedAt_ms ?? now_ms) - startedAt_ms))
   const percent = `${Math.floor(100 * share)}%`
@@ -94,7 +97,7 @@ export function workWords({ state, share, startedAt_ms, endedAt_ms, why }: Work,
   }
 }
 
-/** What is announced of the work: its quarters and its end, not each step. */
+/** Returns the text for screen readers. It changes only at every quarter of the progress and at the end. */
 export function announcement({ title, state, share, why }: Work): string {
   if (state === 'failed') return `${title} failed: ${why ?? 'unknown error'}.`
   if (state !== 'running') return `${title}: ${state === 'done' ? 'done' : 'canceled'}.`

@@ -24,7 +24,7 @@ import { addressOfJob, addressOfWritten, countsWords } from './result/brought.ts
 import { TextMenu } from './TextMenu.tsx'
 import { WordMenu } from './WordMenu.tsx'
 
-/** What a user can ask of the cluster at any step, and what changes the scenario. */
+/** The buttons under the job figure. They inject faults at the current step, run the job, or edit the scenario. */
 export function ActionBar({ world, selected }: { world: World<MapReduceState>; selected: Address | undefined }) {
   const live = workersIn(world).filter((name) => world.status(name) === 'up')
   const first = live.find((name) => name === selected) ?? live[0]
@@ -135,7 +135,10 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
   )
 }
 
-/** Of a text all words can be looked at, each with its places; of another job, what it wrote. */
+/**
+ * Returns the URL segment for the result page. A word count links to its input text, so that the page can show where
+ * each word occurs. Any other job links to its output pairs.
+ */
 function addressOfResult(scenario: Scenario, world: World<MapReduceState>): string {
   if (countsWords(scenario.config as MapReduceConfig)) return addressOfJob(scenario)
   const pairs = outputOf(world).flatMap(({ reducer, pairs }) =>

@@ -24,7 +24,7 @@ const PARTITIONERS: readonly { value: Partitioner; words: string; hint: string }
   },
 ]
 
-/** How the job runs: each change runs it again at once. */
+/** A popup with the job's settings. Every change reruns the job immediately. */
 export function JobMenu() {
   const config = useSession((session) => session.opened?.scenario.config as MapReduceConfig | undefined)
   if (config === undefined) return null

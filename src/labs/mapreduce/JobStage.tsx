@@ -34,7 +34,7 @@ function contentOf({ job, input }: MapReduceConfig): Content {
   return input !== undefined && 'pairs' in input ? 'pairs' : 'words'
 }
 
-/** A job in columns, from the splits of its input to the files of its output. */
+/** Shows a job as columns, from the input splits to the output files. */
 export function JobStage() {
   const opened = useSession((session) => session.opened)
   const { layers } = useStageLayers()
@@ -47,7 +47,7 @@ export function JobStage() {
   const zoom = useFigureZoom()
   const frame = opened?.frame
   const config = opened?.scenario.config as MapReduceConfig | undefined
-  // What one chose to look at on a narrow stage holds until the next step.
+  // On a narrow stage, the section that the user picks stays selected until the step changes.
   const [chosen, setChosen] = useState<{ cursor: number; part: Part }>()
 
   const focus = useMemo(() => frame && focusOf(frame), [frame])

@@ -8,10 +8,10 @@ import { type ReducePicture, valuesOfRow } from './picture/reduces.ts'
 import { formatHosts, type SplitPicture } from './picture/splits.ts'
 import { WordButton } from './WordButton.tsx'
 
-/** More rows than this are not read by anybody; the figure counts the rest. */
+/** Nobody reads a longer table. The caption gives the total number of rows. */
 const MOST_ROWS = 200
 
-/** The job as two tables: what the figure shows, for screen readers and for reading exactly. */
+/** The table view of a job. It has the same content as the figure, for screen readers and for reading exact values. */
 export function JobTable({ picture }: { picture: JobPicture }) {
   const { splits, maps, reduces, outputs } = picture
   return (
@@ -56,7 +56,7 @@ function rest(count: number): string {
   return count > MOST_ROWS ? ` (first ${MOST_ROWS} of ${count.toLocaleString('en')})` : ''
 }
 
-/** "w5, after a failed attempt on w3, backup on w6". */
+/** Formats a task's workers, such as "w5, after a failed attempt on w3, backup on w6". */
 function workerOf({ worker, lost, backup }: Pick<MapPicture, 'worker' | 'lost' | 'backup'>): string {
   const parts = [
     worker,
@@ -75,7 +75,7 @@ function partitionsOf({ partitions = [] }: MapPicture): ReactNode {
   ))
 }
 
-/** `("be", 2), ("it", 2)`: each word can be followed. */
+/** A list such as `("be", 2), ("it", 2)`. Clicking a pair follows its word. */
 function Pairs({ pairs }: { pairs: readonly Pair[] }) {
   return pairs.map(([word, value], i) => (
     <Fragment key={i}>

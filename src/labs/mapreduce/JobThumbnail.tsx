@@ -19,7 +19,7 @@ interface Drawn {
   readonly height: number
 }
 
-/** What the stage shows, small and without words: a job in its columns, or HDFS where the scenario has none. */
+/** A small version of the stage without text. It shows the job's columns, or HDFS if the scenario has no job. */
 function JobThumbnail({ config, ...rest }: Omit<Drawn, 'config'> & { readonly config: unknown }) {
   const known = config as MapReduceConfig
   const Drawing = known.input === undefined ? SmallHdfs : SmallJob
@@ -93,7 +93,7 @@ function Rounded({ box, look }: { box: Box; look: keyof typeof LOOKS }) {
   return <rect className={`${styles.box} ${LOOKS[look]}`} {...box} rx={look === 'quiet' ? 4 : 8} />
 }
 
-/** Lines that stand for text. */
+/** Horizontal strokes that represent lines of text. */
 function Lines({ box, widths, quiet = false }: { box: Box; widths: readonly number[]; quiet?: boolean }) {
   return widths.map((width, i) => (
     <path

@@ -10,7 +10,7 @@ import { JobMenu } from './JobMenu.tsx'
 import { splitBytesFor, splitBytesOf, splitsOf } from './sizes.ts'
 import { WorkersStepper } from './WorkersStepper.tsx'
 
-/** The parameters of a job; each change runs it again at once. */
+/** The controls for a job's parameters. Every change reruns the job immediately. */
 export function MapReduceParameters() {
   const scenario = useSession((session) => session.opened?.scenario)
   if (scenario === undefined) return null
@@ -35,13 +35,13 @@ export function MapReduceParameters() {
   )
 }
 
-/** The number of mappers is that of the splits: to change it is to cut the input into other splits. */
+/** Sets the number of mappers. There is one mapper per split, so this control changes the split size. */
 function Mappers({ scenario }: { scenario: Scenario }) {
   const config = scenario.config as MapReduceConfig
   const files = inputFiles(config, scenario.files).map(({ data }) => data)
   const bytes = splitBytesOf(config)
   const mappers = splitsOf(files, bytes)
-  // A list of pairs is for one mapper, whatever its bytes.
+  // Each list of pairs goes to exactly one mapper, regardless of its size.
   const fixed = config.input !== undefined && 'pairs' in config.input
   const more = fixed ? undefined : splitBytesFor(files, mappers + 1, 'more')
   const fewer = fixed ? undefined : splitBytesFor(files, mappers - 1, 'fewer')
@@ -59,7 +59,8 @@ function Mappers({ scenario }: { scenario: Scenario }) {
       onChange={(wanted) => {
         const split_bytes = wanted > mappers ? more : fewer
         if (split_bytes === undefined) return
-        // Several sizes make the same number of splits: that of the built-in scenario leads back to it.
+        // Several sizes give the same number of splits. Prefer the built-in scenario's size, so that stepping back
+        // restores that scenario.
         const original = builtInNamed(scenario.basedOn)?.config as MapReduceConfig | undefined
         const isBack = original && splitsOf(files, splitBytesOf(original)) === splitsOf(files, split_bytes)
         editScenario('mappers', (old) => ({

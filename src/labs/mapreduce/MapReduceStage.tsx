@@ -3,7 +3,7 @@ import { HdfsStage } from './hdfs/HdfsStage.tsx'
 import { JobStage } from './JobStage.tsx'
 import { useStageLayers } from './layers.ts'
 
-/** A job in its columns, or the machines of HDFS. */
+/** Shows either the job's columns or the HDFS machines, depending on the scenario and the View menu. */
 export function MapReduceStage() {
   const opened = useSession((session) => session.opened)
   const { showsMachines } = useStageLayers()

@@ -23,7 +23,7 @@ const WORDS = {
   },
 } as const satisfies Record<NonNullable<MapReduceConfig['words']>, unknown>
 
-/** Runs the job on another text: typed or pasted, from a file, or one that comes with the page. */
+/** A popup that runs the job on another text. The user can type it, open a file, or pick a built-in text. */
 export function TextMenu() {
   const [open, setOpen] = useState(false)
   const scenario = useSession((session) => session.opened?.scenario)
@@ -37,7 +37,7 @@ export function TextMenu() {
   const run = (title: string, text: string) => {
     setOpen(false)
     if (toBytes(text).length > LIMITS.bytes) return openLargeFile(new File([text], title))
-    // Another text is another run: its steps have nothing in common with those of the one before.
+    // Restart at step 0, because the steps for the new text are unrelated to the steps of the previous run.
     editScenario('text', (old) => scenarioOfText(title, text, old), 0)
   }
   const paste = (event: FormEvent<HTMLFormElement>) => {
@@ -128,7 +128,7 @@ export function TextMenu() {
 /** A longer text would make the field slow. */
 const MAX_EDITABLE_BYTES = 20_000
 
-/** The job's input as one text, or nothing if the input is large or a list of pairs. */
+/** Returns the job's input as one text, or an empty string if the input is large or a list of pairs. */
 function editableText(scenario: Scenario): string {
   const config = scenario.config as MapReduceConfig
   const files = mapOf(config) === 'pairs' ? [] : inputFiles(config, scenario.files).map(({ data }) => data)
@@ -136,7 +136,7 @@ function editableText(scenario: Scenario): string {
   return files.map((data) => toText(data).trimEnd()).join('\n')
 }
 
-/** Opens what is too long to be stepped through where all its words are counted. */
+/** Opens a file that is too large to simulate step by step on the page that counts all its words. */
 function countAll(file: File): void {
   location.hash = `/mapreduce/result/${addressOfFile(file)}`
 }

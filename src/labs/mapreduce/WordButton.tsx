@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { useView } from '../../store/view.ts'
 import styles from './WordButton.module.css'
 
-/** A word in a text that a click follows. */
+/** An inline button that starts or stops following a word. */
 export function WordButton({ word, children }: { word: string; children: ReactNode }) {
   const isFollowed = useView((view) => view.followed === word)
   const follow = useView((view) => view.follow)

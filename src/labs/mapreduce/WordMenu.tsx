@@ -4,7 +4,7 @@ import { Button } from '../../ui/Button.tsx'
 import { Popup } from '../../ui/Popup.tsx'
 import { WordSearch } from './panes/WordPane.tsx'
 
-/** Finds a word to follow. */
+/** A popup in which the user picks a word to follow through the job. */
 export function WordMenu() {
   const [open, setOpen] = useState(false)
   const followed = useView((view) => view.followed)

@@ -4,7 +4,7 @@ import { useSession } from '../../store/session.ts'
 import { Stepper } from '../../ui/Stepper.tsx'
 import { fewestWorkers, withWorkers } from './sizes.ts'
 
-/** How many workers there are. */
+/** Sets the number of workers. */
 export function WorkersStepper() {
   const scenario = useSession((session) => session.opened?.scenario)
   if (scenario === undefined) return null

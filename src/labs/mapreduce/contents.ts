@@ -1,9 +1,12 @@
 import type { LabContents, PageEntry } from '../lab.ts'
 
-/** Runs with a goal, from easy to hard. */
+/** The picker group for scenarios that have a goal. They are listed from easy to hard. */
 const CHALLENGES = 'Challenges'
 
-/** @param experiments the page of measurements, which labs share, with a few words for the picker. */
+/**
+ * @param experiments creates the entry for the experiments page, which all labs share, from a short hint for the
+ * picker.
+ */
 export const contents = (experiments: (hint: string) => PageEntry): LabContents => ({
   scenarios: [
     { name: 'mapreduce-word-count', title: 'Word count' },

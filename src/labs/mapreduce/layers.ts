@@ -14,7 +14,7 @@ interface StageLayer {
 
 const TABLE: StageLayer = { name: 'table', label: 'Table view', on: false }
 
-/** The built-in job whose lesson is the machines that it runs on. */
+/** The built-in job that teaches the structure of the cluster. It opens with the machines view. */
 const CLUSTER_SCENARIO = 'mapreduce-hdfs-cluster'
 
 /** The entries of the View menu. They depend on the figure that is shown: a job's columns, or the machines. */

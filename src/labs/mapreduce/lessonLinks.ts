@@ -13,7 +13,7 @@ export const tryScenario = (question: string, label: string, name: string): Sugg
   path: pathOf(name),
 })
 
-/** The button of a suggestion that runs the scenario again with other settings, and shows the end of that run. */
+/** Creates a suggestion button that reruns the scenario with other settings and shows the end of the new run. */
 export function changeConfig(label: string, setting: string, change: Partial<MapReduceConfig>) {
   return { label, run: () => showOutcomeWithConfig(setting, change) }
 }

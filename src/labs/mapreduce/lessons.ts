@@ -23,7 +23,7 @@ const workerCrash = {
   next: BARRIER,
 }
 
-/** The topic lines and summaries of MapReduce and HDFS. */
+/** The subject, summary and suggested next steps for each MapReduce and HDFS scenario. */
 export const lessons: Lessons = {
   byScenario: {
     'mapreduce-word-count': {

@@ -3,10 +3,13 @@ import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
 import { perform } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 
-/** How much slower "Slow down" makes a worker. */
+/** The "Slow down" action makes a worker this many times slower. */
 export const SLOWER = 4
 
-/** What can be done to a node now: items of its menu, and buttons of the inspector. Without a job, no worker can be slowed down. */
+/**
+ * Returns the actions that are available for a node now, for its menu and for the inspector. A worker can be slowed
+ * down only if the scenario has a job.
+ */
 export function nodeActions(node: string, world: World<MapReduceState>, { hasJob = true } = {}): MenuItem[] {
   const state = world.state(node)
   if (state === undefined) return []

@@ -5,9 +5,9 @@ import { inputFiles } from '../../protocols/mapreduce/input.ts'
 import { toBytes, toText } from '../../protocols/mapreduce/text.ts'
 import { splitBytesFor, splitBytesOf, splitsOf } from './sizes.ts'
 
-/** A text that comes with the page. */
+/** A sample text that ships with the app. */
 export interface BuiltInText {
-  /** Below the folder of the page. */
+  /** The path relative to the app's base URL. */
   readonly path: string
   readonly title: string
 }
@@ -17,13 +17,13 @@ export const BUILT_IN_TEXTS: readonly BuiltInText[] = [
   { path: 'texts/sonnets.txt', title: 'Shakespeare’s sonnets' },
 ]
 
-/** At most so many mappers for a text that somebody opens: as many as the figure draws with their texts. */
+/** The default number of mappers for a user's text. The figure can draw this many splits together with their text. */
 const MAPPERS = 4
 
-/** So much text fits into the splits that the figure draws. */
+/** The amount of text that fits into the splits in the figure. */
 const SHOWN_BYTES = MAPPERS * 300
 
-/** What a cluster has where there is no scenario to take it from. */
+/** The cluster configuration to use when there is no open job to copy it from. */
 const CONFIG = {
   job: 'wordcount',
   reducers: 3,
@@ -38,11 +38,11 @@ const CONFIG = {
   costs: { read_mb_s: 1, map_mb_s: 1e-5, reduce_mb_s: 1e-5, net_mb_s: 1e-3, task_start_s: 1 },
 } as const
 
-/** The bytes of the input that the speeds above are made for. */
+/** The input size that the speeds in `DEFAULT_CONFIG` are tuned for. */
 const CONFIG_BYTES = 81
 
 /**
- * A scenario that runs a job on a text.
+ * Creates a scenario that runs a job on a text.
  *
  * @param open the open MapReduce scenario. If it has a job, its functions, cluster, script and disabled lines are kept.
  * Otherwise the job is word count.
@@ -73,7 +73,7 @@ export function scenarioOfText(name: string, text: string, open: Scenario | unde
     network: current?.network ?? { latency_ms: 10, loss: 0, duplication: 0 },
     config,
     actions: (current?.actions ?? [{ do: 'submit', mark: 'Start', mark_id: 'submit' }]).filter(
-      // What was done by hand belongs to a step of the other run.
+      // Drop manual user actions, because they refer to step numbers of the previous run.
       ({ at_step }) => at_step === undefined,
     ),
     ...(current?.without && { without: current.without }),
@@ -93,7 +93,10 @@ export function scenarioOfDroppedText(
   return scenarioOfText(name, text, isBuiltIn ? counting : open)
 }
 
-/** The first lines of a text, as many as the figure shows; of a line that is longer, its first words. */
+/**
+ * Returns as many whole lines from the start of a text as the figure can show. If the first line is too long, returns
+ * its first words.
+ */
 export function firstPart(text: string): string {
   const data = toBytes(text)
   if (data.length <= SHOWN_BYTES) return text
@@ -102,7 +105,10 @@ export function firstPart(text: string): string {
   return toText(data.slice(0, end ?? SHOWN_BYTES))
 }
 
-/** The bytes of a text. Throws a RangeError, with words for the user, when it is too large for the page. */
+/**
+ * Returns the size of a text in bytes. Throws a RangeError with a message for the user if the text is too large to
+ * simulate.
+ */
 function sizeOf(text: string): number {
   const bytes = toBytes(text).length
   if (bytes <= LIMITS.bytes) return bytes
@@ -111,7 +117,10 @@ function sizeOf(text: string): number {
   )
 }
 
-/** A larger text takes as long as the one before: the disks, the network and the workers are as much faster. */
+/**
+ * Multiplies the speeds of the disks, the network and the workers by `factor`, so that a larger text takes as long as
+ * the previous text.
+ */
 function scaled(costs: MapReduceConfig['costs'], factor: number): MapReduceConfig['costs'] {
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = costs
   const faster = (rate: number) => Math.min(1e6, rate * factor)

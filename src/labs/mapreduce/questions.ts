@@ -10,9 +10,9 @@ import type { JobShape } from '../../protocols/mapreduce/wordCount.ts'
 import type { Asker } from '../../scene/predict/question.ts'
 import { valuesIn } from './picture/trail.ts'
 
-/** A word is looked for in so many bytes of each partition. */
+/** Candidate words are taken from this many bytes at the start of each partition. */
 const LOOKED_AT = 400
-/** How common it is, is judged by so many other maps. */
+/** The frequency of a word is estimated from at most this many other map tasks. */
 const OTHER_MAPS = 7
 
 function doneMaps(state: unknown): MapAttempt[] {
@@ -22,7 +22,7 @@ function doneMaps(state: unknown): MapAttempt[] {
 
 const doneIn = (world: World<unknown>) => world.addresses.flatMap((id) => doneMaps(world.state(id)))
 
-/** Those first that take most of the text. */
+/** Returns the keys in the map outputs, sorted by how much of the text they take up, largest first. */
 function keysOf(maps: readonly MapAttempt[]): Bytes[] {
   const weights = new Map<Bytes, number>()
   for (const { data } of maps.flatMap(({ output }) => output))
@@ -31,7 +31,7 @@ function keysOf(maps: readonly MapAttempt[]): Bytes[] {
   return [...weights].sort(([, a], [, b]) => b - a).map(([key]) => key)
 }
 
-/** The rule of the partitioner, and what it makes of a key. */
+/** Returns two texts: the partitioner's rule, and the result of that rule for the key. */
 function ruleOf(key: Bytes, reducer: number, { partitioner, reducers }: JobShape): [string, string] {
   const word = toText(key)
   if (partitioner === 'firstLetter')
@@ -52,7 +52,7 @@ const askReducer: Asker = (step, { recording, config }) => {
   const had = doneMaps(step.before).map(({ task }) => task)
   const map = doneMaps(step.after).find(({ task }) => !had.includes(task))
   if (map === undefined) return undefined
-  // Where another map has put a word, the figure shows.
+  // Skip words that another map task has already partitioned, because the figure would give the answer away.
   const shown = doneIn(recording.frame(step.index - 1)).flatMap(({ output }) => output)
   const own = new Set(keysOf([map]))
   const others = doneIn(recording.frame(recording.length)).filter(({ task }) => task !== map.task)

@@ -1,6 +1,6 @@
 import type { Sign } from '../lab.ts'
 
-/** Tasks and the partitions of their keys. */
+/** The legend entries for reducer patterns, repeated tasks, the shuffle and block replicas. */
 export const mapReduceSigns: readonly Sign[] = [
   {
     drawing: (

@@ -5,15 +5,15 @@ import { rangeRead } from '../../protocols/mapreduce/records.ts'
 import { splitCount, splitRanges } from '../../protocols/mapreduce/splits.ts'
 import type { Bytes } from '../../protocols/mapreduce/state.ts'
 
-/** How many splits files make. */
+/** Returns the total number of splits that the files are divided into. */
 export function splitsOf(files: readonly Bytes[], splitBytes: number): number {
   return files.reduce((count, { length }) => count + splitCount(length, splitBytes), 0)
 }
 
 /**
- * The size of a split that cuts files for so many maps, each of which gets a line. Not every number can be had, because
- * each file is cut into equal parts: then it is the next greater number, or the next smaller one; undefined where there
- * is none.
+ * Returns a split size that gives `maps` map tasks, each with at least one line. Not every count is possible, because
+ * each file is divided into equal parts. In that case the next larger or smaller count is used, as `otherwise` says.
+ * Returns undefined if there is no such count.
  */
 export function splitBytesFor(files: readonly Bytes[], maps: number, otherwise: 'more' | 'fewer'): number | undefined {
   const bytes = files.reduce((sum, { length }) => sum + length, 0)
@@ -29,7 +29,7 @@ export function splitBytesFor(files: readonly Bytes[], maps: number, otherwise: 
   return undefined
 }
 
-/** The smallest split of which there are at most so many. */
+/** Returns the smallest split size that gives at most `count` splits. */
 function leastBytes(files: readonly Bytes[], count: number): number {
   let [low, high] = [0, Math.max(1, ...files.map(({ length }) => length))]
   while (high - low > 1) {
@@ -40,18 +40,21 @@ function leastBytes(files: readonly Bytes[], count: number): number {
   return high
 }
 
-/** Whether each map of a file that is cut gets a line. */
+/** Whether every map task of the file gets at least one line. Always true for a file with a single split. */
 function givesLines(data: Bytes, splitBytes: number): boolean {
   const splits = splitRanges(data.length, splitBytes)
   return splits.length === 1 || splits.every((split) => rangeRead(split, data).length > 0)
 }
 
-/** The size of a split as a scenario has it. */
+/** Returns the split size of a scenario, which defaults to the block size. */
 export function splitBytesOf(config: Pick<MapReduceConfig, 'split_bytes' | 'block_bytes'>): number {
   return config.split_bytes ?? config.block_bytes
 }
 
-/** The configuration with another number of workers: the last ones go, or ones like the last come. */
+/**
+ * Returns the configuration with `count` workers. Removes workers from the end, or adds workers that are modeled on the
+ * last worker.
+ */
 export function withWorkers(config: MapReduceConfig, count: number): MapReduceConfig {
   if (typeof config.workers === 'number') return { ...config, workers: count }
   const workers = workersOf(config).slice(0, count)
@@ -64,7 +67,7 @@ export function withWorkers(config: MapReduceConfig, count: number): MapReduceCo
   return { ...config, workers }
 }
 
-/** How many workers a scenario needs at least: those that its actions name. */
+/** Returns the smallest number of workers that still includes every worker named in the scenario's actions. */
 export function fewestWorkers({ config, actions }: Pick<Scenario, 'config' | 'actions'>): number {
   const names = workersOf(config as MapReduceConfig).map(({ name }) => name)
   return actions.reduce((most, { node }) => Math.max(most, names.indexOf(String(node)) + 1), 1)

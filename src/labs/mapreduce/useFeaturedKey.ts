@@ -4,7 +4,7 @@ import { claimAt } from '../../store/beats.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 
-/** The first key that the headline of the current key step quotes. The figure highlights it. */
+/** Returns the first key that the headline of the current key step quotes. The figure highlights this key. */
 export function useFeaturedKey(): string | undefined {
   const opened = useSession((session) => session.opened)
   const isInKeySteps = usePlayer((player) => player.pace === 'beats')

@@ -7,7 +7,9 @@ import type { FollowedWord } from './drawing/capsules.ts'
 import { sentenceOf } from './picture/touchWords.ts'
 import { type Touch, trailOf } from './picture/trail.ts'
 
-/** Says what the step on screen does to the word that the user follows, in place of what else happens in it. */
+/**
+ * Replaces the narration of the current step with a sentence about the followed word, if the step affects that word.
+ */
 export function useTouchWords(trail: readonly Touch[]): void {
   const cursor = useSession((session) => session.opened?.cursor)
   const combiner = useSession(
@@ -25,7 +27,7 @@ export function useTouchWords(trail: readonly Touch[]): void {
 
 const NONE: readonly Touch[] = []
 
-/** The steps that touch the word that the user follows. What comes next is not told to who predicts it. */
+/** Returns the steps that affect the followed word. In Predict mode, future steps are left out. */
 export function useTrail(): readonly Touch[] {
   const opened = useSession((session) => session.opened)
   const word = useView((view) => view.followed)
@@ -39,7 +41,7 @@ export function useTrail(): readonly Touch[] {
   }, [recording, length, word, config, end])
 }
 
-/** The word that the user follows, and whether the step on screen touches it. */
+/** Returns the followed word, and whether the current step affects it. */
 export function useFollowedWord(): FollowedWord | undefined {
   const word = useView((view) => view.followed)
   const cursor = useSession((session) => session.opened?.cursor)

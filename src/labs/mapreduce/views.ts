@@ -19,10 +19,10 @@ import { bars, formatLane, lanes } from './timeline/bars.ts'
 import { touches } from './timeline/touches.ts'
 import { whyWords } from './whyWords.ts'
 
-/** Where there is none, HDFS runs alone. */
+/** A scenario without a job simulates only HDFS. */
 const hasJob = ({ config }: Scenario) => (config as MapReduceConfig).input !== undefined
 
-/** The page of the MapReduce lab. */
+/** The components and callbacks that make up the page of the MapReduce lab. */
 export const mapReduceViews: LabViews = {
   Stage: MapReduceStage,
   Parameters: MapReduceParameters,

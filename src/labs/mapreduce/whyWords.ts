@@ -19,7 +19,10 @@ const NEXT: Partial<Record<TouchKind, TouchKind>> = {
   reduce: 'output',
 }
 
-/** Why a word ends where it does: the rule that picks its reducer, then its steps backwards. */
+/**
+ * Explains why a word ends up at its reducer. It lists the partitioner's rule first, then the word's steps in reverse
+ * order.
+ */
 export const whyWords: NonNullable<Explaining['words']> = {
   offered({ recording, length, scenario, frame }) {
     const config = scenario.config as MapReduceConfig

@@ -9,7 +9,7 @@ import {
 } from '../../protocols/mapreduce/state.ts'
 import { parseAttempt } from './picture/attempts.ts'
 
-/** What a worker does, in a few words, and how it stands. */
+/** A short description of a worker's current activity, and whether the worker has failed. */
 export interface WorkerWords {
   readonly text: string
   readonly standing: 'fine' | 'failed'
@@ -23,7 +23,7 @@ const DOING = {
   writing: 'writing',
 } as const
 
-/** "reducer 1 fetching", "map task 0 done", "idle", "crashed" or "marked dead". */
+/** Returns a text such as "reducer 1 fetching", "map task 0 done", "idle", "crashed" or "marked dead". */
 export function workerWords(world: World<MapReduceState>, worker: string): WorkerWords {
   const master = world.state(MASTER) as MasterState | undefined
   if (world.status(worker) !== 'up') {
@@ -42,7 +42,7 @@ export function workerWords(world: World<MapReduceState>, worker: string): Worke
   return { text: last === undefined ? `idle${slow}` : `${last} done${slow}`, standing: 'fine' }
 }
 
-/** "map task 2", or "reducer 2 backup" where it runs beside a slow attempt. */
+/** Returns a name such as "map task 2", or "reducer 2 backup" for a backup attempt. */
 function nameOf(master: MasterState | undefined, id: AttemptId): string {
   const name = parseAttempt(id)
   if (name === undefined) return id
@@ -52,12 +52,12 @@ function nameOf(master: MasterState | undefined, id: AttemptId): string {
   return `${name.kind === 'map' ? 'map task' : 'reducer'} ${name.task}${backup ? ' backup' : ''}`
 }
 
-/** "1 block", "3 blocks". */
+/** Formats a count with its unit: "1 block", "3 blocks". */
 export function counted(count: number, what: string): string {
   return `${count.toLocaleString('en')} ${what}${count === 1 ? '' : 's'}`
 }
 
-/** What there is to say about a node, in a line. */
+/** Returns a one-line summary of a node's state. */
 export function nodeWords(world: World<MapReduceState>, address: string): string {
   const state = world.state(address)
   switch (state?.role) {
@@ -95,7 +95,7 @@ export const CLIENT_WORDS = {
   failed: 'the job has failed',
 } as const
 
-/** Seconds with one digit: "0.3 s". */
+/** Formats a time as seconds with one decimal: "0.3 s". */
 export function seconds(time_us: number): string {
   return `${(time_us / 1e6).toFixed(1)} s`
 }

@@ -22,24 +22,24 @@ import { freeFrameworkName, freeName } from './picture/names.ts'
 
 const amount = { kind: 'integer', min: 1, max: 1000 } as const
 const seconds = { kind: 'integer', min: 1, max: MESOS_LIMITS.seconds } as const
-/** What a task takes, in the forms. */
+/** The form fields for a task's resources and duration. */
 const TASK: readonly ActionField[] = [
   { name: 'cpus', label: 'CPUs per task', ...amount, initial: '2' },
   { name: 'mem_gb', label: 'Memory per task (GB)', ...amount, initial: '4' },
   { name: 'duration_s', label: 'Task duration (s)', ...seconds, initial: '5' },
 ]
-/** How a framework may answer offers. */
+/** The scheduling policies with which a framework can answer offers. */
 const POLICIES: readonly Option[] = [
   { value: 'greedy', text: 'Greedy: use any offer that fits' },
   { value: 'delay', text: 'Delay: wait for data locality' },
   { value: 'manual', text: 'Manual: you answer the offers' },
 ]
-/** More agents than these do not fit into the form of a task, and are looked for by name. */
+/** With more agents, the task form does not list them, and the user finds an agent by name instead. */
 const MOST_LISTED = 8
 
 type Values = Readonly<Record<string, string>>
 
-/** For each framework that leaves its answer to the user: to give it, or to decline at once. */
+/** An Answer and a Decline button for each manual framework that has an open offer. */
 export function AnswerButtons({ world }: { world: World<MesosState> }) {
   return openAnswers(world).map((answer) => (
     <Fragment key={answer.framework}>
@@ -56,7 +56,10 @@ export function AnswerButtons({ world }: { world: World<MesosState> }) {
   ))
 }
 
-/** What a user can ask of the cluster at any step, after what is asked of the user. */
+/**
+ * The actions that the user can perform on the cluster at any step. `children`, the buttons that answer an offer, come
+ * first.
+ */
 export function ActionBar({ children }: { children?: ReactNode }) {
   const opened = useSession((session) => session.opened)
   const control = useOneOpen()
@@ -66,7 +69,7 @@ export function ActionBar({ children }: { children?: ReactNode }) {
   const live = frameworks.filter((name) => world.status(name) === 'up')
   const names = agents.map(({ name }) => name)
   if (use(InLayer)) return <LayerMenu layers={LAYERS} />
-  // The two buttons that answer an offer take the places of these among the primary actions.
+  // While an offer is open, its two buttons replace the agent actions among the primary actions.
   const isAnswering = children !== undefined && openAnswers(world).length > 0
   const agentActions = (
     <>
@@ -161,7 +164,7 @@ export function ActionBar({ children }: { children?: ReactNode }) {
   )
 }
 
-/** Selects the agent that a user names, in capitals or not. Returns whether there is one. */
+/** Selects the agent with the given name, ignoring case. Returns whether that agent exists. */
 function find(wanted: string, agents: readonly string[]): boolean {
   const found = agents.find((agent) => agent.toLowerCase() === wanted.toLowerCase())
   if (found !== undefined) useView.getState().select(found)

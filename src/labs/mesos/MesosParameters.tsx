@@ -13,7 +13,7 @@ const ALLOCATOR_TITLES = Object.fromEntries(
   Object.entries(allocators).map(([name, { title }]) => [name, title]),
 ) as Record<AllocatorName, string>
 
-/** The parameters of a cluster; each change runs it again at once. */
+/** The controls for the cluster's parameters. Each change runs the scenario again immediately. */
 export function MesosParameters() {
   const scenario = useSession((session) => session.opened?.scenario)
   if (scenario === undefined) return null
@@ -41,7 +41,7 @@ export function MesosParameters() {
   )
 }
 
-/** The allocation module, how often it runs, and the quotas. */
+/** The controls for the allocation module, the allocation interval and the quotas. */
 function MasterParameters({ config }: { config: MesosConfig }) {
   return (
     <>
@@ -62,7 +62,7 @@ function MasterParameters({ config }: { config: MesosConfig }) {
   )
 }
 
-/** Whole seconds only; a scenario with another interval keeps it. */
+/** Edits whole seconds only. It is hidden if the scenario has a fractional interval. */
 function Interval({ config, onChange }: { config: MesosConfig; onChange(seconds: number): void }) {
   const { allocation_interval_s: seconds } = config
   if (fromSeconds(seconds) % fromSeconds(1) !== 0) return null

@@ -28,13 +28,13 @@ import { nodeActions } from './nodeActions.ts'
 import { openAnswers } from './picture/answers.ts'
 import { castOf } from './picture/cast.ts'
 
-/** Room that the actions take under the figure. */
+/** The height reserved for the actions below the figure, in pixels. */
 const ACTIONS = 68
-/** The same on a phone, where only the answers stand there. */
+/** The height reserved on a phone, where only the answer buttons are below the figure. */
 const ANSWERS = 60
 const NARROW = 560
 
-/** The cluster; while the user answers an offer, that takes its place. */
+/** Shows the cluster, or the answer sheet while the user answers an offer. */
 export function MesosStage() {
   const frame = useSession((session) => session.opened?.frame)
   const draft = useDraft((answering) => answering.draft)
@@ -57,7 +57,9 @@ export function MesosStage() {
   )
 }
 
-/** Frameworks above, the master between, agents below, and what goes between them. */
+/**
+ * Draws the frameworks at the top, the master in the middle, the agents at the bottom, and the messages between them.
+ */
 function ClusterStage() {
   const opened = useSession((session) => session.opened)
   const presenting = useView((view) => view.presenting)
@@ -74,7 +76,7 @@ function ClusterStage() {
     if (frame === undefined || size === undefined) return undefined
     const narrow = size.width < NARROW
     const cast = castOf(frame as World<MesosState>)
-    // Who may have offers to answer keeps room for the buttons, at every step.
+    // If any framework is manual, reserve space for the answer buttons at every step.
     const answers = cast.frameworks.some((name) => (frame.state(name) as FrameworkState).policy === 'manual')
     const below = narrow ? (answers ? ANSWERS : 8) : presenting ? 12 : ACTIONS
     return layOut(cast, size, narrow ? Math.min(0.9, zoom) : zoom, below)

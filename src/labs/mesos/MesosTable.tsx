@@ -5,7 +5,7 @@ import type { MesosState } from '../../protocols/mesos/state.ts'
 import { TwinTable, TwinTables } from '../../ui/TwinTable.tsx'
 import { castOf } from './picture/cast.ts'
 
-/** The cluster as tables: what the figure shows, for screen readers and for reading exactly. */
+/** The cluster as tables, for screen readers and for reading exact values. */
 export function MesosTable({ world }: { world: World<MesosState> }) {
   const master = bookOf(world)
   const { agents, frameworks } = castOf(world)

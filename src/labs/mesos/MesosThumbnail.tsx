@@ -14,10 +14,10 @@ import styles from './MesosThumbnail.module.css'
 import { castOf } from './picture/cast.ts'
 
 const ZOOM = 0.75
-/** How many lines stand for what an offer holds. */
+/** The placeholder lines that represent the text of an offer. */
 const LINES = [0, 1, 2] as const
 
-/** The agents of a frame with what is on offer, small and without words. */
+/** A small drawing of the agents, the master and an offer, without text. */
 function MesosThumbnail({ frame, width, height }: { frame: Frame<unknown>; width: number; height: number }) {
   const { marks, layout } = useMemo(() => {
     const layout = thumbnailLayout(castOf(frame as World<MesosState>), width, height, ZOOM)

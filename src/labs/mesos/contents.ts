@@ -1,10 +1,10 @@
 import type { LabContents, PageEntry } from '../lab.ts'
 
-/** Runs with a goal, from easy to hard. */
+/** The group of scenarios that have a goal, ordered from easy to hard. */
 const CHALLENGES = 'Challenges'
 const SIMPLER = 'Without competition for resources'
 
-/** @param experiments the page of measurements, which labs share, with a few words for the picker. */
+/** @param experiments Creates the entry for the experiments page, which all labs share, with a hint for the picker. */
 export const contents = (experiments: (hint: string) => PageEntry): LabContents => ({
   scenarios: [
     {

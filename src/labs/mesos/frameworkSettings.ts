@@ -3,15 +3,17 @@ import type { MesosConfig } from '../../protocols/mesos/config.ts'
 import type { Resources } from '../../protocols/mesos/resources.ts'
 import { editScenario } from '../../store/editScenario.ts'
 
-/** What a scenario says of a framework. */
+/** A framework's configuration in a scenario. */
 export type FrameworkSettings = MesosConfig['frameworks'][number]
 
-/** A framework as the scenario has it, or as the action that added it later. */
+/**
+ * Returns a framework's settings from the scenario's configuration, or from the action that adds the framework later.
+ */
 export function settingsOf(scenario: Scenario, name: string): FrameworkSettings | undefined {
   return allSettings(scenario).find((one) => one.name === name)
 }
 
-/** Whether the user answers the offers of a framework. */
+/** Whether the user answers the offers of at least one framework. */
 export const hasManualFramework = (scenario: Scenario): boolean =>
   allSettings(scenario).some(({ policy }) => policy === 'manual')
 
@@ -22,7 +24,7 @@ function allSettings({ config, actions }: Scenario): FrameworkSettings[] {
   return [...(config as MesosConfig).frameworks, ...added]
 }
 
-/** Changes how a framework is set up, and runs the scenario again. */
+/** Changes a framework's settings and runs the scenario again. */
 export function changeFramework(name: string, what: string, settings: Partial<FrameworkSettings>): void {
   editScenario(what, (old) => withFramework(old, name, settings))
 }
@@ -39,10 +41,13 @@ function withFramework(old: Scenario, name: string, settings: Partial<FrameworkS
   return { ...old, actions, config: { ...config, frameworks } }
 }
 
-/** The role that a framework is in unless it has another. What is kept for everybody is kept for nobody. */
+/** The role of a framework that has no explicit role. It cannot have a quota, because all frameworks share it. */
 const EVERYBODY = '*'
 
-/** The roles that can have a quota, with what is kept for them; a framework without a role counts as one. */
+/**
+ * Returns the roles that can have a quota, each with its guaranteed resources (`kept`). A framework without a role
+ * counts as its own role.
+ */
 export function quotasOf(scenario: Scenario): { role: string; kept: Resources | undefined }[] {
   const { quota = [] } = scenario.config as MesosConfig
   const roles = allSettings(scenario).map(({ name, role }) =>
@@ -54,7 +59,7 @@ export function quotasOf(scenario: Scenario): { role: string; kept: Resources | 
   })
 }
 
-/** Keeps so much for a role, or nothing, and runs the scenario again. A framework without a role gets one of its own. */
+/** Sets or removes a role's quota and runs the scenario again. A framework without a role is given its own role. */
 export function changeQuota(role: string, kept: Resources | undefined): void {
   editScenario('the quota', (old) => {
     const isAlone = settingsOf(old, role)?.role === EVERYBODY

@@ -1,20 +1,20 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 
-/** Five colours, each solid, striped and dotted. */
+/** Five colors, each solid, striped and dotted. */
 const [COLOURS, LOOKS] = [5, 15]
 const PATTERNS = ['solid', 'stripes', 'dots'] as const
 
-/** The look of a framework everywhere on the page: a colour with a pattern, and the letters of its tasks. */
+/** How a framework is drawn everywhere on the page: a color with a pattern, and the letters that label its tasks. */
 export interface Identity {
   readonly name: string
-  /** 0..14; neighbours differ in the colour and in the pattern. */
+  /** The style index, from 0 to 14. Consecutive indices differ in both color and pattern. */
   readonly look: number
-  /** `H` for Hadoop; two letters where another framework begins with the same one. */
+  /** `H` for Hadoop. Two letters if another framework starts with the same letter. */
   readonly letters: string
 }
 
-/** The colour, one of `--cat-1` to `--cat-5`, and the pattern of a look. */
+/** Returns the color (`--cat-1` to `--cat-5`) and the pattern for a style index. */
 export function lookOf(look: Identity['look']): {
   colour: 1 | 2 | 3 | 4 | 5
   pattern: (typeof PATTERNS)[number]
@@ -25,15 +25,15 @@ export function lookOf(look: Identity['look']): {
   }
 }
 
-/** What a shape of this identity is filled with; the patterns are in `ui/FigureDefs.tsx`. */
+/** Returns the SVG fill for a framework's shapes. The patterns are defined in `SharedSvgDefs`. */
 export function fillOf({ look }: Pick<Identity, 'look'>): string {
   const { colour, pattern } = lookOf(look)
   return pattern === 'solid' ? `var(--cat-${colour})` : `url(#${pattern}-cat-${colour})`
 }
 
 /**
- * The look that goes with a name, so that a framework has the same one in every scenario. Single letters and
- * numbered names follow each other. With these constants Hadoop and MPI have the first two looks, and so have A and B.
+ * Derives a style index from a name, so that a framework looks the same in every scenario. Consecutive letters and
+ * numbered names get consecutive indices. The constants give Hadoop and MPI the first two styles, and A and B too.
  */
 function lookOfName(name: string): number {
   const number = numberOf(name) ?? ''
@@ -43,7 +43,10 @@ function lookOfName(name: string): number {
   return (hash + 10 + Number(number)) % LOOKS
 }
 
-/** Each name's own look; where an earlier one has that, the next that is free, as long as there are any. */
+/**
+ * Gives each name its own style index. If an earlier name has that index, uses the next free one, as long as any is
+ * free.
+ */
 function looksOf(names: readonly string[]): number[] {
   const taken = new Set<number>()
   return names.map((name) => {
@@ -54,12 +57,15 @@ function looksOf(names: readonly string[]): number[] {
   })
 }
 
-/** The frameworks that take part, in the order in which they came, each with its look. */
+/** Returns the style of each framework that has not been removed, in the order in which the frameworks were added. */
 export function identitiesOf(world: World<MesosState>): ReadonlyMap<string, Identity> {
   return new Map([...allIdentities(world)].filter(([name]) => world.status(name) !== 'stopped'))
 }
 
-/** The same with those that have been removed: the others keep their looks when one goes. */
+/**
+ * Returns the styles of all frameworks, including removed ones, so that removing a framework does not change the other
+ * styles.
+ */
 export function allIdentities(world: World<MesosState>): ReadonlyMap<string, Identity> {
   const names = world.addresses.filter((address) => world.state(address)?.role === 'framework').map(String)
   const looks = looksOf(names)
@@ -73,9 +79,10 @@ export function allIdentities(world: World<MesosState>): ReadonlyMap<string, Ide
   )
 }
 
-/** A task in few characters: "H1" for task 1 of Hadoop, "J1·3" for task 3 of its job 1. */
+/** Returns a short label for a task: "H1" for task 1 of Hadoop, "J1·3" for task 3 of its job 1. */
 export function taskLabel(identity: Identity | undefined, task: string, job: string | null = null): string {
-  // A map and a reduce may have one number, and the sentence calls them by these names.
+  // Keep MapReduce task names, because a map and a reduce task can have the same number and the narration uses these
+  // names.
   if (/^[mr]\d+(?:\.\d+)?$/.test(task)) return task
   const number = numberOf(task)
   const jobs = jobLabel(job)
@@ -83,7 +90,7 @@ export function taskLabel(identity: Identity | undefined, task: string, job: str
   return `${identity?.letters ?? ''}${number ?? task.slice(0, 3)}`
 }
 
-/** "J1" for job 1; undefined for a job whose name has no number, which is too long for a figure. */
+/** Returns "J1" for job 1. Returns undefined for a job name without a number, which would be too long for a figure. */
 function jobLabel(job: string | null): string | undefined {
   const number = job === null ? undefined : numberOf(job)
   return number === undefined ? undefined : `${job?.slice(0, 1).toUpperCase()}${number}`

@@ -1,4 +1,4 @@
-/** What the figure can show, in the order of the switches. */
+/** The optional layers of the figure, in the order of the View menu. */
 export const LAYERS = [
   { name: 'files', label: 'Input files', on: true },
   { name: 'table', label: 'Table view', on: false },

@@ -4,7 +4,7 @@ import { perform } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 import { changeFramework } from './frameworkSettings.ts'
 
-/** What can be done to a node now: the items of its menu. */
+/** Returns the menu items that are currently available for a node. */
 export function nodeActions(node: string, world: World<MesosState>): MenuItem[] {
   const state = world.status(node) === 'up' ? world.state(node) : undefined
   const buttons = nodeButtons(node, world)
@@ -18,7 +18,7 @@ const ALLOCATE: MenuItem = {
   run: () => perform({ do: 'allocate' }),
 }
 
-/** The same without what the actions under the figure offer, too: the buttons of the inspector. */
+/** Returns the inspector's buttons for a node: its menu items without those that also appear below the figure. */
 export function nodeButtons(node: string, world: World<MesosState>): MenuItem[] {
   const state = world.state(node)
   if (state === undefined || world.status(node) === 'stopped') return []
@@ -67,7 +67,10 @@ function answersOf(framework: string, { offers }: FrameworkState): MenuItem[] {
   ]
 }
 
-/** The user takes the scheduler's place, or gives it back: the scenario runs again with that. */
+/**
+ * Returns the item that switches a framework between manual and automatic scheduling. Switching runs the scenario
+ * again.
+ */
 function policyItem(framework: string, { policy }: FrameworkState): MenuItem {
   return policy === 'manual'
     ? {

@@ -1,6 +1,6 @@
 import type { Sign } from '../lab.ts'
 
-/** Resources, and who has them. */
+/** The legend entries for resources, executors, offers and frameworks. */
 export const mesosSigns: readonly Sign[] = [
   {
     drawing: (

@@ -1,7 +1,9 @@
 import type { AgentConfig, FrameworkConfig, MesosConfig } from '../../protocols/mesos/config.ts'
 import { agentSpecs } from '../../protocols/mesos/specs.ts'
 
-/** A configuration with so many agents: the last ones go, or new ones like the last one come. */
+/**
+ * Returns the configuration with `count` agents, by removing agents from the end or adding copies of the last agent.
+ */
 export function withAgents(config: MesosConfig, count: number): MesosConfig {
   if (!Array.isArray(config.agents)) return { ...config, agents: { ...config.agents, count } as MesosConfig['agents'] }
   const agents = config.agents as AgentConfig[]
@@ -11,7 +13,10 @@ export function withAgents(config: MesosConfig, count: number): MesosConfig {
   return { ...config, agents: kept, frameworks: knowingOnly(config.frameworks, kept) }
 }
 
-/** A configuration with so many frameworks: the last ones go, or new ones with the tasks of the last one come. */
+/**
+ * Returns the configuration with `count` frameworks, by removing frameworks from the end or adding copies of the last
+ * framework.
+ */
 export function withFrameworks(config: MesosConfig, count: number): MesosConfig {
   const frameworks = config.frameworks.slice(0, count)
   const last = config.frameworks.at(-1)
@@ -21,7 +26,7 @@ export function withFrameworks(config: MesosConfig, count: number): MesosConfig 
   return { ...config, frameworks }
 }
 
-/** Tasks cannot prefer machines that are not there. */
+/** Removes agents that no longer exist from the tasks' preferred agents. */
 function knowingOnly(frameworks: readonly FrameworkConfig[], agents: readonly AgentConfig[]): FrameworkConfig[] {
   const names = new Set(agents.map(({ name }) => name))
   return frameworks.map((framework) => ({
@@ -33,7 +38,7 @@ function knowingOnly(frameworks: readonly FrameworkConfig[], agents: readonly Ag
   }))
 }
 
-/** `F3`, or with the first number after that which nobody has. */
+/** Returns a name such as `F3`, with the first unused number after the existing items. */
 function freshName(stem: string, config: MesosConfig, kept: readonly { readonly name: string }[]): string {
   const taken = new Set([...agentSpecs(config.agents), ...config.frameworks, ...kept].map(({ name }) => name))
   let number = kept.length + 1

@@ -19,7 +19,10 @@ function keySteps() {
   return opened === undefined ? [] : beatsOf(opened)
 }
 
-/** Changes the configuration and shows where the first tasks run. At the end of the run, every agent is empty. */
+/**
+ * Changes the configuration and moves to the step where the first tasks are placed, because every agent is empty at the
+ * end of the run.
+ */
 export function rerunWith(what: string, change: (config: MesosConfig) => MesosConfig): void {
   editConfig(what, change, LAST_STEP)
   void whenRecorded(({ recording }) => usePlayer.getState().seek(firstTasksPlacedStep(recording)))

@@ -18,7 +18,7 @@ import { MesosInspector } from './panes/MesosInspector.tsx'
 import { SharesPane } from './panes/SharesPane.tsx'
 import { mesosSigns } from './signs.tsx'
 
-/** The page of the Mesos lab. */
+/** The components and settings of the Mesos lab's page. */
 export const mesosViews: LabViews = {
   Stage: MesosStage,
   Parameters: MesosParameters,
@@ -59,7 +59,7 @@ function addressesOf(frame: Frame<unknown>, role: MesosState['role']): Address[]
   return world.addresses.filter((address) => world.state(address)?.role === role)
 }
 
-/** Frameworks, the master, then the agents that anything happens on. */
+/** Returns the timeline's lanes: the frameworks, the masters, and then the agents that are involved in any step. */
 function lanes(recording: Recording<unknown>, length: number): readonly Address[] {
   const frame = recording.frame(length)
   const taking = new Set(recording.steps.slice(0, length).map((step) => nodeOfStep(recording, step)))

@@ -5,7 +5,7 @@ import { kindsOf, words } from '../../protocols/mesos/resources.ts'
 import type { AgentState, Decision, FrameworkState, Task } from '../../protocols/mesos/state.ts'
 import { type Identity, taskLabel } from './identity.ts'
 
-/** What a framework with these open offers is about, in a line: "2 tasks: H1 on S1, H2 on S2". */
+/** Summarizes a framework's status in one line, such as "2 tasks: H1 on S1, H2 on S2". */
 export function frameworkWords(
   { tasks, queue, policy }: FrameworkState,
   offers: readonly unknown[],
@@ -37,7 +37,10 @@ export function frameworkWords(
   return done === 0 ? 'no tasks' : `${counted(done, 'task')} finished`
 }
 
-/** How many tasks of each job run: "job 1: 4 tasks, job 2: 3 tasks"; undefined where some have no job. */
+/**
+ * Formats the number of placed tasks per job: "job 1: 4 tasks, job 2: 3 tasks". Returns undefined if a placed task has
+ * no job.
+ */
 function jobWords(tasks: FrameworkState['tasks']): string | undefined {
   const counts = new Map<string, number>()
   for (const { job, state } of Object.values(tasks)) {
@@ -50,7 +53,7 @@ function jobWords(tasks: FrameworkState['tasks']): string | undefined {
 
 const isPlaced = (state: Task['state']) => state === 'staging' || state === 'running'
 
-/** A message in the words of its capsule in the figure, where there is little room. */
+/** Returns a short label for a message's capsule in the figure. */
 export function shortLabel(message: MesosMessage): string {
   switch (message.kind) {
     case 'registerAgent':
@@ -87,12 +90,15 @@ export function counted(count: number, what: string): string {
   return count === 1 ? `1 ${what}` : `${count} ${what}s`
 }
 
-/** A text in at most so many characters. */
+/** Truncates a text to at most `maxLength` characters, including the ellipsis. */
 export function cut(text: string, most: number): string {
   return text.length <= most ? text : `${text.slice(0, Math.max(1, most - 1))}…`
 }
 
-/** A name that nobody has: `stem` with the first number that is free, or alone where that is enough. */
+/**
+ * Returns an unused name: `stem` alone if it is free and longer than one letter, and otherwise `stem` with the first
+ * free number.
+ */
 export function freeName(stem: string, world: { status(name: string): unknown }): string {
   const isShort = stem.length > 1 && world.status(stem) === undefined
   if (isShort) return stem
@@ -101,7 +107,7 @@ export function freeName(stem: string, world: { status(name: string): unknown })
   return `${stem}${number}`
 }
 
-/** What an agent runs: "Hadoop’s task 1", or how many tasks. */
+/** Describes the tasks on an agent: "Hadoop’s task 1", or the number of tasks. */
 export function runningWords(tasks: AgentState['tasks']): string {
   if (tasks.length === 0) return 'no tasks'
   const [first] = tasks
@@ -110,7 +116,7 @@ export function runningWords(tasks: AgentState['tasks']): string {
     : counted(tasks.length, 'task')
 }
 
-/** For each framework that has an executor on an agent, which tasks it runs: "Hadoop: task 1, task 4; MPI: idle". */
+/** Lists the tasks of each executor on an agent: "Hadoop: task 1, task 4; MPI: idle". */
 export function executorWords({ executors, tasks }: AgentState): string {
   const words = Object.keys(executors).map((framework) => {
     const own = tasks.filter((task) => task.framework === framework)
@@ -119,7 +125,7 @@ export function executorWords({ executors, tasks }: AgentState): string {
   return words.join('; ') || 'none'
 }
 
-/** How the tasks of a framework stand: "1 waiting, 2 starting, 3 done". */
+/** Counts a framework's tasks by state: "1 waiting, 2 starting, 3 done". */
 export function taskCounts(tasks: FrameworkState['tasks']): string {
   const count = (...states: readonly Task['state'][]) =>
     Object.values(tasks).filter(({ state }) => states.includes(state)).length
@@ -135,7 +141,7 @@ export function taskCounts(tasks: FrameworkState['tasks']): string {
   return parts.length === 0 ? 'none' : parts.join(', ')
 }
 
-/** Why a framework got nothing in its turn, in the ledger. */
+/** The labels for the reasons why the master skipped a framework, as shown in the offer log. */
 export const PASSED = {
   suppressed: 'suppressed',
   filtered: 'declined',
@@ -143,7 +149,10 @@ export const PASSED = {
   kept: 'blocked by a quota',
 } as const
 
-/** Whom an offer went to, and how it stood beside the others: "to MPI (0%); Hadoop 20%". Who was passed over with the reason. */
+/**
+ * Names the framework that got an offer and compares it with the others: "to MPI (0%); Hadoop 20%". For a skipped
+ * framework, gives the reason instead of its share.
+ */
 export function decisionWords({ picked, standings, passed }: Decision, allocator: AllocatorName): string {
   const module = allocators[allocator]
   const own = standings.filter(({ framework }) => framework === picked).map(({ figure }) => module.words(figure))
@@ -157,7 +166,7 @@ export function decisionWords({ picked, standings, passed }: Decision, allocator
   return others.length === 0 ? to : `${to}; ${shortList(others)}`
 }
 
-/** Why it was the picked framework's turn, and not the next one's. */
+/** Explains why the master chose this framework over the runner-up. */
 export function reasonWords({ reason, standings }: Decision, allocator: AllocatorName): string {
   if (reason === null)
     return standings.length === 1

@@ -8,7 +8,7 @@ import type { Picture } from './picture/picture.ts'
 import { seeksKey } from './picture/quest.ts'
 import { standingOf } from './picture/standing.ts'
 
-/** What a user can ask of the overlay at any step. */
+/** The action bar: forms for the requests that the user can send to the overlay at any step. */
 export function OverlayActions({ picture: { frame, ids, rules, subject, quest } }: { picture: Picture }) {
   const live = ids.filter((id) => standingOf(frame, id) === 'member')
   const key = quest && seeksKey(quest) ? quest.errand.key : Math.floor((5 / 16) * 2 ** rules.bits)

@@ -24,7 +24,7 @@ const NUMBERS = {
   alpha: { label: 'α', title: 'Number of nodes that a lookup queries in parallel', min: 1, max: 8 },
 } as const
 
-/** The first one leads the Settings menu. */
+/** The parameters that are specific to each overlay. The first in each list appears at the top of the Settings menu. */
 const OWN: Readonly<Record<OverlayName, readonly (keyof typeof NUMBERS)[]>> = {
   can: ['dimensions'],
   pastry: ['digitBits', 'leaves'],
@@ -40,7 +40,7 @@ const COUNTS = [4, 8, 16, 32, 64, 256, 1024]
 
 const edit = (what: string, values: Partial<OverlayConfig>) => editScenario(what, (old) => withValues(old, values))
 
-/** The parameters of an overlay; each change runs the scenario again at once. */
+/** The controls for the overlay's parameters. Each change reruns the scenario immediately. */
 export function OverlayParameters() {
   const scenario = useSession((session) => session.opened?.scenario)
   if (scenario?.lab !== 'overlays') return null

@@ -20,13 +20,13 @@ import { peerActions } from './peerActions.ts'
 import type { Picture } from './picture/picture.ts'
 import { usePicture } from './usePicture.ts'
 
-/** The figure of the overlay that runs, with its actions and layer switches. */
+/** The figure of the current overlay, with its action bar and layer switches. */
 export function OverlayStage() {
   const picture = usePicture()
   return picture && <Stage picture={picture} />
 }
 
-/** What the actions and the page's margins leave of a stage, before zoom. */
+/** Returns the part of the stage that remains after the action bar and the page margins, in pixels before zoom. */
 function roomOf({ width, height }: Size, zoom: number, presenting: boolean): Box {
   const isPhone = width < 560
   const left = isPhone ? 12 : width < 860 && !presenting ? 20 : 32
@@ -51,7 +51,7 @@ function Stage({ picture }: { picture: Picture }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)
   const pageZoom = useFigureZoom()
-  // In a small frame the whole figure matters more than large words; on a large screen both can be had.
+  // On a small stage, showing the whole figure matters more than large text. A large stage has space for both.
   const zoom = size
     ? Math.max(
         1,

@@ -11,10 +11,12 @@ import type { Picture } from './picture/picture.ts'
 import { progressOf } from './picture/progress.ts'
 import { standingOf } from './picture/standing.ts'
 
-/** Of more contacts a row has their number; those of the selected node are all listed. */
+/**
+ * A row with more contacts than this shows only their count. The selected node's contacts are always listed in full.
+ */
 const MOST_LISTED = 16
 
-/** What the figure shows, for screen readers and for reading exactly. */
+/** The table view of the figure, for screen readers and for reading exact values. */
 export function OverlayTables({ picture: { frame, rules, ids, quest, subject, focus } }: { picture: Picture }) {
   const shown = shownRows(ids, focus.nodes as Id[], subject)
   const own = frame.state(subject) as Peer

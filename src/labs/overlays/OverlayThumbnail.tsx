@@ -21,7 +21,7 @@ import { pictureOf } from './picture/picture.ts'
 
 const ZOOM = 0.55
 
-/** The figure without what explains it. */
+/** Returns the figure without its explanatory panels. */
 function bare(picture: Picture, room: Box): Composition {
   const { rules, quest } = picture
   if (rules.overlay === 'can') {
@@ -58,7 +58,7 @@ function bare(picture: Picture, room: Box): Composition {
   return { plan, ground: <PrefixRing picture={picture} plan={plan} leaves /> }
 }
 
-/** A frame, small and without words. */
+/** Draws a frame at a small size and without text. */
 function OverlayThumbnail({ frame, width, height }: Size & { frame: Frame<unknown> }) {
   const picture = pictureOf(frame as Frame<Peer>)
   const { plan, ground } = bare(picture, {

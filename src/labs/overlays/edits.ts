@@ -9,7 +9,10 @@ export const hasDigits = (overlay: OverlayName): boolean => overlay === 'pastry'
 
 export const nodeCount = ({ nodes }: OverlayConfig): number => (Array.isArray(nodes) ? nodes.length : nodes.count)
 
-/** A scenario with other values. An identifier is a whole number of digits, so its bits go along where they can. */
+/**
+ * Returns the scenario with the given config values. An ID must consist of whole digits, so `bits` is rounded up to a
+ * multiple of the digit size (or down, to stay within 32 bits).
+ */
 export function withValues(scenario: Scenario, values: Partial<OverlayConfig>): Scenario {
   const config = { ...(scenario.config as OverlayConfig), ...values }
   const unit = hasDigits(config.overlay) ? config.digitBits : 1
@@ -18,8 +21,9 @@ export function withValues(scenario: Scenario, values: Partial<OverlayConfig>): 
 }
 
 /**
- * A scenario with so many nodes. Those that its script names stay; the latest of the others go, or hashed ones join.
- * Where the space would be more than half full, every identifier gets more bits at its end, and so keeps its place.
+ * Returns the scenario with `count` nodes. Nodes that appear in its actions are kept. The most recently joined other
+ * nodes are removed, or nodes with hashed IDs are added. If the ID space would be more than half full, bits are
+ * appended to every ID, which keeps its relative position.
  */
 export function withNodes(scenario: Scenario, count: number): Scenario {
   const old = scenario.config as OverlayConfig

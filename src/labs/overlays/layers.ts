@@ -1,7 +1,7 @@
 import type { OverlayName } from '../../protocols/overlays/config.ts'
 import type { Layer } from '../../ui/LayerSwitches.tsx'
 
-/** What is drawn besides the nodes. `contacts`: whom the subject knows. */
+/** The visibility of each optional layer of the figure. `contacts` shows the nodes that the focused node knows. */
 export type Layers = Readonly<Record<'contacts' | 'keys' | 'route' | 'table', boolean>>
 
 type Switch = Layer & { readonly name: keyof Layers }

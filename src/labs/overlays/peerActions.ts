@@ -5,7 +5,7 @@ import { perform } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 import { standingOf } from './picture/standing.ts'
 
-/** What can be done to a node now: items of its menu, and buttons of the inspector. */
+/** Returns the actions currently available for a node. They appear in its menu and as buttons in the inspector. */
 export function peerActions(node: Id, world: World<Peer>): MenuItem[] {
   const standing = standingOf(world, node)
   if (standing === 'down')

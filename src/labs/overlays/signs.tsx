@@ -17,7 +17,7 @@ const digits = (marks: 'prefix' | 'difference', digitBits: number, id: Id, key: 
   />
 )
 
-/** The shapes of the three figures. */
+/** The legend entries for all three kinds of figure: zones, ring and tree. */
 export const overlaySigns: readonly Sign[] = [
   {
     drawing: [styles.neighbours, styles.given, styles.vacant].map((look, i) => (

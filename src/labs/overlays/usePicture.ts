@@ -6,7 +6,7 @@ import { useView } from '../../store/view.ts'
 import type { Picture } from './picture/picture.ts'
 import { pictureOf } from './picture/picture.ts'
 
-/** What the step on screen shows. */
+/** Returns the view model of the current step, or undefined if no overlay scenario is open. */
 export function usePicture(): Picture | undefined {
   const frame = useSession(({ opened }) => (opened?.scenario.lab === 'overlays' ? opened.frame : undefined))
   const selected = useView((view) => view.selected)

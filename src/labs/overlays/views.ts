@@ -13,7 +13,7 @@ import { OverlayInspector } from './panes/OverlayInspector.tsx'
 import { standingOf } from './picture/standing.ts'
 import { overlaySigns } from './signs.tsx'
 
-/** The page of the lab of CAN, Pastry, Tapestry and Kademlia. */
+/** The views of the lab for CAN, Pastry, Tapestry and Kademlia. */
 export const overlayViews: LabViews = {
   Stage: OverlayStage,
   Parameters: OverlayParameters,

@@ -19,7 +19,7 @@ import { firstKey, writersOf } from './picture/cast.ts'
 import { shownOf } from './picture/shown.ts'
 import { sideFields } from './sideField.ts'
 
-/** What a user can ask of the system at any step. */
+/** The actions that the user can perform at any step: write, read and partition. */
 export function ActionBar() {
   const opened = useSession((session) => session.opened)
   const control = useOneOpen()
@@ -31,7 +31,7 @@ export function ActionBar() {
   const clients = (frame.addresses as readonly Name[]).filter((name) => !config.nodes.includes(name))
   const writers = writersOf(frame, scenario.actions)
   const writer = shown.put?.client ?? clients[0] ?? 'writer'
-  // Where everybody puts, somebody else reads: it has a box of its own below.
+  // If every client is a writer, default to a new reader, which gets its own box below the replicas.
   const reader = shown.get?.client ?? clients.findLast((name) => !writers.has(name)) ?? 'reader'
   const replicas = placementOf(config)(key)
   const sides = sideFields(frame, config)
@@ -70,7 +70,8 @@ export function ActionBar() {
             name: 'from',
             label: 'Replicas to ask first (default: all)',
             kind: 'set',
-            // Another key may be on other nodes: all are offered, those of the key that is shown first.
+            // The user may enter a key that is stored on other nodes, so list all nodes, starting with the current
+            // key's replicas.
             options: [...replicas, ...config.nodes.filter((name) => !replicas.includes(name))],
             initial: '',
           },

@@ -7,7 +7,10 @@ import { ActionForm } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { useCutting } from './cutting.ts'
 
-/** Cuts the network in two, by a form or by a line over the figure; where it is cut, heals it. */
+/**
+ * Splits the network in two, using a form or a line drawn across the figure. During a partition, shows a button that
+ * heals it.
+ */
 export function CutAction({
   frame,
   config,
@@ -33,7 +36,7 @@ export function CutAction({
   const half = config.nodes.slice(Math.ceil(config.nodes.length / 2))
   return (
     <ActionForm
-      // A line over the figure has the form's answer: it does not come back with the next cut.
+      // Drawing a line closes the form. The form must stay closed after the partition has healed.
       open={open && armed}
       onOpenChange={(on) => {
         onOpenChange(on)

@@ -21,7 +21,7 @@ const SCHEMES = { quorum: 'Quorum consensus', leader: 'Single leader', everyone:
 
 const edit = (what: string, change: Partial<QuorumConfig>) => editScenario(what, (old) => withConfig(old, change))
 
-/** What only quorums know: the other schemes have nothing but this. */
+/** Only the quorum scheme supports these policies. The other schemes require the values given here. */
 const PLAIN = {
   read: 'none',
   versions: 'timestamp',
@@ -30,7 +30,7 @@ const PLAIN = {
   unreachable: 'refuse',
 } as const satisfies Partial<QuorumConfig>
 
-/** The policies of a quorum scenario; a change runs it again at once. */
+/** Form fields for the policies of a quorum scenario. A change reruns the scenario immediately. */
 export function PolicyFields({ config }: { config: QuorumConfig }) {
   const { scheme, read, versions, sloppy, hintedHandoff, unreachable } = config
   return (
@@ -92,7 +92,7 @@ export function PolicyFields({ config }: { config: QuorumConfig }) {
   )
 }
 
-/** "after 1 follower", as far as there are so many. */
+/** Returns an option such as "After 1 follower ack" for each possible number of followers. */
 function afterFollowers(n: number): Record<string, string> {
   return Object.fromEntries(
     Array.from({ length: n - 1 }, (_, i) => [`${i + 1}`, `After ${i + 1} follower ack${i === 0 ? '' : 's'}`]),

@@ -4,7 +4,9 @@ import type { Standing } from '../../ui/Listing.tsx'
 
 const NO_RUNNING_LINE: Standing = new Map()
 
-/** The pseudocode of the current step. Before the first step, it is the whole listing, which begins with put(). */
+/**
+ * Shows the pseudocode of the current step. Before the first step, shows the whole listing, which begins with put().
+ */
 export function QuorumCode() {
   const isAtStart = useSession((session) => session.opened?.cursor === 0)
   return isAtStart ? <CodePane standing={NO_RUNNING_LINE} /> : <CodePane />

@@ -7,7 +7,10 @@ import { SeedStepper } from '../../ui/SeedStepper.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
 import { PolicyFields } from './PolicyFields.tsx'
 
-/** The delay that the stepper changes: that of writes where the scenario gives them one, else of all messages. */
+/**
+ * The delay that the stepper edits: the write delay if the scenario defines one, and otherwise the delay of all
+ * messages.
+ */
 interface Delay {
   readonly label: string
   readonly title: string
@@ -45,7 +48,7 @@ function delayOf({ config, network }: Scenario): Delay | undefined {
       }
 }
 
-/** The mean of a delay that has one parameter; undefined for the others. */
+/** Returns the mean of a constant or exponential delay, or undefined for other distributions. */
 function meanOf(latency: Latency): number | undefined {
   if (typeof latency === 'number') return latency
   return latency.kind === 'exponential' ? latency.mean : undefined
@@ -55,7 +58,7 @@ function withMean(latency: Latency, mean: number): Latency {
   return typeof latency === 'number' ? mean : { kind: 'exponential', mean }
 }
 
-/** The parameters of a quorum scenario besides N, W and R; each change runs it again at once. */
+/** Form fields for the parameters other than N, W and R. A change reruns the scenario immediately. */
 export function QuorumParameters() {
   const scenario = useSession((session) => session.opened?.scenario)
   if (scenario === undefined) return null

@@ -35,12 +35,12 @@ import styles from './QuorumStage.module.css'
 import { QuorumTable } from './QuorumTable.tsx'
 import { cut } from './words.ts'
 
-/** Clients above and below the replicas of a key, with the code and the answers under them. */
+/** Shows the replicas of a key with the clients above and below them, and the code and replies at the bottom. */
 export function QuorumStage() {
   const opened = useSession((session) => session.opened)
   const presenting = useView((view) => view.presenting)
   const selected = useSelectedNode()
-  // A double ring is the user's choice alone; the inspector follows the event.
+  // Only a node that the user selected gets a double ring. The inspector also follows the current event.
   const chosen = useView((view) => view.selected)
   const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)
@@ -67,14 +67,14 @@ export function QuorumStage() {
   const config = scenario?.config as QuorumConfig
   const recording = opened?.recording
   const length = opened?.length ?? 0
-  // Once a recording grows, not at every step.
+  // Recomputed when the recording grows, not at every step.
   const isEverWrong = useMemo(
     () =>
       recording !== undefined &&
       violationsIn(recording, opened?.protocol.suite.properties ?? [], { first: 0, last: length }, config).length > 0,
     [recording, length, opened?.protocol, config],
   )
-  // What was done by hand stands in the scenario of the branch on screen.
+  // The scenario of the current branch includes the user's actions.
   const branch = opened?.tree.branch(opened.branch).scenario
   const isEver = (action: string) => branch?.actions.some((one) => one.do === action) ?? false
   const isEverCut = isEver('partition')
@@ -83,10 +83,10 @@ export function QuorumStage() {
     () => (presenting && cast && size ? projectionOf(cast, size, zoom, isEverCompared) : undefined),
     [presenting, cast, size, zoom, isEverCompared],
   )
-  // Beside another run the drawing has the room of the answers, too.
+  // In a side-by-side comparison, the figure also uses the space of the replies table.
   const fills = use(OnSide) !== undefined && !isEverCompared
   const drawnHeight = size ? (fills ? size.height - 8 : figureHeight(size, zoom, presenting, asTabs)) : 0
-  // A run with a wrong answer keeps the room for its reason from the first step on.
+  // If the run has a violation, reserve the space for its explanation from the first step.
   const strip = isEverWrong && size && !isLow && !projection ? stripHeight(size) : 0
   const comparison = useMemo(
     () => frame && comparisonAt(frame, selected as Name | undefined, storedByBoth(config)),
@@ -234,21 +234,21 @@ export function QuorumStage() {
   )
 }
 
-/** Letters of a key that is named on the stage. */
+/** The maximum number of characters of the key in the stage's caption. */
 const LONGEST_KEY = 10
-/** Where the rail stands under the stage as tabs, the code is one of them. */
+/** Matches screens on which the sidebar becomes tabs below the stage. The code is then one of the tabs. */
 const TABS = 'screen and (max-width: 899px) and (min-height: 600px)'
-/** From this size of the stage there is room under the figure for the code and the answers. */
+/** From this stage size, the code and the replies fit below the figure. */
 const WIDE = 560
 const LOW = 480
 
-/** From this width on the reason of a wrong answer stands beside the writer's box. */
+/** From this width, the explanation of a wrong result fits beside the writer's box. */
 const ROOMY = 860
 
-/** The words in the corner: their distance from the edge and the boxes, a letter, and how many there are with no key. */
+/** The caption in the corner: its margin, the width of one character, and its length without the key. */
 const CORNER = { margin: 36, letter: 7.4, letters: 14 } as const
 
-/** Whether no client's box reaches into the upper right corner, where the key is named. */
+/** Whether the upper right corner, which shows the key, is free of client boxes. */
 function isCornerFree({ boxes, height }: StageLayout, { width }: Size, key = ''): boolean {
   const words = (CORNER.letters + cut(key, LONGEST_KEY).length) * CORNER.letter
   return [...boxes.values()].every(
@@ -256,18 +256,18 @@ function isCornerFree({ boxes, height }: StageLayout, { width }: Size, key = '')
   )
 }
 
-/** The room under the drawing for why an answer is wrong. */
+/** Returns the height reserved below the figure for the explanation of a wrong result. */
 function stripHeight({ width }: Size): number {
   if (width >= ROOMY) return 0
   return width < WIDE ? 70 : 44
 }
 
-/** The height of the drawing: what is left above the code, or above the answers of a projection. */
+/** Returns the height of the figure: the space above the code, or above the replies in presenter mode. */
 function figureHeight({ width, height }: Size, zoom: number, presenting: boolean, asTabs: boolean): number {
   if (width < WIDE) return height
   if (presenting) return height - 110 * zoom
   if (asTabs) return height - 70
   if (height >= LOW) return height - 178
-  // Without the answers the foot is lower.
+  // The footer is shorter without the replies table.
   return height - (width < ROOMY ? 98 : 120)
 }

@@ -14,7 +14,7 @@ import { answerText, outcomeText } from './words.ts'
 
 const hintsOf = (state: unknown) => (state as Partial<ReplicaState> | undefined)?.hints ?? []
 
-/** The figure as tables: what the replicas hold of the key, and what the clients asked. */
+/** The table view of the figure: each replica's value for the key, and the clients' operations. */
 export function QuorumTable({
   frame,
   shown,
@@ -26,7 +26,7 @@ export function QuorumTable({
   frame: Frame<unknown>
   shown: Shown
   replicas: readonly Name[]
-  /** The replicas of the key; undefined where there is no key yet. */
+  /** The replicas of the key. Undefined if there is no key yet. */
   placed: readonly Name[] | undefined
   scheme: QuorumConfig['scheme']
   comparison: ShownComparison | undefined

@@ -13,7 +13,7 @@ import { shownOf } from './picture/shown.ts'
 const LAYERS = { sets: true, ways: false } as const
 const ZOOM = 0.42
 
-/** The replicas of a frame with their two sets, small and without words. */
+/** A small drawing of the replicas and the two quorums, without text. */
 function QuorumThumbnail({
   frame,
   config,
@@ -27,7 +27,7 @@ function QuorumThumbnail({
 }) {
   const marks = useMemo(() => {
     const shown = shownOf(frame)
-    // The nodes that do not store the key are left out.
+    // Nodes that do not store the key are omitted.
     const whole = castOf(frame, config as QuorumConfig, [], shown.key)
     const cast = { ...whole, others: [], order: whole.replicas }
     const layout = layOut(cast, width, height, ZOOM)

@@ -16,9 +16,10 @@ export interface GridCell {
 export const MAX_WIDE_COLUMNS = 7
 
 /**
- * One value for each W (rows) and R (columns). The whole table is one control: a click or an arrow key sets both sizes.
+ * Shows one value for each W (rows) and R (columns). The whole table is one control: a click or an arrow key sets both
+ * sizes.
  *
- * @param maxSize a larger table shows only this many rows and columns around the chosen cell.
+ * @param maxSize A larger table shows only this many rows and columns around the chosen cell.
  */
 export function SizesGrid({
   name,

@@ -1,16 +1,19 @@
 import type { LabContents, PageEntry } from '../lab.ts'
 
-/** Headings of the quorum lab. */
+/** The group headings in the quorum lab's scenario picker. */
 const SETS = 'Read and write quorums'
 const ORDER_OF_GETS = 'Read repair and linearizability'
 const DYNAMO = 'Techniques from Dynamo'
 const CAP = 'CAP theorem'
 const LEADERS = 'Leaders and update order'
 
-/** Runs with a goal, from easy to hard. */
+/** Scenarios with a goal, from easy to hard. */
 const CHALLENGES = 'Challenges'
 
-/** @param experiments the page of measurements, which labs share, with a few words for the picker. */
+/**
+ * @param experiments Creates the entry for the Experiments page, which all labs share, from a short hint for the
+ * picker.
+ */
 export const contents = (experiments: (hint: string) => PageEntry): LabContents => ({
   scenarios: [
     {

@@ -1,12 +1,12 @@
 import { create } from 'zustand'
 
 interface Cutting {
-  /** Whether a line that is drawn over the figure cuts the network: while the form asks for the sides. */
+  /** Whether drawing a line across the figure partitions the network. True while the partition form is open. */
   readonly armed: boolean
   arm(on: boolean): void
 }
 
-/** Whether the user is about to cut the network. */
+/** Stores whether the user is about to partition the network. */
 export const useCutting = create<Cutting>((set) => ({
   armed: false,
   arm: (armed) => set({ armed }),

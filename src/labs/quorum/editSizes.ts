@@ -6,10 +6,10 @@ import { formatSizeNames, withQuorums } from './sizes.ts'
 import { isSliderRun, setSliderSizes } from './sliders/sliderRun.ts'
 import type { QuorumSizes } from './sliders/worstCase.ts'
 
-/** One for the page, so that restoring N also restores the scenario. */
+/** One shared instance for the page, so that restoring N also restores the scenario. */
 const withN = replicaSlider()
 
-/** Runs the open scenario again with another N, or with other quorums. A slider run remains the worst case. */
+/** Reruns the open scenario with a different N, W or R. The slider scenario continues to show the worst case. */
 export function editSizes(change: Pick<QuorumSizes, 'n'> | Partial<Omit<QuorumSizes, 'n'>>): void {
   const run = editedRun()
   if (run !== undefined && isSliderRun(run)) setSliderSizes(change, isAtEndOfRun(run) ? LAST_STEP : undefined)

@@ -1,4 +1,4 @@
-/** What the figure can show, in the order of the switches. */
+/** The layers of the figure, in the order of their toggles. */
 export const LAYERS = [
   { name: 'sets', label: 'Quorums', on: true },
   { name: 'ways', label: 'Past messages', on: true },

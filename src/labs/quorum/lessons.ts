@@ -11,7 +11,7 @@ import { isSliderRun } from './sliders/sliderRun.ts'
 /**
  * Runs a changed scenario and shows the step that answers the question.
  *
- * @param operation the index of the read or write whose return is that step. By default, it is the last step.
+ * @param operation The index of the read or write whose return is that step. By default, the last step is shown.
  */
 function rerun(change: (scenario: Scenario) => Scenario, operation?: number): void {
   showOutcome('the scenario', change)

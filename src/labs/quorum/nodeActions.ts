@@ -5,12 +5,12 @@ import { placementOf } from '../../protocols/quorum/placement.ts'
 import { perform } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 
-/** More replicas than these are not offered for a comparison one by one. */
+/** The maximum number of "Compare with" items in a replica's menu. */
 const MOST_PEERS = 4
-/** How far a client's clock is set wrong by hand. */
+/** The clock skew that the menu applies to a client. */
 const SKEW_ms = 50
 
-/** What can be done to a replica or a client now: the first two stand as buttons in the inspector, too. */
+/** Returns the menu items for a replica or client. The inspector also shows the first two as buttons. */
 export function nodeActions(node: Name, frame: Frame<unknown>, config: QuorumConfig): MenuItem[] {
   const isReplica = config.nodes.includes(node)
   if (frame.status(node) !== 'up') {
@@ -56,7 +56,7 @@ function replicaActions(node: Name, frame: Frame<unknown>, config: QuorumConfig)
   ]
 }
 
-/** The replicas with which a node has keys in common, as far as keys are known. */
+/** Returns the replicas that share at least one known key with the node. */
 function peersOf(node: Name, frame: Frame<unknown>, config: QuorumConfig): Name[] {
   const replicasOf = placementOf(config)
   const asked = frame.operations.map(({ description }) => (description as { key: string }).key)

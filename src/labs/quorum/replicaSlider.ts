@@ -3,11 +3,11 @@ import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { withConfig, withReplicas } from './sizes.ts'
 
 /**
- * Moves N and remembers where it began: a smaller N takes away replicas that gets ask, and a greater one adds
- * nodes, so moving on from what the last move left would not lead back. As long as nobody has changed what the
- * moves touch, each is made from the scenario of before the first one.
+ * Changes N reversibly. A smaller N removes replicas from gets and a larger N adds nodes, so applying each change to
+ * the previous result would lose information. Instead, each change starts from the scenario before the first change,
+ * unless the user has since edited the nodes, the placement or the actions.
  *
- * @returns a function that gives a scenario another N.
+ * @returns A function that returns a scenario with a different N.
  */
 export function replicaSlider(): (scenario: Scenario, n: number) => Scenario {
   let base: Scenario | undefined
@@ -17,7 +17,7 @@ export function replicaSlider(): (scenario: Scenario, n: number) => Scenario {
   }
 }
 
-/** The base with everything that `scenario` has changed since; undefined where it comes from another one. */
+/** Returns `base` with the user's later edits applied, or undefined if `scenario` was not derived from `base`. */
 function continued(base: Scenario, scenario: Scenario): Scenario | undefined {
   const begun = base.config as QuorumConfig
   const now = scenario.config as QuorumConfig
@@ -28,7 +28,7 @@ function continued(base: Scenario, scenario: Scenario): Scenario | undefined {
     sameData(now.placement, then.placement) &&
     isMostOf(scenario.actions, moved.actions)
   if (!isMoved) return undefined
-  // W and R that N has pushed come back with it; those that the user has chosen stay.
+  // Restore W and R if a smaller N had lowered them, but keep values that the user chose.
   const w = now.w === then.w ? begun.w : now.w
   const r = now.r === then.r ? begun.r : now.r
   const config: QuorumConfig = { ...now, n: begun.n, nodes: begun.nodes, placement: begun.placement, w, r }
@@ -37,8 +37,8 @@ function continued(base: Scenario, scenario: Scenario): Scenario | undefined {
 }
 
 /**
- * Whether `actions` are `all` of the others but for some that were done to messages by hand: those are left out
- * of an edited scenario where the messages are others (`edit` in store/byHand.ts).
+ * Whether `actions` equals `all`, except for missing user actions on messages. An edit removes such actions if their
+ * messages no longer exist (`edit` in store/byHand.ts).
  */
 function isMostOf(actions: readonly Action[], all: readonly Action[]): boolean {
   let found = 0
@@ -50,14 +50,17 @@ function isMostOf(actions: readonly Action[], all: readonly Action[]): boolean {
   return found === actions.length
 }
 
-/** What an action does, without its mark; of one by hand also without its place, which another run has moved. */
+/**
+ * Returns an action without its milestone. For a user action, also removes the step and message numbers, which change
+ * between runs.
+ */
 function deedOf({ mark: _mark, mark_id: _markId, at_event: _event, message_name: _name, ...action }: Action): object {
   if (action.at_step === undefined) return action
   const { at_step: _step, message: _message, ...deed } = action
   return deed
 }
 
-/** Whether two values say the same as JSON, in whichever order their fields stand. */
+/** Whether two values are equal as JSON, ignoring the order of fields. */
 function sameData(a: unknown, b: unknown): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b
   const [fields, others] = [Object.entries(a), Object.entries(b)]

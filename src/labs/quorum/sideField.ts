@@ -3,12 +3,13 @@ import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import type { ActionField } from '../../ui/ActionForm.tsx'
 import { sidesOf } from './picture/sides.ts'
 
-/** More names than these are counted. */
+/** Further names are shown only as a count. */
 const MOST = 4
 
 /**
- * Where a new client stands while the network is cut: on a side that has replicas. A side without clients comes first,
- * because only a new one can ask there. Its value is a replica of the side. No field while the network is whole.
+ * Returns the form field that selects a new client's side of the partition, or no field if there is no partition. Each
+ * option is a side that has replicas, and its value is one of those replicas. The default is a side without clients,
+ * because only a new client can send requests there.
  */
 export function sideFields(frame: Frame<unknown>, { nodes }: QuorumConfig): ActionField[] {
   const sides = sidesOf(frame).flatMap(({ letter, members }) => {

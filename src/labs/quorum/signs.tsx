@@ -1,6 +1,6 @@
 import type { Sign } from '../lab.ts'
 
-/** The sets of a put and of a get. */
+/** The legend entries of the quorum lab. */
 export const quorumSigns: readonly Sign[] = [
   {
     drawing: (

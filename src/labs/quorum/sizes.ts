@@ -5,20 +5,20 @@ import { placementOf } from '../../protocols/quorum/placement.ts'
 /** The largest N that a slider offers, unless the scenario has more nodes. The W by R table is complete up to it. */
 export const MAX_SLIDER_N = 12
 
-/** The sizes 1 to n, or `maxCount` of them with the chosen one in the middle. */
+/** Returns the sizes 1 to n, or only `maxCount` of them centered on the chosen size. */
 export function sizesAround(chosen: number, n: number, maxCount: number): number[] {
   const count = Math.min(n, maxCount)
   const first = Math.max(1, Math.min(chosen - Math.floor(maxCount / 2), n - count + 1))
   return Array.from({ length: count }, (_, i) => first + i)
 }
 
-/** The sizes that an edit sets, such as "W and R". Undo names the edit by them. */
+/** Names the sizes that an edit changes, such as "W and R", for the Undo label. */
 export const formatSizeNames = (change: object): string =>
   Object.keys(change)
     .map((name) => name.toUpperCase())
     .join(' and ')
 
-/** A scenario with other quorums, or with a leader that waits for others. */
+/** Returns the scenario with different quorum sizes, or a different number of follower acks. */
 export function withQuorums(
   scenario: Scenario,
   quorums: { readonly w?: number; readonly r?: number; readonly ackAfter?: number },
@@ -26,7 +26,7 @@ export function withQuorums(
   return withConfig(scenario, quorums)
 }
 
-/** A scenario with another configuration, without the marks that may not be true of it. */
+/** Returns the scenario with a changed configuration. Removes action milestones whose labels may no longer be true. */
 export function withConfig(scenario: Scenario, change: Partial<QuorumConfig>): Scenario {
   const old = scenario.config as QuorumConfig
   const config: QuorumConfig = { ...old, ...change }
@@ -35,8 +35,8 @@ export function withConfig(scenario: Scenario, change: Partial<QuorumConfig>): S
 }
 
 /**
- * Whether the mark of an action is still true with other quorums or policies: what somebody does is done again, but what
- * comes of a refused write may be another write set, and a get may ask others than it names.
+ * Whether an action's milestone label is still true with different quorums or policies. The action itself is repeated,
+ * but a refused write may lead to a different write quorum, and a get may contact more replicas than it lists.
  */
 function staysTrue({ do: verb, from }: Action, { r }: QuorumConfig, hasOtherScheme: boolean): boolean {
   if (verb === 'put') return true
@@ -50,8 +50,8 @@ function unmarked(marked: Action): Action {
 }
 
 /**
- * A scenario with another N. W and R stay within it; nodes are added where there are too few; each named
- * placement keeps its first replicas, or goes on with the next nodes.
+ * Returns the scenario with a different N. W and R are limited to N, and nodes are added if there are too few. Each
+ * explicit placement is truncated, or extended with the next nodes.
  */
 export function withReplicas(scenario: Scenario, n: number): Scenario {
   const old = scenario.config as QuorumConfig
@@ -76,7 +76,7 @@ export function withReplicas(scenario: Scenario, n: number): Scenario {
   return { ...scenario, config, actions }
 }
 
-/** At least `count` nodes: N1, N2 and so on, as far as the names are free. */
+/** Adds nodes with unused names (N1, N2 and so on) until there are at least `count`. */
 function withEnough(nodes: readonly string[], count: number, taken: ReadonlySet<string>): string[] {
   const names = [...nodes]
   for (let i = 1; names.length < count; i++) {
@@ -86,7 +86,10 @@ function withEnough(nodes: readonly string[], count: number, taken: ReadonlySet<
   return names
 }
 
-/** A get that asks only replicas that its key still has. Its mark may speak of those that it asked. */
+/**
+ * Restricts a get to the replicas that still store its key. Removes its milestone, whose label may name the removed
+ * replicas.
+ */
 function withinPlacement(action: Action, replicasOf: (key: string) => readonly string[]): Action {
   if (action.do !== 'get' || action.from === undefined) return action
   const from = action.from as readonly string[]

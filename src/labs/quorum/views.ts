@@ -14,7 +14,6 @@ import { quorumSigns } from './signs.tsx'
 import { SliderScreen } from './sliders/SliderScreen.tsx'
 import { isSliderRun } from './sliders/sliderRun.ts'
 
-/** The page of the quorum lab. */
 export const quorumViews: LabViews = {
   Stage: QuorumStage,
   Parameters: QuorumParameters,

@@ -2,7 +2,7 @@ import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { label, type QuorumMessage, type Status, valueText } from '../../protocols/quorum/messages.ts'
 import { type Copy, clockText, type Version } from '../../protocols/quorum/versions.ts'
 
-/** A text of at most `length` characters, with an ellipsis where it was longer. */
+/** Shortens a text to at most `length` characters, ending in an ellipsis. */
 export function cut(text: string, length: number): string {
   return text.length <= length ? text : `${text.slice(0, Math.max(1, length - 1))}…`
 }
@@ -13,10 +13,10 @@ const RULES = new Intl.PluralRules('en', { type: 'ordinal' })
 /** 1st, 2nd, 3rd. */
 export const ordinal = (place: number) => `${place}${SUFFIXES[RULES.select(place)]}`
 
-/** How replicas get what they lack from a get, which names what it writes to them. */
+/** The read repair policy. It determines the label of the messages that a get writes to outdated replicas. */
 export type ReadPolicy = QuorumConfig['read']
 
-/** A message in as many letters as a capsule of the figure has room for. */
+/** Returns a label that is short enough for a message capsule. */
 export function shortLabel(message: QuorumMessage, read: ReadPolicy = 'none'): string {
   const text = cut(label(message), 10)
   if (message.kind === 'repair') return `${read === 'writeBack' ? 'write back' : 'repair'} ${text}`
@@ -24,18 +24,17 @@ export function shortLabel(message: QuorumMessage, read: ReadPolicy = 'none'): s
   return message.kind === 'handoff' ? `hint ${text}` : text
 }
 
-/** How a put came out. */
 export function outcomeText(status: Status): string {
   return status === 'pending' ? 'waiting' : status
 }
 
-/** How a get came out. */
+/** Returns the value that a get returned, or else its status. */
 export function answerText(status: Status, copy: Copy | null | undefined): string {
   if (status === 'ok') return valueText(copy)
   return status === 'pending' ? 'waiting' : status
 }
 
-/** A version as the inspector names it: its vector clock, or its timestamp in milliseconds of virtual time. */
+/** Formats a version for the inspector: its vector clock, or its timestamp in milliseconds of virtual time. */
 export function versionText({ clock, timestamp_us, writer }: Version): string {
   return clock === undefined ? `written at ${timestamp_us / 1000} ms by ${writer}` : clockText(clock)
 }

@@ -19,7 +19,10 @@ const choice = (name: string, words: string, options: readonly string[], initial
   initial,
 })
 
-/** What a user can ask of the cluster, and do to it, at any step. A server's menu has more. */
+/**
+ * The action bar: client requests and faults that the user can trigger at any step. Each server's menu has more
+ * actions.
+ */
 export function RaftActions({ picture }: { picture: Picture }) {
   const { frame, config, servers } = picture
   const opening = useOneOpen()

@@ -28,7 +28,7 @@ const SWITCHES = [
 const set = (what: string, values: Partial<RaftConfig>) =>
   editScenario(what, (old) => ({ ...old, config: { ...(old.config as RaftConfig), ...values } }))
 
-/** Each change runs the scenario again at once. */
+/** The controls for Raft's parameters. Each change reruns the scenario immediately. */
 export function RaftParameters() {
   const scenario = useSession(({ opened }) => opened && shownScenario(opened))
   if (scenario?.lab !== 'raft') return null

@@ -23,7 +23,7 @@ import { RaftActions } from './RaftActions.tsx'
 import { RaftTables } from './RaftTables.tsx'
 import { usePicture } from './usePicture.ts'
 
-/** The servers, each beside its log. */
+/** The Raft figure, which shows each server beside its log. */
 export function RaftStage() {
   const picture = usePicture()
   return picture && <Stage picture={picture} />
@@ -47,14 +47,17 @@ function useExtent(): Extent {
   }, [recording, length, scenario])
 }
 
-/** At a zoom of 2.1 the smallest words of a projection have 27 px. */
+/**
+ * Returns the zoom and the space available for the figure. At a zoom of 2.1, the smallest text in presenter mode is 27
+ * px.
+ */
 function roomOf({ width, height }: Size, presenting: boolean, pageZoom: number) {
   const zoom = Math.max(
     1,
     presenting ? Math.min(2.1, 1.45 * pageZoom, width / 400, height / 260) : Math.min(1.4, width / 900, height / 500),
   )
   const corner = { x: width < 560 ? 10 : width < 860 ? 20 : 32, y: 6 }
-  // On a narrow stage the actions take two rows.
+  // On a narrow stage, the action bar takes two rows.
   const below = presenting || width < 560 ? 10 : width < 640 ? 116 : 80
   return {
     zoom,

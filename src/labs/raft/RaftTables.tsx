@@ -3,7 +3,7 @@ import { PlainTable, TwinTables } from '../../ui/TwinTable.tsx'
 import type { Picture, Seen } from './picture/picture.ts'
 import { machineWords, membersWords, requestsOf, roleWords } from './picture/words.ts'
 
-/** What the figure shows, as tables. */
+/** The table view of the figure. */
 export function RaftTables({ picture: { servers, frame } }: { picture: Picture }) {
   const length = Math.max(...servers.map(({ log }) => log.length))
   return (

@@ -17,7 +17,7 @@ export const thumbnail: Thumbnail = {
     const picture = pictureOf(frame as Frame<RaftState>, config as RaftConfig)
     const zoom = height / HEIGHT
     const entries = Math.max(...picture.servers.map(({ log }) => log.length))
-    // Without words the logs need no heads.
+    // A thumbnail has no text, so the logs also use the 70 px that their row headers would need.
     const plan = planOf(picture.config, { entries, term: 1 }, width / zoom + 70, HEIGHT)
     return (
       <g transform={`scale(${zoom})`}>

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { RaftConfig } from '../../protocols/raft/config.ts'
 
-/** The fewest servers that still have all whom the script names. */
+/** Returns the smallest server count that still includes every server that the scenario refers to. */
 export function fewestServers({ config, actions }: Scenario): number {
   const { servers, leader, members } = config as RaftConfig
   const named = [
@@ -12,7 +12,10 @@ export function fewestServers({ config, actions }: Scenario): number {
   return Math.max(1, servers.findLastIndex((name) => named.includes(name)) + 1)
 }
 
-/** Servers come and go at the end. In a cut a new one is on the side of the last. */
+/**
+ * Adds or removes servers at the end of the list. In a network partition, a new server joins the group of the last
+ * server.
+ */
 export function withServers(scenario: Scenario, count: number): Scenario {
   const old = scenario.config as RaftConfig
   const stem = /^([A-Za-z]{1,4})\d+$/.exec(old.servers[0] ?? '')?.[1] ?? 'S'

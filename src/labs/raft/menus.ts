@@ -7,7 +7,7 @@ import type { MenuItem } from '../../ui/Menu.tsx'
 import type { Picture } from './picture/picture.ts'
 
 interface Deed extends MenuItem {
-  /** Returns whether it was done. */
+  /** Performs the action and returns whether it succeeded. */
   run(): boolean
 }
 
@@ -17,18 +17,22 @@ const item = (words: string, hint: string, action: Action, steps = 1): Deed => (
   run: () => perform(action, steps),
 })
 
-/** A value that tells the next put from those before it. */
+/** Returns a value that distinguishes the next put from earlier puts. */
 export const nextValue = ({ frame, servers }: Picture): string =>
   String(Math.max(frame.operations.length, ...servers.map(({ log }) => log.length)) + 1)
 
-/** How a node starts again: from a stop, from a crash, or while it runs. */
+/**
+ * Returns the action that starts a node again: Resume if it is paused, Recover if it has crashed, or Restart if it is
+ * running.
+ */
 export function comeBack(node: Address, { frame }: Picture): Deed {
   const s = frame.state(node) as RaftState
   if (frame.status(node) === 'up')
     return {
       label: 'Restart',
       hint: 'Crash the node and recover it immediately',
-      // In one list the second would wait until the others have got over the first.
+      // These are two separate calls. In a single action list, the recovery would wait until the other nodes had
+      // reacted to the crash.
       run: () => perform({ do: 'crash', node }) && perform({ do: 'recover', node }),
     }
   return s.role !== 'client' && s.isPaused
@@ -39,7 +43,7 @@ export function comeBack(node: Address, { frame }: Picture): Deed {
 export const stop = (node: Address): Deed =>
   item('Pause', 'Stop the server but keep its whole state', { do: 'pause', node }, 2)
 
-/** What can be done to a node now, the most usual first. */
+/** Returns the actions currently available for a node, the most common first. */
 export function nodeActions(node: Address, picture: Picture): MenuItem[] {
   const s = picture.frame.state(node) as RaftState
   if (picture.frame.status(node) !== 'up') return [comeBack(node, picture)]
@@ -67,7 +71,7 @@ export function nodeActions(node: Address, picture: Picture): MenuItem[] {
   ]
 }
 
-/** What can be done to the clocks of all. */
+/** Returns the actions that affect the timers of all nodes. */
 export function timeActions({ frame, config }: Picture): MenuItem[] {
   const steps = frame.addresses.length
   if (isHeld(frame))

@@ -5,7 +5,7 @@ import type { RaftState } from '../../protocols/raft/state.ts'
 import { useSession } from '../../store/session.ts'
 import { type Picture, pictureOf } from './picture/picture.ts'
 
-/** The frame on screen, where it is one of this lab. */
+/** Returns the view model of the current frame, or undefined if no Raft scenario is open. */
 export function usePicture(): Picture | undefined {
   const frame = useSession(({ opened }) => opened?.frame)
   const scenario = useSession(({ opened }) => opened?.scenario)

@@ -10,7 +10,6 @@ import { RaftParameters } from './RaftParameters.tsx'
 import { RaftStage } from './RaftStage.tsx'
 import { raftSigns } from './signs.tsx'
 
-/** The page of Raft. */
 export const raftViews: LabViews = {
   Stage: RaftStage,
   Parameters: RaftParameters,

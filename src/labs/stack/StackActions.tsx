@@ -10,7 +10,7 @@ import styles from './panes/panes.module.css'
 import type { Picture } from './picture/picture.ts'
 import { SWITCHES } from './switches.ts'
 
-/** What a user can ask of the stack, and do to its machines, at any step. */
+/** The actions that the user can perform at any step: crash or recover a machine, read a count, and submit the job. */
 export function StackActions({ picture }: { picture: Picture }) {
   const { machines, active, frame } = picture
   const opening = useOneOpen()

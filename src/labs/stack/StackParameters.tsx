@@ -10,7 +10,7 @@ import { fewestMachines, withMachines, withPart } from './edits.ts'
 const setting = (what: string, part: PartName, field: string) => (value: number | string) =>
   editScenario(`“${what}”`, (old) => withPart(old, part, { [field]: Number(value) }))
 
-/** Each change runs the scenario again at once. */
+/** Form fields for the stack's parameters. A change reruns the scenario immediately. */
 export function StackParameters() {
   const scenario = useSession(({ opened }) => opened?.scenario)
   if (scenario?.lab !== 'stack') return null

@@ -21,7 +21,7 @@ import { StackTables } from './StackTables.tsx'
 import { SWITCHES } from './switches.ts'
 import { usePicture } from './usePicture.ts'
 
-/** At a zoom of 2.08 the smallest words of a projection have 27 px. */
+/** Returns the figure's zoom, origin and size. At a zoom of 2.08, the smallest text in presenter mode is 27 px. */
 function roomOf({ width, height }: Size, presenting: boolean) {
   const isPhone = width < 560
   const zoom = Math.max(
@@ -38,7 +38,7 @@ function roomOf({ width, height }: Size, presenting: boolean) {
   }
 }
 
-/** Machines as columns, layers as rows. */
+/** Draws the machines as columns and the layers as rows. */
 export function StackStage() {
   const picture = usePicture()
   const { recording, length } = useSession(({ opened }) => opened) ?? {}

@@ -5,7 +5,7 @@ import type { Picture } from './picture/picture.ts'
 import { TITLES } from './picture/places.ts'
 import { cellWords, standings } from './picture/words.ts'
 
-/** What the figure shows, as tables. */
+/** The table view of the stack figure. */
 export function StackTables({ picture }: { picture: Picture }) {
   const lines = standings(picture)
   return (

@@ -4,7 +4,7 @@ import { isMachine } from '../../protocols/stack/names.ts'
 
 type Parts = StackConfig['parts']
 
-/** Copies go down with the machines, W and R with N. */
+/** Limits the HDFS replication factor and N to the number of machines, and limits W and R to N. */
 function fitted(scenario: Scenario, { machines, parts }: StackConfig): Scenario {
   const { mapreduce, quorum } = parts
   const n = Math.min(quorum.n, machines.count)
@@ -31,6 +31,6 @@ export function withPart<P extends keyof Parts>(scenario: Scenario, part: P, val
   return fitted(scenario, { machines, parts: { ...parts, [part]: { ...parts[part], ...values } } })
 }
 
-/** The fewest that still have all whom the script names. */
+/** Returns the smallest machine count that includes every machine named by the scenario's actions. It is at least 4. */
 export const fewestMachines = ({ actions }: Scenario): number =>
   Math.max(4, ...actions.map(({ node }) => (isMachine(node) ? Number(String(node).slice(1)) : 0)))

@@ -4,10 +4,10 @@ import type { LaneSource } from '../../scene/spaceTime.ts'
 import { isUnnoticed, outagesOf } from './picture/outages.ts'
 import { layerOf, TITLES } from './picture/places.ts'
 
-/** “MapReduce” is longer than the name of a lane may be. */
+/** “MapReduce” is too long for a lane name. */
 const LANES = { ...TITLES, mapreduce: 'Job' }
 
-/** A lane for each layer, red for as long as that takes a dead machine for alive. */
+/** One timeline lane per layer. A lane is red while its layer has not yet detected a machine's crash. */
 export const layerLanes: LaneSource = {
   ...plainLanes,
   lanes: () => LAYERS.map((layer) => LANES[layer]),

@@ -7,7 +7,7 @@ import type { Picture } from './picture/picture.ts'
 import { layerOf, machineOf, TITLES } from './picture/places.ts'
 import { zoomInto } from './zoom/zoomInto.ts'
 
-/** Each node of the machine takes a step. */
+/** Crashes or recovers a machine. This takes one step for each node on the machine. */
 export const switchMachine = (verb: 'crash' | 'recover', node: string): boolean =>
   perform({ do: verb, node }, nodesOn(node).length)
 
@@ -15,7 +15,7 @@ export const maySubmit = ({ frame }: Picture): boolean => jobIn(frame).client.ph
 
 const MOST_WORDS = 4
 
-/** What can be done at a node now, the most usual first. */
+/** Returns the menu items for a node, with the most common action first. */
 export function nodeActions(node: Address, picture: Picture): MenuItem[] {
   const { frame, config, machines } = picture
   const [name, layer] = [machineOf(node, config), layerOf(node)]

@@ -6,7 +6,10 @@ import { outagesOf } from './picture/outages.ts'
 import { type Picture, pictureOf } from './picture/picture.ts'
 import { machineOf } from './picture/places.ts'
 
-/** The frame on screen. Of several failures it tells that of the chosen machine, or else the last. */
+/**
+ * Returns the view model of the current frame. If several machines have crashed, it describes the crash of the selected
+ * machine, or else the latest crash.
+ */
 export function usePicture(): Picture | undefined {
   const { frame, scenario, recording } = useSession(({ opened }) => opened) ?? {}
   const chosen = useView((view) => view.selected)

@@ -22,14 +22,13 @@ const LAYERS_PANE: Pane = {
 const hasCrash = ({ actions }: Scenario) => actions.some((action) => action.do === 'crash')
 const hasNoCrash = (scenario: Scenario) => !hasCrash(scenario)
 
-/** The page of the whole stack. */
 export const stackViews: LabViews = {
   Stage: StackStage,
   Parameters: StackParameters,
   panes: [
     { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', isFor: hasNoCrash },
     { ...LAYERS_PANE, isFor: hasNoCrash },
-    // The costs of a crash need the whole height, so the code moves behind a tab.
+    // The table of crash effects needs the whole height, so the code moves to a tab.
     { ...LAYERS_PANE, tabbed: true, isFor: hasCrash },
     { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', tabbed: true, isFor: hasCrash },
     { id: 'State', label: 'State', Content: StatePane, kind: 'state', onlyNarrow: true },

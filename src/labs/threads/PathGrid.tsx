@@ -5,7 +5,10 @@ import styles from './StatePane.module.css'
 
 const [LEFT, TOP, WIDTH, HEIGHT] = [72, 8, 230, 90]
 
-/** An order of two threads as a path: A's lines go right, B's up. In the square both have read and neither has written. */
+/**
+ * Draws an interleaving of two threads as a path: A's lines move right, and B's lines move up. In the marked square,
+ * both threads have read and neither has written.
+ */
 export function PathGrid({
   picture: {
     frame,

@@ -11,7 +11,10 @@ const fitsGrid = ({ program, threads, rounds }: Setup) => program === 'counter' 
 
 export const hasPathGrid = (scenario: Scenario): boolean => fitsGrid(setupOf(scenario))
 
-/** What each thread holds and does next. Two threads that add once have the picture of their order instead. */
+/**
+ * Lists the locks and the next line of each thread. For two threads that each add once, shows the interleaving grid
+ * instead.
+ */
 export function StatePane() {
   const picture = usePicture()
   if (picture === undefined) return null

@@ -13,7 +13,10 @@ const TITLES = Object.fromEntries(PROGRAM_NAMES.map((name) => [name, PROGRAMS[na
   string
 >
 
-/** An order that was chosen by hand stays as the scenario's own, as far as its threads do: the lines that it ran are others now. */
+/**
+ * Edits the configuration. An interleaving that the user chose becomes the scenario's scripted actions, because its
+ * step numbers no longer apply. Actions of removed threads are dropped.
+ */
 function edit(what: string, change: (config: ThreadsConfig) => ThreadsConfig): void {
   editScenario(what, (old) => {
     const recording = editedRun()?.recording
@@ -40,7 +43,7 @@ function edit(what: string, change: (config: ThreadsConfig) => ThreadsConfig): v
   })
 }
 
-/** The parameters of a program; each change runs the scenario again at once. */
+/** Form fields for the program's parameters. A change reruns the scenario immediately. */
 export function ThreadsParameters() {
   const scenario = useSession((session) => session.opened?.scenario)
   if (scenario?.lab !== 'threads') return null

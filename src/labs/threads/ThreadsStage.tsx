@@ -22,13 +22,13 @@ import { ThreadsTables } from './ThreadsTables.tsx'
 import { Trace } from './trace/Trace.tsx'
 import { usePicture } from './usePicture.ts'
 
-/** The threads, beside the lines that they have run or all interleavings of the program. */
+/** Draws the threads, next to either the lines that they have run or all interleavings of the program. */
 export function ThreadsStage() {
   const picture = usePicture()
   return picture && <Stage picture={picture} />
 }
 
-/** The figure's area before zoom, and the side panel's area in pixels. A phone has no side panel. */
+/** Returns the figure's area before zoom, and the side panel's area in pixels. A phone has no side panel. */
 function roomsOf({ width, height }: Size, pageZoom: number, presenting: boolean, hasSide: boolean) {
   const zoom = Math.max(
     1,
@@ -53,14 +53,14 @@ function Stage({ picture }: { picture: Picture }) {
   const { survey } = picture
   const presenting = useView((view) => view.presenting)
   const chosen = useView((view) => view.selected)
-  // All orders would give the answer away.
+  // In a challenge, the list of all interleavings would reveal the solution.
   const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
   const selected = useSelectedNode()
   const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)
   const pageZoom = useFigureZoom()
   const isAtEnd = useSession(({ opened }) => opened !== undefined && isAtEndOfRun(opened))
-  // Presenter mode has no buttons, so the list appears by itself when the run is over.
+  // Presenter mode has no buttons, so the list appears automatically when the run ends.
   const allLayers = useMemo(() => layersOf(presenting && isAtEnd), [presenting, isAtEnd])
   const layers = useLayers(allLayers)
   const showsOrders = layers.orders && !isChallenge
@@ -101,7 +101,7 @@ function Stage({ picture }: { picture: Picture }) {
         <div className={styles.bar} role="group" aria-label="Choose the next thread">
           <span>Run next:</span>
           {code.threads.map((name) => (
-            // It keeps the focus when its thread comes to wait.
+            // Uses aria-disabled, so that the button keeps the focus when its thread blocks.
             <Button
               key={name}
               aria-label={`Run thread ${name}`}

@@ -2,7 +2,7 @@ import type { Survey } from '../../protocols/threads/survey.ts'
 import { PlainTable, TwinTables } from '../../ui/TwinTable.tsx'
 import { cellWords, localWords, standingWords } from './picture.ts'
 
-/** What the figure shows, for screen readers and for reading exactly. */
+/** The table view of the figure, for screen readers and for reading exact values. */
 export function ThreadsTables({ survey }: { survey: Survey }) {
   return (
     <TwinTables>

@@ -8,7 +8,7 @@ import { Dinner } from './figure/Dinner.tsx'
 import { Machine } from './figure/Machine.tsx'
 import { pictureOf } from './picture.ts'
 
-/** A frame, small and without words. */
+/** A small drawing of a frame, without text. */
 function ThreadsThumbnail({ frame, width, height }: Size & { frame: Frame<unknown> }) {
   const zoom = height / 320
   const picture = pictureOf(frame as Frame<ThreadsState>)

@@ -1,4 +1,7 @@
-/** The list of all interleavings gives the result away, so it is off unless `listsOrders`. It replaces the trace. */
+/**
+ * The list of all interleavings reveals the result, so it is off unless `showsInterleavings` is true. It replaces the
+ * trace.
+ */
 export const layersOf = (listsOrders: boolean) =>
   [
     { name: 'trace', label: 'Lines run so far', on: true },

@@ -5,7 +5,7 @@ import { showOutcome, showOutcomeWithConfig } from '../showOutcome.ts'
 
 const CLOUD: Destination = { title: 'Cloud tiers', path: '/tiers/slowest' }
 
-/** @param order one letter for each line that a thread runs. */
+/** @param order The name of the thread that runs each line, one letter per line. */
 const runInOrder = (order: string) => order.split('').map((node) => ({ do: 'run', node }))
 
 /** Runs another variant of the program, with the threads scheduled in the same order. */

@@ -7,7 +7,7 @@ import { CodePane } from '../../ui/CodePane.tsx'
 import { Orders } from './orders/Orders.tsx'
 import { usePicture } from './usePicture.ts'
 
-/** The whole program, with each thread at the line that it runs next. */
+/** Shows the whole program, and marks the line that each thread will run next. */
 export function ThreadsCode() {
   const picture = usePicture()
   const standing = new Map<string, Address[]>()

@@ -5,13 +5,13 @@ import type { Access, Answer, Thread, ThreadsState } from '../../protocols/threa
 import { waitWords } from '../../protocols/threads/stuck.ts'
 import { type Seen, Survey } from '../../protocols/threads/survey.ts'
 
-/** What a frame of threads shows. */
+/** The view model of one frame in the threads lab. */
 export interface Picture {
   readonly frame: Frame<ThreadsState>
   readonly survey: Survey
   /** The thread whose line has just run. */
   readonly actor: string | undefined
-  /** What that line did to memory. */
+  /** The memory access that this line made. */
   readonly used: (Access & { readonly answer: Answer }) | undefined
 }
 
@@ -25,7 +25,7 @@ export function pictureOf(frame: Frame<ThreadsState>): Picture {
   return { frame, survey, actor, used: access && { ...access, answer: answer as Answer } }
 }
 
-/** A thread that has its turn, and the line that it runs. */
+/** A step in which a thread is scheduled, with the line that it runs. */
 export interface Turn {
   readonly step: number
   readonly name: string
@@ -38,7 +38,7 @@ export function turnsOf(steps: readonly Step<unknown>[]): Turn[] {
   )
 }
 
-/** The step by which memory has answered and mail has arrived. */
+/** Returns the last step of a line, after the memory has replied and all messages have arrived. */
 export function endOfLine(recording: Pick<Recording<unknown>, 'step'>, step: number): number {
   const kind = recording.step(step + 1)?.kind
   return kind === 'message' || kind === 'lost' ? endOfLine(recording, step + 1) : step
@@ -52,7 +52,7 @@ export const PHASES = {
   killed: 'killed',
 } as const
 
-/** "waits for fork 2 (held by P2)", or what it does next. */
+/** Describes a thread's status, such as "waits for fork 2 (held by P2)". For a ready thread, returns its next line. */
 export function standingWords(survey: Survey, seen: Seen): string {
   if (seen.phase === 'waiting') return `waits for ${waitWords(survey, seen)}`
   return seen.phase === 'ready' ? (survey.code.lineAt(seen.state)?.text.trim() ?? '') : PHASES[seen.phase]
@@ -67,7 +67,7 @@ export function localWords({ state: { locals, inbox } }: Seen): string[] {
   ]
 }
 
-/** What stands in something shared. */
+/** Formats the current value of a shared variable, lock, condition variable or barrier. */
 export function cellWords({ code, memory }: Survey, name: string): string {
   const { value = 0, holder, queue = [] } = memory.cells[name] ?? {}
   switch (code.shared[name]?.kind) {

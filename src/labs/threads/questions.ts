@@ -3,7 +3,7 @@ import { runningLine } from '../../engine/record/step.ts'
 import { askValue } from '../../scene/predict/askers.ts'
 import { type Asker, procedureOf } from '../../scene/predict/question.ts'
 
-// The page shows a turn as one step: the messages between thread and memory are no part of a question.
+// The page shows each line as one step, so questions do not mention the messages between a thread and the memory.
 
 const askResult: Asker = (step, trace) => {
   const draft = askValue(step, trace)

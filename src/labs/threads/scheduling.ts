@@ -10,7 +10,7 @@ import { useView } from '../../store/view.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 import { endOfLine } from './picture.ts'
 
-/** Does something between two lines, once all threads have started, and shows what comes of it. */
+/** Performs an action between two lines, after all threads have started, and moves the cursor to its result. */
 function betweenLines(action: Action): boolean {
   const { opened } = useSession.getState()
   if (opened === undefined) return false
@@ -19,7 +19,7 @@ function betweenLines(action: Action): boolean {
   const at_step = endOfLine(recording, Math.max(started, cursor))
   usePlayer.getState().seek(at_step)
   if (!perform({ ...action, at_step })) return false
-  // The branch may still be being recorded.
+  // The new branch may not be fully recorded yet.
   const show = () => {
     const now = useSession.getState().opened
     if (now?.recordingOn) return
@@ -35,9 +35,9 @@ export const letRun = (node: string): boolean => betweenLines({ do: 'run', node 
 
 export const leaveToChance = (): boolean => betweenLines({ do: 'chance' })
 
-/** The scenario with this order in the place of its own, from the start. */
+/** Replaces the scenario's interleaving with this order and goes back to the start. */
 export function takeOrder(order: readonly Address[]): void {
-  // The list stays open in presenter mode too, although the run is no longer at its end.
+  // Keep the list open in presenter mode, although the run is no longer at its end.
   useView.getState().setLayer('orders', true)
   editScenario('the interleaving', (old) => ({ ...old, actions: order.map((node) => ({ do: 'run', node })) }), 0)
 }

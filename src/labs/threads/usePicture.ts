@@ -4,7 +4,7 @@ import type { ThreadsState } from '../../protocols/threads/state.ts'
 import { useSession } from '../../store/session.ts'
 import { type Picture, pictureOf } from './picture.ts'
 
-/** What the step on screen shows. */
+/** Returns the view model of the current frame, or undefined if the open run is from another lab. */
 export function usePicture(): Picture | undefined {
   const frame = useSession(({ opened }) => (opened?.scenario.lab === 'threads' ? opened.frame : undefined))
   return useMemo(() => frame && pictureOf(frame as Frame<ThreadsState>), [frame])

@@ -10,7 +10,6 @@ import { threadsSigns } from './signs.tsx'
 import { ThreadsParameters } from './ThreadsParameters.tsx'
 import { ThreadsStage } from './ThreadsStage.tsx'
 
-/** The page of the lab of threads. */
 export const threadsViews: LabViews = {
   Stage: ThreadsStage,
   Parameters: ThreadsParameters,
@@ -19,7 +18,7 @@ export const threadsViews: LabViews = {
   panes: [
     { id: 'Code', label: 'Code', Content: ThreadsCode, kind: 'code' },
     { id: 'State', label: 'State', Content: StatePane, kind: 'state', isFor: hasPathGrid },
-    // On a wide screen the code needs the height, and the figure and the code together show the same.
+    // On a wide screen, the code needs the height, and the figure and the code already show the same information.
     {
       id: 'State',
       label: 'State',

@@ -1,4 +1,4 @@
-/** A row of a table; the first cell is its head. */
+/** A table row whose first cell is the row header. */
 export function Row({ cells: [head, ...cells] }: { cells: readonly (string | number)[] }) {
   return (
     <tr>

@@ -8,7 +8,7 @@ import { useOneOpen } from '../../ui/useOneOpen.ts'
 import { LAYERS } from './layers.ts'
 import styles from './panes/panes.module.css'
 
-/** What a user can ask of the cloud, and do to a copy, at any step. */
+/** The actions that the user can perform at any step: request or update a page, and stall, clear or crash a replica. */
 export function TiersActions({ config }: { config: TiersConfig }) {
   const opening = useOneOpen()
   const asking: ActionField[] = [

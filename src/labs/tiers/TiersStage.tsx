@@ -23,13 +23,16 @@ import { TiersActions } from './TiersActions.tsx'
 import { TiersTables } from './TiersTables.tsx'
 import { type Cloud, useCloud } from './useCloud.ts'
 
-/** The tiers with one request on its way, and thousands beside it. */
+/** Draws the tiers with one request in progress, and the results of a load test with thousands of requests. */
 export function TiersStage() {
   const cloud = useCloud()
   return cloud && <Stage {...cloud} />
 }
 
-/** What the margins and the actions leave, before zoom. At 2.1 the smallest words of a projection have 27 px. */
+/**
+ * Returns the space that remains after the margins and the action bar, before zoom. At a zoom of 2.1, the smallest text
+ * in presenter mode is 27 px.
+ */
 function roomOf({ width, height }: Size, presenting: boolean): Size & { zoom: number; left: number } {
   const zoom = Math.max(
     1,
@@ -46,10 +49,10 @@ function roomOf({ width, height }: Size, presenting: boolean): Size & { zoom: nu
 }
 
 const TOP = 8
-/** Behind the longest bar, for its number. */
+/** The space after the longest bar for its label. */
 const END = 32
 
-/** The end of the axis of time, for the whole run: a multiple of 120 ms. */
+/** Returns the end of the time axis for the whole run, rounded up to a multiple of 120 ms. */
 function useSpan(): number {
   const recording = useSession(({ opened }) => opened?.recording)
   const length = useSession(({ opened }) => opened?.length ?? 0)

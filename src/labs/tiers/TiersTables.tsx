@@ -7,7 +7,7 @@ import type { Picture } from './picture/picture.ts'
 import { FOUND_LABELS, fieldsOf, percentText, TITLES } from './picture/words.ts'
 import { Row } from './Row.tsx'
 
-/** What the figure shows, as tables. */
+/** The table view of the tiers figure. */
 export function TiersTables({ picture: { frame, config, waits, operation } }: { picture: Picture }) {
   const tallies = useCrowds(({ own }) => own.tallies)
   return (

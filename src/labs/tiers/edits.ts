@@ -1,11 +1,14 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { TiersConfig } from '../../protocols/tiers/config.ts'
 
-/** A scenario with other values. Of shards and fan-out, the one that is set takes the other along. */
+/**
+ * Returns the scenario with changed settings. Raising the fan-out adds shards if needed, and lowering the shard count
+ * lowers the fan-out.
+ */
 export function withValues(scenario: Scenario, values: Partial<TiersConfig>): Scenario {
   const config = { ...(scenario.config as TiersConfig), ...values }
   const shards = Math.max(config.shards, values.fanOut ?? 1)
-  // A hedge needs a second copy.
+  // A hedged request needs a second replica.
   const replicas = Math.max(config.replicas, values.hedge_ms ? 2 : 1)
   const hedge_ms = replicas > 1 ? config.hedge_ms : 0
   return {
@@ -14,7 +17,7 @@ export function withValues(scenario: Scenario, values: Partial<TiersConfig>): Sc
   }
 }
 
-/** The least that has every copy which the script names. */
+/** Returns the smallest shard and replica counts that include every replica named by the scenario's actions. */
 export function leastFor({ actions }: Scenario): Partial<TiersConfig> {
   const named = actions
     .flatMap(({ node, groups }) => [node, groups].flat(2))

@@ -4,7 +4,7 @@ import type { TiersState } from '../../protocols/tiers/messages.ts'
 import { perform } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 
-/** What can be done to a node now. */
+/** Returns the menu items for a node in its current state. */
 export function nodeActions(node: Address, world: World<TiersState>): MenuItem[] {
   const item = (verb: string, label: string, hint: string): MenuItem => ({
     label,

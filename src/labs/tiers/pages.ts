@@ -1,6 +1,6 @@
 import type { PageEntry } from '../lab.ts'
 
-/** The pages of the cloud that compute without a run. */
+/** The pages of the tiers lab that use formulas instead of a run. */
 export const computedPages: readonly PageEntry[] = [
   {
     id: 'rent',

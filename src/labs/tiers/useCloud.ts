@@ -10,7 +10,7 @@ export interface Cloud {
   readonly frame: Frame<TiersState>
 }
 
-/** The run on screen, where it is one of this lab. */
+/** Returns the open run, or undefined if it is from another lab. */
 export function useCloud(): Cloud | undefined {
   const opened = useSession((session) => session.opened)
   if (opened?.scenario.lab !== 'tiers') return undefined

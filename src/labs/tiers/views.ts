@@ -12,7 +12,6 @@ import { tiersSigns } from './signs.tsx'
 import { TiersParameters } from './TiersParameters.tsx'
 import { TiersStage } from './TiersStage.tsx'
 
-/** The page of the cloud's lab. */
 export const tiersViews: LabViews = {
   Stage: TiersStage,
   Parameters: TiersParameters,

@@ -14,11 +14,14 @@ import { actionStarts } from './comparison.ts'
 import { Lanes, lanesBottom } from './Lanes.tsx'
 import { placeWords } from './sentences.ts'
 
-/** Size of the labels of milestones: on a projection they are read from the back row. */
+/**
+ * The font size of milestone labels. It is larger on a wide screen, so that the back row of a lecture hall can read
+ * them.
+ */
 const labelSize = (width: number) => (width > 1300 ? 17 : 13.5)
 const LABEL_GAP = 10
 
-/** One timeline for the three runs: where in the script they are, and the moves along it. */
+/** One timeline for the three runs, with the current position in the script and the step controls. */
 export function CompareTimeline({
   comparison,
   position,
@@ -52,7 +55,7 @@ export function CompareTimeline({
     <section className={styles.timeline} aria-label="Timeline">
       <div className={styles.left}>
         <p className={styles.place}>
-          {/* Of the common timeline: each run counts its own steps. */}
+          {/* This is the position on the shared timeline. Each run has its own step numbers. */}
           Position <b>{grouped(position)}</b> of {grouped(alignment.length)}
           <span className={styles.action}>{words}</span>
         </p>
@@ -107,7 +110,10 @@ export function CompareTimeline({
   )
 }
 
-/** The marks of the scenario: of the script where its actions begin, of actions by hand where the own run has them. */
+/**
+ * Returns the scenario's milestones. A scripted action is placed at its start, and a user action at its step in the
+ * original variant's run.
+ */
 function marksOf({ alignment, scenario, columns }: Comparison) {
   const own = columns.findIndex((column) => column.scenario === scenario)
   const marks: { step: number; label: string }[] = []

@@ -2,18 +2,18 @@ import type { StepAxis } from '../../../scene/stepAxis.ts'
 import styles from './CompareTimeline.module.css'
 import type { Column, Comparison } from './comparison.ts'
 
-/** Sizes of the drawing, in pixels. */
+/** Sizes in pixels. */
 export const LANES = { top: 8, lane: 17, bar: 7 } as const
 
-/** Ticks nearer than this would be a grey band. */
+/** Ticks that are closer than this many pixels would merge into a gray band. */
 const CLOSEST_TICKS = 4
 
-/** Where the lanes end. */
+/** Returns the y coordinate below the last lane. */
 export const lanesBottom = (count: number) => LANES.top + count * LANES.lane
 
 /**
- * A lane for each variant: a bar where it works on an action, a line where it waits for the others, red where
- * something that must always hold does not.
+ * Draws one lane per variant: a bar while it works on an action, a line while it waits for the other variants, and red
+ * while an invariant is violated.
  */
 export function Lanes({ comparison, axis }: { comparison: Comparison; axis: StepAxis }) {
   const { alignment, columns } = comparison
@@ -73,7 +73,7 @@ function Lane({
   )
 }
 
-/** Without those that stand too close to the one before. */
+/** Drops the positions that are too close to the previous one. */
 function thinned(positions: readonly number[], axis: StepAxis): number[] {
   const kept: number[] = []
   for (const position of positions) {

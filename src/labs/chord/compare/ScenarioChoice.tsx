@@ -7,7 +7,7 @@ import { type Chosen, openChoice, type Read } from './address.ts'
 import { CHOICES } from './choices.ts'
 import styles from './VariantsPage.module.css'
 
-/** Which scenario is compared: one of those that show a difference, or the one that is open in the lab. */
+/** A menu for choosing the scenario to compare: a preset, or the scenario that is open in the lab. */
 export function ScenarioChoice({
   chosen,
   onChoose,

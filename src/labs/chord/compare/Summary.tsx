@@ -1,7 +1,7 @@
 import type { Said } from './sentences.ts'
 import styles from './VariantsPage.module.css'
 
-/** What differs between the variants at a position, in a line to see. */
+/** Shows the differences between the variants at a position in one line. */
 export function Summary({ said }: { said: readonly Said[] }) {
   return (
     <p className={styles.summary} aria-hidden="true">

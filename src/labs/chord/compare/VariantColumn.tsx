@@ -19,7 +19,7 @@ import { VariantRing } from './VariantRing.tsx'
 import { Verdicts } from './Verdicts.tsx'
 import { characterOf, VARIANTS } from './variants.ts'
 
-/** One variant: its ring, its sentence and its verdicts at a position of the common timeline. */
+/** Shows one variant's ring, narration and invariants at a position of the shared timeline. */
 export function VariantColumn({
   comparison,
   index,
@@ -29,12 +29,12 @@ export function VariantColumn({
   onGo,
 }: {
   comparison: Comparison
-  /** Its place among the variants. */
+  /** The index of the variant. */
   index: number
   position: number
-  /** Where the scenario comes from: the run of its own variant is that very scenario. */
+  /** The source of the scenario. Only the run of the scenario's original variant links to it. */
   source: Source
-  /** On a narrow screen one column is shown at a time. */
+  /** Whether this is the visible column on a narrow screen, which shows one column at a time. */
   chosen: boolean
   onGo: (position: number) => void
 }) {
@@ -47,7 +47,7 @@ export function VariantColumn({
 
   const waits = alignment.waitsAt(index, position)
   const { bits, successors } = column.scenario.config as ChordConfig
-  // The summary tells of the run of the scenario's own variant.
+  // The scenario's summary describes only the run of its original variant.
   const isOwn = column.scenario === scenario
   const opening = isOwn && scenario.summary !== '' ? scenario.summary : characterOf(variant.id, successors)
   const link = linkTo(column.scenario, isOwn ? source : { builtIn: undefined }, cursor, column.recording)
@@ -122,7 +122,7 @@ export function VariantColumn({
   )
 }
 
-/** How nodes are drawn where they are mentioned. */
+/** Returns a function that gives the color of a node's chip in the narration. */
 function tonesIn(frame: Frame<unknown>) {
   return (address: Address) => {
     const standing = nodeStandings(frame, [address as Id]).get(address as Id)

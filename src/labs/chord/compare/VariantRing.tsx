@@ -9,15 +9,15 @@ import { ringMarks } from '../drawing/marks.ts'
 import { RingFigure } from '../figure/RingFigure.tsx'
 import styles from './VariantRing.module.css'
 
-/** The successors of all nodes are what rings are compared by. */
+/** Show all successor pointers, because the page compares the rings that they form. */
 const LAYERS = { keys: true, ownership: true, pointers: true, route: true } as const
 
-/** The size of a drawing whose marks have their normal size. */
+/** The figure size, in pixels, at which the zoom is 1. */
 const NORMAL = 400
-/** Smaller marks could not be read; larger ones would leave the ring no room. */
+/** Smaller shapes would be unreadable, and larger shapes would leave no space for the ring. */
 const ZOOM = { min: 0.87, max: 1.3 } as const
 
-/** The ring of one variant after a step, with the messages that are on their way. */
+/** The ring of one variant after a step, with the messages in flight. */
 export function VariantRing({
   frame,
   bits,
@@ -26,9 +26,9 @@ export function VariantRing({
 }: {
   frame: Frame<unknown>
   bits: number
-  /** What it shows, for those who do not see it. */
+  /** The description for screen readers. */
   label: string
-  /** It stands still while the others go on. */
+  /** Dims the ring while this variant waits for the other variants. */
   faint: boolean
 }) {
   const box = useRef<HTMLDivElement>(null)
@@ -56,12 +56,12 @@ export function VariantRing({
   )
 }
 
-/** Nothing is done to messages here: the drawing takes no pointer. */
+/** Messages are not interactive here, because the figure ignores pointer events. */
 function nothing(): void {}
 
 function layoutFor({ width, height }: Size, size: number): RingLayout {
   const zoom = Math.max(ZOOM.min, Math.min(ZOOM.max, Math.min(width, height) / NORMAL))
-  // Pointers run outside the ring.
+  // Leave space for the pointers outside the ring.
   const beside = 50 * zoom
   const radius = Math.max(40, Math.min(width / 2 - beside, height / 2 - beside))
   return { centre: { x: width / 2, y: height / 2 }, radius, size, zoom }

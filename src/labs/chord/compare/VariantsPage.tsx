@@ -13,7 +13,7 @@ import styles from './VariantsPage.module.css'
 import { VerdictTable } from './VerdictTable.tsx'
 import { VARIANTS } from './variants.ts'
 
-/** One script under the three versions of the protocol, on one timeline. */
+/** Runs one script under the three versions of Chord and shows them on one timeline. */
 export function VariantsPage({ rest, keep }: PageProps) {
   const place = usePlace({ rest, keep })
   const { chosen, go } = place
@@ -23,7 +23,7 @@ export function VariantsPage({ rest, keep }: PageProps) {
   const [asTable, setAsTable] = useState(false)
   const last = comparison?.alignment.length
   const position = Math.min(place.position, last ?? 0)
-  // An address may name a position that the runs do not have.
+  // The URL may contain an event to find, or a position beyond the end of the runs.
   useEffect(() => {
     if (comparison === undefined || last === undefined) return
     if (place.event !== undefined) go(positionOfEvent(comparison, place.event, place.position))

@@ -7,8 +7,8 @@ import styles from './VariantsPage.module.css'
 import { VARIANTS } from './variants.ts'
 
 /**
- * The three columns as a table: steps, rings and verdicts, for reading exactly. A property that means nothing for a
- * variant has an empty cell there.
+ * The table view of the three variants: steps, rings and invariants. The cell is empty if a property does not apply to
+ * a variant.
  */
 export function VerdictTable({ comparison, position }: { comparison: Comparison; position: number }) {
   const columns = comparison.columns.map((column, index) => {

@@ -6,7 +6,7 @@ import styles from './Verdicts.module.css'
 
 const WORDS = { holds: 'holds', violated: 'violated', pending: 'temporarily false' } as const
 
-/** How each property stands in one variant. One that is violated leads to the step where it broke. */
+/** Lists the status of each property in one variant. A violated property links to the step of the violation. */
 export function Verdicts({
   standings,
   places,

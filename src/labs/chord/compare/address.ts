@@ -10,7 +10,7 @@ import { CHOICES } from './choices.ts'
 
 const LAB = 'chord'
 
-/** A scenario that is compared, and where it comes from. */
+/** The scenario to compare, and its source. */
 export interface Chosen {
   readonly scenario: Scenario
   readonly source: Source
@@ -21,14 +21,14 @@ export type Read =
       readonly ok: true
       readonly chosen: Chosen
       readonly position: number
-      /** The mark of the event that is meant, where the position may be another by now. */
+      /** The mark of the linked event. It is set for links from older releases, whose position may have changed. */
       readonly event?: string | undefined
     }
   | { readonly ok: false; readonly title: string; readonly lines: readonly string[] }
 
 /**
- * What the address of the page says after the page's word: `SCENARIO/POSITION`, as in the link to a step. Nothing
- * in it is believed. Without a scenario it is the first of the page.
+ * Parses the page's URL state, `SCENARIO/POSITION` as in a link to a step, and loads the scenario. The input is
+ * untrusted. Without a scenario, loads the page's first preset.
  */
 export async function readAddress(rest: string): Promise<Read> {
   try {
@@ -61,16 +61,19 @@ export async function openChoice(name: string, position: number): Promise<Read> 
   return { ok: true, chosen: { scenario: loaded.scenario, source: { builtIn: name } }, position }
 }
 
-/** The same place as an address; empty where the scenario is too large for one. The x says that the position is today's. */
+/**
+ * Formats the page's URL state. It is empty if the scenario is too large for a link. The `/x` suffix marks a position
+ * in the current step numbering.
+ */
 export function addressOf({ scenario, source }: Chosen, position: number): string {
   const path = linkTo(scenario, source, position)?.slice(`/${LAB}/`.length) ?? ''
   return source.builtIn === undefined || position === 0 ? path : `${path}/x`
 }
 
 /**
- * The path of a step of a scenario in the lab; undefined where the scenario is too large for a link.
+ * Returns the path of a step in the Chord lab, or undefined if the scenario is too large for a link.
  *
- * @param recording its run, so that the step is named by its event too.
+ * @param recording the scenario's run. If given, the link also identifies the step by its event.
  */
 export function linkTo(
   scenario: Scenario,

@@ -2,11 +2,11 @@
 export interface Choice {
   readonly name: string
   readonly title: string
-  /** What to look at. */
+  /** Tells the user which difference to look for. */
   readonly hint: string
 }
 
-/** What the page offers; the first one opens with it. */
+/** The scenarios that the page offers. The first is the default. */
 export const CHOICES: readonly Choice[] = [
   {
     name: 'chord-broken-two-rings',

@@ -10,25 +10,25 @@ import { stepWithMark } from '../../../store/eventMark.ts'
 import { hiddenProperties } from '../hiddenProperties.ts'
 import type { VariantRun } from './recordVariants.ts'
 
-/** A variant's run with what is looked up at every position. */
+/** The run of one variant, with precomputed data about its invariants. */
 export interface Column extends VariantRun {
-  /** For each property, when it broke and was restored. */
+  /** For each property, the steps at which it was violated and restored. */
   readonly turns: readonly (readonly Turn[])[]
-  /** Positions, both ends included, at which something that must always hold does not. */
+  /** The ranges of positions (inclusive) in which an invariant is violated. */
   readonly broken: readonly Violation[]
 }
 
-/** The three runs of a scenario on one timeline. */
+/** The three runs of a scenario, aligned on one timeline. */
 export interface Comparison {
   readonly protocol: AnyProtocol
   readonly scenario: Scenario
   readonly columns: readonly Column[]
   readonly alignment: Alignment
-  /** The actions that begin the parts after part 0. */
+  /** The scripted actions. Each starts one part of the timeline, and part 0 is the time before the first action. */
   readonly script: readonly Action[]
 }
 
-/** Lays recorded runs side by side. */
+/** Aligns the recorded runs of the variants on one timeline. */
 export function compare(protocol: AnyProtocol, scenario: Scenario, runs: readonly VariantRun[]): Comparison {
   const alignment = align(runs.map(({ parts }) => parts))
   const { properties } = protocol.suite
@@ -57,13 +57,19 @@ export function compare(protocol: AnyProtocol, scenario: Scenario, runs: readonl
   return { protocol, scenario, columns, alignment, script }
 }
 
-/** The step at which a column stands. At the last position it is its last one, routine included. */
+/**
+ * Returns a variant's step at a timeline position. At the last position, this is the run's very last step, including
+ * background events.
+ */
 export function cursorOf({ alignment, columns }: Comparison, column: number, position: number): number {
   const { recording } = columns[column] as Column
   return position >= alignment.length ? recording.length : alignment.cursorAt(column, position)
 }
 
-/** The position at which the scenario's own variant has an event; `expected` where it has none. */
+/**
+ * Returns the position of an event in the run of the scenario's original variant, or `expected` if that run has no such
+ * event.
+ */
 export function positionOfEvent({ alignment, columns, scenario }: Comparison, mark: string, expected: number): number {
   const own = columns.findIndex((column) => column.scenario === scenario)
   const { recording } = columns[own] ?? {}
@@ -71,16 +77,16 @@ export function positionOfEvent({ alignment, columns, scenario }: Comparison, ma
   return step === undefined ? expected : alignment.positionOf(own, step)
 }
 
-/** How a property stands in a column. */
+/** The status of one property in one variant. */
 export interface Standing {
   readonly property: Property
   readonly state: InvariantStatus
-  /** The step at which it stopped holding; undefined while it holds, and where it never did. */
+  /** The step at which the property stopped holding. Undefined if it holds now or has never held. */
   readonly since: number | undefined
   readonly where: readonly (number | string)[]
 }
 
-/** How each property that means something for the variant stands after a step. */
+/** Returns the status of each property that applies to the variant, at a frame. */
 export function standingsOf(
   { protocol }: Comparison,
   { turns, scenario }: Column,
@@ -104,7 +110,7 @@ export function standingsOf(
   })
 }
 
-/** The positions at which an action begins. */
+/** Returns the timeline positions at which a scripted action starts. */
 export function actionStarts({ alignment }: Comparison): readonly number[] {
   return alignment.starts.flatMap((start, part) => (part > 0 && alignment.widthOf(part) > 0 ? [start + 1] : []))
 }

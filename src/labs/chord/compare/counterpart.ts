@@ -5,7 +5,7 @@ import type { ChordMessage } from '../../../protocols/chord/messages.ts'
 import type { Parts } from '../../../scene/alignment.ts'
 import { messageSignature } from './messageSignature.ts'
 
-/** A run and how the script cuts it up. */
+/** A run, divided into one part per scripted action. */
 export interface CutRun {
   readonly scenario: Scenario
   readonly recording: Recording<unknown>
@@ -13,12 +13,12 @@ export interface CutRun {
 }
 
 /**
- * What was done by hand in one run, as it is done in another run of the same script. The same message has the same
- * sender, receiver and signature, and is the same in number among those that the action sends; anything else happens
- * as far into the action, or after it where it did.
+ * Translates a user action from one run to another run of the same script. An action on a message targets the message
+ * with the same sender, receiver, signature and occurrence number within the scripted action. Any other action happens
+ * at the same offset into the scripted action, or after its end if the original did.
  *
- * @param earliest the step after which the last one before it happened: they keep their order.
- * @returns undefined where the other run sends no such message.
+ * @param earliest the step of the previous translated action, so that the actions keep their order.
+ * @returns undefined if the other run sends no matching message.
  */
 export function counterpart(action: Action, from: CutRun, to: CutRun, earliest: number): Action | undefined {
   const fork = action.at_step ?? 0
@@ -36,7 +36,10 @@ export function counterpart(action: Action, from: CutRun, to: CutRun, earliest: 
   return at_step < Math.max(earliest, found.sentStep) ? undefined : { ...action, message: found.id, at_step }
 }
 
-/** The messages of one action that look the same, in the order of their sending. */
+/**
+ * Returns the messages of one scripted action with the same sender, receiver and signature, in the order they were
+ * sent.
+ */
 function alike(meant: MessageRecord, part: number, { recording, parts }: CutRun): MessageRecord[] {
   const signature = messageSignature(meant.message as ChordMessage)
   const begin = part === 0 ? 0 : (parts[part]?.[0] ?? Number.POSITIVE_INFINITY)
@@ -58,7 +61,7 @@ function asFarInto(step: number, from: CutRun, to: CutRun): number {
   return stops[Math.min(done, stops.length) - 1] ?? to.parts.slice(0, part).flat().at(-1) ?? 0
 }
 
-/** Whether the action has nothing left to do after a step: what follows came of something else. */
+/** Returns whether the scripted action has finished by this step, so that later steps have another cause. */
 function isDone(step: number, part: number, { recording, parts, scenario }: CutRun): boolean {
   if (recording.inFlightAt(step).length > 0) return false
   const later = (parts[part] ?? []).filter((stop) => stop > step)
@@ -68,7 +71,7 @@ function isDone(step: number, part: number, { recording, parts, scenario }: CutR
   })
 }
 
-/** The part that has begun last by a step. */
+/** Returns the index of the last part that has started by this step. */
 function partOfStep(step: number, parts: Parts): number {
   return Math.max(
     0,

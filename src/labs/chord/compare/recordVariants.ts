@@ -11,34 +11,36 @@ import { actionWords } from '../../../ui/timeline/words.ts'
 import { counterpart } from './counterpart.ts'
 import { underVariant, VARIANTS } from './variants.ts'
 
-/** The greatest number of steps of one of the runs: three of them are kept at a time. */
+/** The step limit for each run. It is low because three runs are kept in memory at once. */
 export const MAX_VARIANT_STEPS = 10_000
 
-/** How many actions by hand are carried over to the other variants: each takes a run of its own to place. */
+/**
+ * The maximum number of user actions that are replayed in the other variants. Placing each action takes an extra run.
+ */
 const MAX_CARRIED = 20
 
-/** A scenario's run under one variant. */
+/** The run of a scenario under one protocol variant. */
 export interface VariantRun {
   readonly variant: Variant
   readonly scenario: Scenario
   readonly recording: Recording<unknown>
   readonly parts: Parts
-  /** How the scenario differs, besides in the variant. */
+  /** Describes the changes to the scenario other than the variant. */
   readonly notes: readonly string[]
 }
 
-/** Who hears how the recording of the three runs goes. */
+/** Receives the progress and result of recording the three runs. */
 export interface VariantsListener {
-  /** So many steps of a run are recorded. */
+  /** Reports how many steps of a variant's run are recorded. */
   progress(variant: Variant, steps: number): void
-  /** The runs in the order of `VARIANTS`. */
+  /** Receives the runs in the order of `CHORD_VARIANTS`. */
   done(runs: readonly VariantRun[]): void
   failed(error: unknown): void
 }
 
 /**
- * Records a scenario under the three variants, in slices: first under its own, because that run says what the
- * actions by hand were about.
+ * Records a scenario under all three variants, in time slices. The scenario's own variant runs first, because the
+ * user's actions refer to the steps and messages of that run.
  *
  * @returns a function that stops the recording.
  */
@@ -110,7 +112,7 @@ export function recordVariants(
 
 type AnyRecorder = Recorder<unknown, unknown, unknown, unknown>
 
-/** What was done by hand, in the order in which it happened. */
+/** Returns the user's actions in the order in which they happened. */
 function byHand({ actions }: Scenario): Action[] {
   return actions
     .filter(({ at_step }) => at_step !== undefined)

@@ -1,30 +1,33 @@
 import { actionWords } from '../../../ui/timeline/words.ts'
 import type { Comparison, Standing } from './comparison.ts'
 
-/** Which of the things that must always hold a column breaks: `breaks At most one ring`. */
+/**
+ * Lists the invariants that a variant violates, such as "violates “At most one ring”". Returns undefined if there are
+ * none.
+ */
 export function brokenWords(standings: readonly Standing[]): string | undefined {
   const labels = standings.flatMap(({ property, state }) => (state === 'violated' ? [property.label] : []))
   return labels.length === 0 ? undefined : `violates ${labels.map((label) => `“${label}”`).join(', ')}`
 }
 
-/** One column in the summary. */
+/** The summary of one variant at a position. */
 export interface Said {
   readonly variant: string
   readonly rings: string
-  /** Whether it is the number of rings that is wrong. */
+  /** Whether the number of rings violates an invariant. */
   readonly ringsBroken: boolean
   readonly broken: string | undefined
 }
 
-/** The properties that say how many rings there may be. */
+/** The properties that constrain the number of rings. */
 const OF_RINGS: ReadonlySet<string> = new Set(['AtLeastOneRing', 'AtMostOneRing'])
 
-/** Whether a column breaks what must hold of the number of its rings. */
+/** Returns whether a variant violates an invariant about the number of rings. */
 export function areRingsBroken(standings: readonly Standing[]): boolean {
   return standings.some(({ property, state }) => state === 'violated' && OF_RINGS.has(property.name))
 }
 
-/** What differs between the columns, in words for those who cannot see them. */
+/** Describes the differences between the variants for screen readers. */
 export function summaryWords(said: readonly Said[]): string {
   const [first] = said
   const isSame = said.every(({ rings, broken }) => rings === first?.rings && broken === first.broken)
@@ -34,7 +37,7 @@ export function summaryWords(said: readonly Said[]): string {
     .join('; ')}.`
 }
 
-/** `action 8 of 10: fail 19`, or what there is before the first action. */
+/** Describes a position, such as "Action 8 of 10: fail 19", or "Start" before the first action. */
 export function placeWords({ alignment, script, protocol }: Comparison, position: number): string {
   const part = alignment.partAt(position)
   const action = script[part - 1]

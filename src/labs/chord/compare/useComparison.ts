@@ -6,7 +6,7 @@ import { grouped } from '../../../ui/timeline/words.ts'
 import { type Comparison, compare } from './comparison.ts'
 import { recordVariants } from './recordVariants.ts'
 
-/** More nodes than these cannot be told apart on three rings beside each other. */
+/** With more nodes, three rings side by side are unreadable. */
 const MAX_NODES = 512
 
 export type Recorded =
@@ -16,7 +16,7 @@ export type Recorded =
 
 const AT_FIRST: Recorded = { state: 'recording', words: 'Simulating the three versions…' }
 
-/** The three runs of a scenario; recorded while the page stays alive, and given up when it is left. */
+/** Records the three runs of a scenario without blocking the page. Leaving the page cancels the recording. */
 export function useComparison(scenario: Scenario | undefined): Recorded {
   const [recorded, setRecorded] = useState<{ of: Scenario; what: Recorded }>()
   useEffect(() => {

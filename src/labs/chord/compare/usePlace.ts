@@ -3,22 +3,22 @@ import { useNotices } from '../../../store/notices.ts'
 import type { PageProps } from '../../lab.ts'
 import { addressOf, type Chosen, type Read, readAddress } from './address.ts'
 
-/** Browsers refuse to write the address at every step of a key that is held down. */
+/** Delay URL updates, because browsers reject an update for every step while a key is held down. */
 const WRITE_AFTER_ms = 300
 
-/** What the page shows, in step with its address. */
+/** The scenario and position that the page shows, kept in sync with the URL. */
 export interface PlaceOnPage {
   /** Undefined until the first scenario is loaded. */
   readonly chosen: Chosen | undefined
   readonly position: number
-  /** The mark of the event that the address means, until `go` leads to it. */
+  /** The mark of the event in the URL. It is cleared when `go` moves to that event. */
   readonly event: string | undefined
   go(position: number): void
-  /** Shows another scenario, once it is loaded. */
+  /** Shows another scenario once it has loaded. */
   choose(scenario: Promise<Read>): void
 }
 
-/** Follows the address, and keeps it saying what is shown. A reload shows the same. */
+/** Keeps the page's state and the URL in sync, so that a reload shows the same position. */
 export function usePlace({ rest, keep }: Pick<PageProps, 'rest' | 'keep'>): PlaceOnPage {
   const [chosen, setChosen] = useState<Chosen>()
   const [{ position, event }, setPosition] = useState<{ position: number; event?: string | undefined }>({
@@ -33,7 +33,7 @@ export function usePlace({ rest, keep }: Pick<PageProps, 'rest' | 'keep'>): Plac
     let found = await wanted
     if (mine === turn.current && !found.ok) {
       useNotices.getState().show({ kind: 'error', ofPlace: true, title: found.title, lines: found.lines })
-      // Without anything to keep, the first scenario is better than an empty page.
+      // If no scenario is shown yet, the first preset is better than an empty page.
       if (chosen === undefined) found = await readAddress('')
     }
     if (mine !== turn.current || !found.ok) return

@@ -2,14 +2,14 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { Variant } from '../../../protocols/chord/settings.ts'
 
-/** The three versions of the protocol, in the order of their publication. */
+/** The three versions of the protocol, in the order of the page's columns. */
 export const VARIANTS = [
   { id: 'lecture', source: 'CS162 slides' },
   { id: 'paper', source: 'Stoica et al. 2003' },
   { id: 'corrected', source: 'Zave 2017' },
 ] as const satisfies readonly { readonly id: Variant; readonly source: string }[]
 
-/** What sets a variant apart, in a sentence, for a run with lists of so many successors. */
+/** Returns a sentence about what distinguishes a variant, for a run with the given successor list length. */
 export function characterOf(variant: Variant, successors: number): string {
   switch (variant) {
     case 'lecture':
@@ -25,23 +25,23 @@ export function characterOf(variant: Variant, successors: number): string {
   }
 }
 
-/** A scenario made fit for a variant. */
+/** A scenario that has been adapted to a protocol variant. */
 export interface Adjusted {
   readonly scenario: Scenario
-  /** What had to be changed besides the variant. */
+  /** Describes the changes that were needed besides the variant. */
   readonly notes: readonly string[]
 }
 
-/** The longest title that the format accepts. */
+/** The longest title that the scenario format accepts. */
 const MAX_TITLE = 120
 
-/** The shortest successor lists with which the corrected protocol is one. */
+/** The shortest successor list that the corrected protocol allows. */
 const FEWEST_CORRECTED = 2
 
 /**
- * The same script under a variant: nothing else changes unless the format demands it. What the scenario expects
- * is left out, for it says how the run of its own variant ends; and so is what was done by hand, for it names
- * steps and messages of that run: `counterpart` finds those of this one.
+ * Returns the same script under another variant, changing only what the format requires. Drops the expectations,
+ * because they describe the original variant's run. Also drops the user's actions, because they refer to steps and
+ * messages of that run. `translateUserAction` maps them to the new run.
  */
 export function underVariant(scenario: Scenario, variant: Variant): Adjusted {
   const config = scenario.config as ChordConfig

@@ -1,7 +1,7 @@
 const WIDTH = 120
 const HEIGHT = 10
 
-/** A share as a bar to scale, with a tick where it is expected. What it says stands in words beside it. */
+/** Draws a fraction as a bar, with a tick at the expected value. The text beside the bar gives the same numbers. */
 export function BarMark({ share, expected }: { share: number; expected: number }) {
   return (
     <svg width={WIDTH} height={HEIGHT + 8} aria-hidden="true">

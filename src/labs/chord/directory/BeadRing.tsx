@@ -21,8 +21,8 @@ import { type Directories, rangeText } from './moves.ts'
 import { type Change, isPossible, SIZE } from './place.ts'
 
 /**
- * Consistent hashing (CS162 slides 9 and 10): the ring of identifiers with its nodes, each with its keys threaded up
- * before it. A click between nodes adds one there, a click on one offers to remove it.
+ * Shows consistent hashing (CS162 slides 9 and 10): a ring of nodes, each with its keys lined up before it. A click
+ * between nodes adds a node there. A click on a node offers to remove it.
  */
 export function BeadRing({
   directories,
@@ -116,7 +116,9 @@ export function BeadRing({
 const TEXT_RADIUS = { full: 6.2, short: 2.9 } as const
 const MIN_FONT_SIZE = 13
 
-/** The selected key and its owner, within `space` pixels of the ring's center. A small ring gets a shorter text. */
+/**
+ * Shows the selected key and its owner within `space` pixels of the ring's center. A small ring gets a shorter text.
+ */
 function CenterText({ space, selected, owner, range }: { space: number; selected: Id; owner: Id; range: string }) {
   const isFull = space >= TEXT_RADIUS.full * MIN_FONT_SIZE
   const fontSize = space / TEXT_RADIUS[isFull ? 'full' : 'short']
@@ -136,12 +138,15 @@ function CenterText({ space, selected, owner, range }: { space: number; selected
   ))
 }
 
-/** The selected key first: its number has the first choice of a place. */
+/** Sorts the selected key first, so that its label is placed before the others. */
 function inOrder(beads: readonly BeadOnRing[], selected: Id): readonly BeadOnRing[] {
   return beads.toSorted((a, b) => Number(b.key === selected) - Number(a.key === selected))
 }
 
-/** Turned about the ring's centre, so that it slides along the ring; what is in it stays upright. */
+/**
+ * A key that is positioned by rotating around the ring's center, so that it slides along the ring. Its content stays
+ * upright.
+ */
 function Bead({
   id,
   angle,
@@ -159,7 +164,7 @@ function Bead({
   svgSize: Size
   zoom: number
   moved: boolean
-  /** How far inside the bead its number stands; undefined: it has none. */
+  /** The distance from the key to its label, toward the center. Undefined if the key has no label. */
   numberDepth: number | undefined
   selected: boolean
   inMotion: boolean

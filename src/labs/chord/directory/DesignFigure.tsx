@@ -6,7 +6,7 @@ import { DIRECTORY_BOX, designMarks } from './designMarks.ts'
 import type { Measured } from './measure.ts'
 import { percent } from './scenes.ts'
 
-/** A design: its machines, the share of all queries that each handles, and the way of one query. */
+/** Draws a lookup design: its machines, the share of queries that each handles, and the path of one example query. */
 export function DesignFigure({ measured, label }: { measured: Measured | undefined; label: string }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)
@@ -51,7 +51,7 @@ export function DesignFigure({ measured, label }: { measured: Measured | undefin
   )
 }
 
-/** The one directory: a bar to scale that its load fills from the bottom. */
+/** The central directory, drawn as a box that fills from the bottom in proportion to its load. */
 function Directory({ at, load, crashed }: { at: Point; load: number; crashed: boolean }) {
   const { width, height } = DIRECTORY_BOX
   const filled = height * load
@@ -69,13 +69,13 @@ function Directory({ at, load, crashed }: { at: Point; load: number; crashed: bo
   )
 }
 
-/** One step of a query. A short one has no room for a head. */
+/** One hop of a query. A short hop has no space for an arrowhead. */
 function Step({ curve }: { curve: Curve }) {
   const head = distance(curve.from, curve.to) > 20 ? 'url(#head-message)' : undefined
   return <path className={styles.way} d={curvePath(curve)} markerEnd={head} />
 }
 
-/** A sign of the drawing inside a sentence. */
+/** A symbol from the figure, for use inside the legend's text. */
 export function Sign({ kind }: { kind: 'from' | 'key' }) {
   return (
     <svg className={styles.sign} width={18} height={18} role="img" aria-label={SIGNS[kind]}>

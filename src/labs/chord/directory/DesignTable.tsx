@@ -15,9 +15,9 @@ interface Row {
   readonly id: 'entries' | 'steps' | 'load' | 'correct'
   readonly label: string
   readonly text: (measured: Measured) => string
-  /** What is compared with the same design without its trouble. */
+  /** The value to compare with the same design without the fault. */
   readonly value?: (measured: Measured) => number
-  /** In the same cell, smaller. */
+  /** A smaller note in the same cell. */
   readonly note?: (measured: Measured) => string
 }
 
@@ -53,13 +53,13 @@ const ROWS: readonly Row[] = [
     label: 'Correct answers',
     text: ({ right }) => percent(right),
     value: ({ right }) => right,
-    // By successors a query goes through half of the ring, so fewer of them are measured.
+    // With successors only, a query crosses half of the ring on average, so fewer queries are measured.
     note: ({ queries, system }) =>
       `of ${figure(queries)} ${system.design === 'successors' && queries < QUERIES ? 'sampled queries' : 'queries'}`,
   },
 ]
 
-/** The measured figures of the three designs, side by side. */
+/** Shows the measurements of the three designs side by side. */
 export function DesignTable({ pairs, selected }: { pairs: Readonly<Partial<Record<Design, Pair>>>; selected: Design }) {
   return (
     <table className={styles.table}>
@@ -108,7 +108,7 @@ function Cell({ row, pair: { now, base } }: { row: Row; pair: Pair }) {
   )
 }
 
-/** Less than a tenth is the chance of the draw. */
+/** A difference of less than 10% is treated as sampling noise. */
 function hasChanged({ value }: Row, now: Measured, base: Measured): boolean {
   if (value === undefined || now === base) return false
   const [before, after] = [value(base), value(now)]

@@ -7,7 +7,10 @@ import { QueriesPart } from './QueriesPart.tsx'
 
 const read = (rest: string): Place => readPlace(rest).place
 
-/** Before Chord: which node has a key (CS162 slides 8 to 10), and who can say so (slides 11 and 12). */
+/**
+ * The introduction to Chord: how keys are assigned to nodes (CS162 slides 8 to 10), and how a key's node is found
+ * (slides 11 and 12).
+ */
 export function DirectoryPage({ rest, keep }: PageProps) {
   const [place, setPlace] = useAddressState(rest, keep, read, formatPlace)
   useAddressFaults(rest, readPlace)

@@ -1,6 +1,8 @@
 import styles from './KeyMark.module.css'
 
-/** A key: a diamond, with its number beside it where there is room. On the highlighter when the step moved it. */
+/**
+ * Draws a key as a diamond, with its number beside it if there is space. The key is highlighted if this step moved it.
+ */
 export function KeyMark({
   id,
   half,
@@ -11,7 +13,7 @@ export function KeyMark({
   id: number
   /** Half the diamond's width, in pixels. */
   half: number
-  /** Size of the number; 0: there is none. */
+  /** The font size of the key's number, or 0 to hide the number. */
   font?: number
   moved: boolean
   selected: boolean

@@ -7,7 +7,7 @@ import styles from './Bar.module.css'
 import { byChance } from './moves.ts'
 import { type Change, isPossible, KEYS, type KeysPlace, MAX_SEED, nodesAfter, SIZE } from './place.ts'
 
-/** Under the first part: nodes that come and go, and what is drawn. */
+/** The toolbar of the "Placing keys" section. It adds and removes nodes and sets the display options. */
 export function KeysBar({
   place,
   keys,
@@ -79,14 +79,14 @@ export function KeysBar({
   )
 }
 
-/** A change in the row of steps. */
+/** Returns the short and the accessible label of a join or leave, for the step bar. */
 export function wordsOf({ do: verb, id }: Change) {
   return verb === 'add'
     ? { text: `+ ${id}`, words: `Node ${id} joins` }
     : { text: `− ${id}`, words: `Node ${id} leaves` }
 }
 
-/** A node by its identifier: one that is there goes, one that is not joins. */
+/** A form that takes a node identifier. It removes the node if it exists and adds it otherwise. */
 function OneNode({ nodes, onChange }: { nodes: readonly Id[]; onChange(change: Change): void }) {
   const [text, setText] = useState('26')
   const id = /^\d{1,2}$/.test(text) && Number(text) < SIZE ? Number(text) : undefined

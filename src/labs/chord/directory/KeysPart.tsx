@@ -13,7 +13,10 @@ import { StepRow } from './StepRow.tsx'
 import { StrawmanFigure } from './StrawmanFigure.tsx'
 import { useRowKeys } from './useRowKeys.ts'
 
-/** The strawman beside consistent hashing (CS162 slides 8 to 10): which keys move when a node comes or goes. */
+/**
+ * Compares modulo hashing with consistent hashing (CS162 slides 8 to 10) by showing which keys move when a node joins
+ * or leaves.
+ */
 export function KeysPart({
   place: given,
   onPlace,
@@ -23,7 +26,7 @@ export function KeysPart({
   onPlace(place: KeysPlace): void
   onPart(part: Part): void
 }) {
-  // Keys slide when a step is taken forward; everything else is a cut.
+  // Keys slide only on a step forward. All other changes appear instantly.
   const [inMotion, setInMotion] = useState(false)
   const [asTable, setAsTable] = useState(false)
   const place = useMemo(() => withStoredKey(given), [given])
@@ -106,7 +109,7 @@ export function KeysPart({
   )
 }
 
-/** A key that is not stored has no place on the figures: the slide's key stands in for it. */
+/** If the selected key is not stored, it cannot be drawn, so select the key from the slides instead. */
 function withStoredKey(place: KeysPlace): KeysPlace {
   return keysOf(place.keys, place.seed).includes(place.key) ? place : { ...place, key: LECTURE_KEY }
 }
@@ -116,7 +119,7 @@ function choose(target: Element, edit: (fields: { key: Id }) => void): void {
   if (key !== undefined) edit({ key: Number(key) })
 }
 
-/** One of the two directories: its name, its rule with the arithmetic of the chosen key, what moved, its figure. */
+/** One hashing scheme: its name, its rule applied to the selected key, the number of moved keys, and its figure. */
 function Side({
   id,
   title,

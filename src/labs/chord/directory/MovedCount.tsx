@@ -2,7 +2,7 @@ import { BarMark } from './BarMark.tsx'
 import styles from './MovedCount.module.css'
 import type { Moves } from './moves.ts'
 
-/** How many keys one rule moves at a change, beside what is expected, as words and to scale. */
+/** Shows how many keys a hashing scheme moved at a join or leave, and the expected fraction, as text and as a bar. */
 export function MovedCount({ moves, keys, rule }: { moves: Moves | undefined; keys: number; rule: string }) {
   if (moves === undefined) return <p className={styles.count}>No node has joined or left yet.</p>
   const [numerator, denominator] = moves.expected

@@ -5,7 +5,7 @@ import { TwinTable } from '../../../ui/TwinTable.tsx'
 import styles from './MovesTable.module.css'
 import { type Directories, rangeText } from './moves.ts'
 
-/** What both figures show, as tables: where each key is and was, and what each node of the ring maps. */
+/** The table view of both figures: the old and new node of each key, and the key range of each node in the ring. */
 export function MovesTable({ directories }: { directories: Directories }) {
   const { keys, before, after } = directories
   return (

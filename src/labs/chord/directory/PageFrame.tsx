@@ -11,7 +11,7 @@ const PARTS: readonly (readonly [Part, string])[] = [
   ['queries', 'Finding keys'],
 ]
 
-/** A part of the page, laid out as a lab is: the sentence on top, the figure, what can be done under it. */
+/** Lays out a section of the page like a lab: narration on top, then the figure, then the controls. */
 export function PageFrame({
   part,
   onPart,
@@ -25,7 +25,7 @@ export function PageFrame({
   sentence: Sentence
   /** The figure. */
   children: ReactNode
-  /** The row of steps. On a phone it stays in sight. */
+  /** The step bar. It stays visible on a phone. */
   steps: ReactNode
   /** Actions and settings. */
   bar: ReactNode

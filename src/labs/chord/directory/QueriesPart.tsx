@@ -11,7 +11,10 @@ import { queriesSentence, SCENES, sceneOf } from './scenes.ts'
 import { type Pair, useMeasured } from './useMeasured.ts'
 import { useRowKeys } from './useRowKeys.ts'
 
-/** From one directory to a distributed lookup (CS162 slides 11 and 12): three designs, measured in the engine. */
+/**
+ * Compares a central directory with two distributed lookup designs (CS162 slides 11 and 12) by measuring them in the
+ * simulator.
+ */
 export function QueriesPart({
   place,
   onPlace,
@@ -99,7 +102,7 @@ export function QueriesPart({
   )
 }
 
-/** @param pair The figures of this place, once they are measured. */
+/** @param pair the measurements for the current state, or undefined while they are running. */
 function sentence(place: QueriesPlace, pair: Pair | undefined): Sentence {
   return pair ? queriesSentence(place, pair.now, pair.base) : say`Running queries to measure each design…`
 }
@@ -109,7 +112,7 @@ function labelOf(design: QueriesPlace['design'], nodes: number, trouble: Trouble
   return `${TITLES[design]}, ${nodes} nodes${state}. Bars outside the ring show each node’s share of the queries.`
 }
 
-/** The number of nodes, a power of two. */
+/** Sets the number of nodes to a power of two. */
 function Nodes({ power, onPower }: { power: number; onPower(power: number): void }) {
   return (
     <label className={bar.field}>
@@ -128,7 +131,7 @@ function Nodes({ power, onPower }: { power: number; onPower(power: number): void
   )
 }
 
-/** Makes a trouble, or ends it. */
+/** Toggles a fault. */
 function TroubleButton({
   place,
   trouble,

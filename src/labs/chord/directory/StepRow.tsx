@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react'
 import { Button } from '../../../ui/Button.tsx'
 import styles from './StepRow.module.css'
 
-/** The steps of a part in a row, with the way back and on. */
+/** Shows the steps of a section in a row, with back and forward buttons. */
 export function StepRow({
   label,
   steps,
@@ -11,7 +11,7 @@ export function StepRow({
   onGo,
 }: {
   label: string
-  /** What each step is called, and the same in words for those who do not see it. */
+  /** Each step has a short visible label and a longer label for screen readers. */
   steps: readonly { readonly text: string; readonly words: string }[]
   current: number
   onGo(step: number): void

@@ -7,7 +7,9 @@ import { KeyMark } from './KeyMark.tsx'
 import type { Directories } from './moves.ts'
 import styles from './StrawmanFigure.module.css'
 
-/** The strawman of CS162 slide 8: nodes 1 .. M as boxes, with the keys that `key mod M + 1` puts there. */
+/**
+ * Shows modulo hashing (CS162 slide 8): nodes 1 to M as boxes, each with the keys that `key mod M + 1` assigns to it.
+ */
 export function StrawmanFigure({
   directories,
   counts,
@@ -18,7 +20,7 @@ export function StrawmanFigure({
   /** The number of nodes at every step. */
   counts: readonly number[]
   selected: Id
-  /** Whether keys slide to their new places or are there at once. */
+  /** Whether keys slide to their new positions instead of jumping. */
   inMotion: boolean
 }) {
   const box = useRef<HTMLDivElement>(null)

@@ -9,14 +9,17 @@ import { ringScene } from '../drawing/ringScene.ts'
 import type { Directories } from './moves.ts'
 import { SIZE } from './place.ts'
 
-/** A key on the ring, threaded up before the node that has it. */
+/** A key on the ring, lined up before the node that owns it. */
 export interface Bead {
   readonly key: Id
-  /** Clockwise from the top, in degrees. It only ever grows from the key's own angle: a key never turns back. */
+  /**
+   * Degrees clockwise from the top. It is measured onward from the key's own angle and may exceed 360, so that the
+   * animation does not wrap backward.
+   */
   readonly angle: number
 }
 
-/** How far inside the ring the beads are, and their numbers, in pixels before zoom. */
+/** The distance from the ring to the keys, and from the keys to their labels, in pixels before zoom. */
 const DEPTH = 35
 const LABEL_DEPTH = 23
 
@@ -31,20 +34,25 @@ export function ringIn(size: Size): RingLayout {
   }
 }
 
-/** Distance of the beads from the ring's centre. */
+/** Returns the distance of the keys from the ring's center. */
 export function beadRadius({ radius, zoom }: RingLayout): number {
   return radius - DEPTH * zoom
 }
 
-/** The room of one bead along its thread, in degrees: less than an identifier's, so that keys are seen to move. */
+/**
+ * The angle between adjacent keys. It is smaller than the angle of one identifier, so that a move is always visible.
+ */
 const SPACING = (360 / SIZE) * 0.9
 
-/** The room of a bead at a distance from the ring's centre, in pixels. */
+/** Returns the space for one key at a given distance from the ring's center, in pixels. */
 export function roomAt(radius: number): number {
   return (radius * SPACING * Math.PI) / 180
 }
 
-/** The keys of each node in a row before it, the last one under the node: they slide on when the node goes. */
+/**
+ * Lines up each node's keys before that node, with the last key at the node. When a node leaves, its keys slide on to
+ * the next node.
+ */
 export function beadsOf(keys: readonly Id[], nodes: readonly Id[]): Bead[] {
   const rows = new Map<Id, Id[]>()
   for (const key of keys) {
@@ -58,22 +66,22 @@ export function beadsOf(keys: readonly Id[], nodes: readonly Id[]): Bead[] {
   )
 }
 
-/** Width and height of a number, and how far a row of them is from the next one, in pixels before zoom. */
+/** The size of a key label and the distance between two rows of labels, in pixels before zoom. */
 const NUMBER = { width: 17, height: 13, row: 15 } as const
 
-/** How far inside its bead a number stands. */
+/** Returns the distance from a key to its label in the given row. */
 function numberDepth(zoom: number, row: number): number {
   return LABEL_DEPTH * Math.max(0.95, zoom) + row * NUMBER.row * Math.max(1, zoom)
 }
 
-/** The radius around the ring's center that no key label reaches. */
+/** Returns the radius around the ring's center that no key label reaches. */
 export function freeRadius(layout: RingLayout): number {
   return beadRadius(layout) - numberDepth(layout.zoom, 1) - (NUMBER.width / 2) * Math.max(1, layout.zoom)
 }
 
 /**
- * Where numbers stand, in pixels further inside than their beads: beside the bead, or a row further in where another
- * number is. A bead without room has none.
+ * Returns the distance in pixels from each key to its label. A label goes next to its key, or one row further in if
+ * that spot is taken. If both are taken, the key gets no label.
  */
 export function numberDepths(
   beads: readonly Bead[],
@@ -100,12 +108,14 @@ export function numberDepths(
   return depths
 }
 
-/** How many identifiers further on the owner is. */
+/** Returns the number of identifiers from the key to its owner. */
 function stepsTo(key: Id, owner: Id): number {
   return (owner - key + SIZE) % SIZE
 }
 
-/** The ring without its keys: nodes, who owns what, and the part that changes hands. */
+/**
+ * Builds the shapes of the ring without its keys: the nodes, their key ranges, and the range that changes its owner.
+ */
 export function ringMarksOf({ after, before, change }: Directories, layout: RingLayout, owner: Id): RingMarks {
   const gone = change?.do === 'remove' ? [change.id] : []
   const drawn = [...after, ...gone].sort((a, b) => a - b)

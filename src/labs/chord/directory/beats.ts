@@ -4,7 +4,10 @@ import { measure } from './measure.ts'
 import { directoriesAt } from './moves.ts'
 import { DESIGNS, type Design, type KeysPlace, type QueriesPlace, readPlace } from './place.ts'
 
-/** Which keys move when a node comes or goes, and what becomes of all when the one that knows them is gone. */
+/**
+ * The key steps of the directory page. They show which keys move when a node joins or leaves, and what happens when a
+ * central directory crashes.
+ */
 export const directoryBeats: PageBeats = {
   beats: [
     {
@@ -97,7 +100,7 @@ function movesAt(place: KeysPlace) {
   }
 }
 
-/** The figures of a design, and of those before it, which it is compared with. */
+/** Measures a design and the earlier designs that it is compared with. */
 async function answersAt({ power, design, trouble }: QueriesPlace) {
   const figures: Partial<Record<Design, object>> = {}
   for (const one of DESIGNS.slice(0, DESIGNS.indexOf(design) + 1)) {

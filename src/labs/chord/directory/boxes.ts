@@ -3,9 +3,9 @@ import type { Id } from '../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import type { Size } from '../../../ui/useSize.ts'
 
-/** The box of one node of the strawman. */
+/** The box of one node in the modulo hashing figure. */
 export interface Box {
-  /** 1 .. M; more are places of nodes to come. */
+  /** The node number, from 1 to M. Higher numbers are empty slots for nodes that may join. */
   readonly node: number
   readonly x: number
   readonly y: number
@@ -15,23 +15,23 @@ export interface Box {
 
 export interface Boxes {
   readonly boxes: readonly Box[]
-  /** The middle of each key's place. */
+  /** The center of each key. */
   readonly at: ReadonlyMap<Id, Point>
-  /** The room of one key; its number stands beside it where there is enough. */
+  /** The size of one key's cell. The key's number is shown if the cell is large enough. */
   readonly cell: Cell
 }
 
-/** The room of a key, in pixels. */
+/** The space for one key, in pixels. */
 export interface Cell extends Size {
-  /** Size of its number; 0: it has none. */
+  /** The font size of the key's number, or 0 to hide the number. */
   readonly font: number
 }
 
 const GAP = 12
-/** Height of a box's head, which holds the node's number. */
+/** The height of a box's header, which shows the node's number. */
 export const HEAD = 30
 const PADDING = 8
-/** Rooms of a key, the best one first. */
+/** The cell sizes in order of preference. */
 const CELLS: readonly Cell[] = [
   { width: 56, height: 34, font: 18 },
   { width: 43, height: 26, font: 14 },
@@ -39,8 +39,8 @@ const CELLS: readonly Cell[] = [
 ]
 
 /**
- * Boxes for the nodes side by side, as square as can be, with the keys in rows.
- * @param counts The number of nodes at every step: there is room for the most, so that stepping moves no box.
+ * Lays out a grid of node boxes that are as square as possible, with the keys in rows.
+ * @param counts the number of nodes at each step. The grid fits the largest count, so that no box moves between steps.
  */
 export function boxesIn(size: Size, keys: readonly Id[], nodes: number, counts: readonly number[]): Boxes {
   const places = placesFor(Math.max(nodes, ...counts))
@@ -56,12 +56,11 @@ export function boxesIn(size: Size, keys: readonly Id[], nodes: number, counts: 
   return { boxes, at, cell }
 }
 
-/** Full rows of places, so that one node more seldom moves the others. */
+/** Rounds the number of nodes up to a full grid, so that adding a node rarely moves the other boxes. */
 function placesFor(nodes: number): number {
   return nodes <= 9 ? 9 : nodes <= 12 ? 12 : 16
 }
 
-/** The keys of each node. */
 function shelvesOf(keys: readonly Id[], nodes: number): ReadonlyMap<number, readonly Id[]> {
   const shelves = new Map<number, Id[]>()
   for (const key of keys) {
@@ -75,7 +74,7 @@ function fullestOf(keys: readonly Id[], nodes: number): number {
   return Math.max(0, ...[...shelvesOf(keys, nodes).values()].map((shelf) => shelf.length))
 }
 
-/** The largest room for a key in boxes that are about as square as can be. */
+/** Chooses the largest cell size that fits in a grid of roughly square boxes. */
 function roomFor(fullest: number, grids: readonly Grid[]): { readonly grid: Grid; readonly cell: Cell } {
   const sorted = [...grids].sort((a, b) => badness(a) - badness(b))
   const best = sorted[0] as Grid
@@ -88,7 +87,7 @@ function roomFor(fullest: number, grids: readonly Grid[]): { readonly grid: Grid
 }
 
 interface Grid {
-  /** Places of the last row that no box takes. */
+  /** The number of unused slots in the last row. */
   readonly empty: number
   readonly columns: number
   readonly width: number
@@ -105,19 +104,19 @@ function gridOf(size: Size, places: number, columns: number): Grid {
   }
 }
 
-/** How far from squares the boxes are; a row that is not full counts against a grid, too. */
+/** Scores how far the boxes are from square. Empty slots in the last row add to the penalty. */
 function badness({ width, height, empty }: Grid): number {
   return Math.abs(Math.log(Math.max(1, width) / Math.max(1, height))) + empty * 0.25
 }
 
-/** How much worse a grid may be for larger keys. */
+/** The extra penalty that is acceptable in exchange for larger keys. */
 const TOLERANCE = 0.7
 
 const columnsIn = (width: number, cell: Size) => Math.max(0, Math.floor((width - 2 * PADDING) / cell.width))
 const capacity = ({ width, height }: Grid, cell: Size) =>
   columnsIn(width, cell) * Math.max(0, Math.floor((height - HEAD - PADDING) / cell.height))
 
-/** Room of a key where not even keys without numbers fit: as small as it takes. */
+/** Returns a cell that is small enough to fit all keys, for when even the smallest standard cell is too large. */
 function squeezed({ width, height }: Grid, fullest: number): Cell {
   const side = Math.sqrt(Math.max(1, (width - 2 * PADDING) * (height - HEAD - PADDING)) / fullest)
   return { width: Math.floor(side * 0.8), height: Math.floor(side * 0.8), font: 0 }

@@ -2,8 +2,9 @@ import type { Point } from '../../../scene/geometry.ts'
 import type { Size } from '../../../ui/useSize.ts'
 
 /**
- * A CSS translation for an element in an SVG of the given size. It uses percentages because WebKit applies the CSS `zoom`
- * of presenter mode twice to pixels. The `transform` attribute is no alternative: WebKit does not animate it.
+ * Returns a CSS translation for an element in an SVG of the given size. It uses percentages, because WebKit applies the
+ * CSS `zoom` of presenter mode twice to pixel values. The `transform` attribute is not an alternative, because WebKit
+ * does not animate it.
  */
 export function cssTranslate({ x, y }: Point, svg: Size): string {
   return `translate(${(100 * x) / (svg.width || 1)}%, ${(100 * y) / (svg.height || 1)}%)`

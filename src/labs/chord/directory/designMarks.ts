@@ -8,35 +8,35 @@ import type { Size } from '../../../ui/useSize.ts'
 import { BITS } from './designs.ts'
 import type { Measured } from './measure.ts'
 
-/** From this many nodes on a bar stands for several, with their mean. */
+/** With more nodes than this, each bar shows the mean load of several nodes. */
 const MOST_BARS = 128
-/** From this many nodes on, nodes are not drawn one by one. */
+/** With more nodes than this, individual nodes are not drawn. */
 const MOST_NODES = 128
-/** From this many steps on a way along the ring is one line. */
+/** A path with more hops than this is drawn as a single arc. */
 const MOST_HOPS = 40
 
-/** Size of the directory's box, in pixels. */
+/** In pixels. */
 export const DIRECTORY_BOX: Size = { width: 92, height: 46 }
 
-/** What is drawn of a design. */
+/** The shapes in the figure of one lookup design. */
 export interface DesignMarks {
   readonly layout: RingLayout
-  /** Bars outside the ring, each as long as the share of the queries that its node handles. */
+  /** The SVG path of the bars outside the ring. A bar's length is proportional to its node's share of the queries. */
   readonly bars: string
   readonly barWidth: number
-  /** Length of a bar of 100 %, in pixels. */
+  /** The length of a bar at 100%, in pixels. */
   readonly whole: number
-  /** Nodes that are drawn one by one. */
+  /** The positions of the individually drawn nodes. */
   readonly nodes: readonly Point[]
-  /** The way of the example's query, step by step, or as one line where there are too many. */
+  /** The hops of the example query. Empty if there are too many, in which case `pathArc` is drawn instead. */
   readonly way: readonly Curve[]
   readonly wayAlong: string | undefined
   readonly from: Point
-  /** Where the key is found; undefined where it is not. */
+  /** The position where the query finds its key, or undefined if it fails. */
   readonly to: Point | undefined
-  /** The node that has crashed. The directory says so itself. */
+  /** The position of the crashed node. A crashed directory shows its status in its own box instead. */
   readonly crashed: Point | undefined
-  /** The way of a query that finds the directory crashed. */
+  /** The path of a query to the crashed directory. */
   readonly lost: Curve | undefined
 }
 
@@ -84,13 +84,13 @@ function curvesOf(example: readonly Address[], layout: RingLayout): Curve[] {
   return example.slice(1).map((to, i) => {
     const from = example[i] as Address
     if (from === DIRECTORY || to === DIRECTORY) return straight(from, to, layout)
-    // A short step is a shallow one: deep and narrow it would be a spike.
+    // Draw a short hop as a shallow curve. A deep, narrow curve would look like a spike.
     const depth = 0.5 * Math.min(1, spanOf(layout, from as Id, to as Id) / (Math.PI / 6))
     return messageCurve(layout, from as Id, to as Id, 4, 4, depth)
   })
 }
 
-/** To the directory's box in the centre, or from there. */
+/** Returns a straight line to or from the directory's box in the center. */
 function straight(from: Address, to: Address, layout: RingLayout): Curve {
   const outside = pointOf(layout, (from === DIRECTORY ? to : from) as Id, -6)
   const [dx, dy] = [outside.x - layout.centre.x, outside.y - layout.centre.y]
@@ -101,7 +101,7 @@ function straight(from: Address, to: Address, layout: RingLayout): Curve {
   return from === DIRECTORY ? { from: inside, control, to: outside } : { from: outside, control, to: inside }
 }
 
-/** One line along the inside of the ring, clockwise. */
+/** Returns a clockwise arc along the inside of the ring. */
 function along(layout: RingLayout, from: Id, to: Id): string {
   const r = layout.radius - 9
   const large = spanOf(layout, from, to) > Math.PI ? 1 : 0

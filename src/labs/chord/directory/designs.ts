@@ -12,30 +12,30 @@ import { successorsOf } from '../../../protocols/chord/state.ts'
 import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
 import type { Design, Trouble } from './place.ts'
 
-/** Bits of an identifier: room for a few thousand nodes, in numbers that can be read. */
+/** The identifier length: enough for a few thousand nodes, while the numbers stay readable. */
 export const BITS = 16
-/** A node knows so many of the nodes after it: with one to spare, a crash leaves the ring in one piece. */
+/** With one spare successor, the ring survives a crash. */
 const SUCCESSORS = 2
-/** The ring is always drawn from the same numbers, so that what changes is the design. */
+/** A fixed seed gives the same ring every time, so that only the design varies. */
 const SEED = 1
 
-/** What a system is asked to be. */
+/** The parameters of a lookup system to simulate. */
 export interface System {
   readonly design: Design
   readonly nodes: number
   readonly trouble: Trouble
 }
 
-/** A system in the engine, with a count of who handles queries. */
+/** A simulated lookup system that counts the queries that each machine handles. */
 export interface Built {
   readonly kernel: Kernel<unknown, unknown, unknown, unknown>
-  /** The nodes, ascending; the directory is none of them. */
+  /** The node identifiers in ascending order, without the directory. */
   readonly ids: readonly Id[]
-  /** Entries that a node knows of others; in the directory's design, those of the directory. */
+  /** The number of routing entries of each node, or of the directory in the central design. */
   readonly entries: readonly number[]
-  /** How many queries each machine has taken in, by its address. */
+  /** The number of queries that each machine has received, by address. */
   readonly handled: Map<Address, number>
-  /** The machines that took in the latest query, in order. */
+  /** The machines that received the latest query, in order. */
   trail: Address[]
 }
 
@@ -77,7 +77,7 @@ export function build({ design, nodes, trouble }: System): Built {
   )
 }
 
-/** The same nodes with fingers that point anywhere. Successors stay as they are. */
+/** Points every finger to a random node and leaves the successors unchanged. */
 function* wreckFingers(
   population: Iterable<readonly [Address, ChordState]>,
   ids: readonly Id[],
@@ -88,7 +88,7 @@ function* wreckFingers(
   }
 }
 
-/** Different nodes that a node knows. */
+/** Returns the number of distinct nodes in a node's routing state. */
 function entriesOf(state: ChordState, design: Design): number {
   return new Set([...successorsOf(state), ...(design === 'fingers' ? state.fingers : [])]).size
 }
@@ -122,7 +122,7 @@ function assemble<S, M extends { readonly kind: string }, T, C>(
   })
 }
 
-/** The same nodes, and `takesIn` is told whenever one of them takes a query in. */
+/** Wraps a behavior so that `onQuery` is called whenever a node receives a query. */
 function watched<S, M extends { readonly kind: string }, T, C>(
   behaviour: Behaviour<S, M, T, C>,
   takesIn: (address: Address) => void,
@@ -138,16 +138,15 @@ function watched<S, M extends { readonly kind: string }, T, C>(
   return { ...behaviour, role: () => seen }
 }
 
-/** What one query came to. */
 export interface Asked {
-  /** The machines that took it in, the node that was asked first left out. */
+  /** The machines that received the query, without the node where it started. */
   readonly trail: readonly Address[]
   readonly answered: boolean
-  /** Whether the answer names the live node that the key belongs to. */
+  /** Whether the answer names the live node that owns the key. */
   readonly right: boolean
 }
 
-/** Asks one query and waits until it is answered, or until nothing goes on any more. */
+/** Starts one query and runs the simulation until no events remain. */
 export function ask(built: Built, from: Id, key: Id, live: readonly Id[]): Asked {
   const { kernel } = built
   built.trail = []

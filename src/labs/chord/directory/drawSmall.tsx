@@ -5,7 +5,10 @@ import { readPlace } from './place.ts'
 
 const COLUMNS = 8
 
-/** All keys twice: those that move by key mod M, and those that move on the ring. */
+/**
+ * Draws all keys twice, highlighting the keys that move under modulo hashing (left) and under consistent hashing
+ * (right).
+ */
 export function drawSmall(rest: string, { width, height }: Size): ReactNode {
   const { keys, modulo, hashing } = directoriesAt(readPlace(rest).place.keys)
   const cell = width / 2 / (COLUMNS + 1)

@@ -5,46 +5,49 @@ import { DIRECTORY } from '../../../protocols/chord/centralDirectory.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import { ask, BITS, type Built, build, type System } from './designs.ts'
 
-/** Queries of one measurement; fewer where each goes through half of a large ring. */
+/** Fewer queries are run if each one crosses half of a large ring. */
 export const QUERIES = 2000
 const MOST_STEPS = 150_000
 const FEWEST = 64
 
-/** A system under queries, each from a node by chance for a key by chance. */
+/** The results of running queries for random keys from random nodes. */
 export interface Measured {
   readonly system: System
   readonly queries: number
-  /** Entries that a node (in the directory's design: the directory) keeps of others. */
+  /** The number of routing entries per node, or of the directory in the central design. */
   readonly entries: { readonly mean: number; readonly max: number }
-  /** Steps from machine to machine until a query is where its key is; of answered queries. */
+  /** The number of hops until an answered query reaches its key. */
   readonly steps: { readonly mean: number; readonly max: number }
-  /** Share of all queries that one machine handles. */
+  /** The fraction of all queries that one machine handles. */
   readonly load: { readonly mean: number; readonly max: number }
-  /** Shares of all queries, 0..1. */
+  /** The fractions of all queries (0 to 1) that were answered, and that were answered correctly. */
   readonly answered: number
   readonly right: number
-  /** Each node with the share of queries that it handles, ascending by identifier. */
+  /** Each node with the fraction of queries that it handles, sorted by identifier. */
   readonly nodes: readonly { readonly id: Id; readonly load: number }[]
-  /** The same of the directory, in its design. */
+  /** The fraction of queries that the directory handles. Undefined in the other designs. */
   readonly directoryLoad: number | undefined
-  /** The way of one query: the node that was asked, then those that took it in. */
+  /** The path of the example query: the starting node, then each machine that received it. */
   readonly example: readonly Address[]
-  /** The first machine on the way of that query, where it has crashed. */
+  /** The crashed machine, which is the first hop of the example query. Undefined if nothing crashed. */
   readonly crashed: Address | undefined
 }
 
-/** What was measured since the page was loaded: the same system gives the same figures. */
+/** Caches the measurements until the page is reloaded. The same system always gives the same results. */
 export const known = new Map<string, Measured>()
 export const nameOf = ({ design, nodes, trouble }: System) => `${design} ${nodes} ${trouble}`
 
-/** What is known of a system, or what is found when it is asked now. */
+/** Returns the cached measurement of a system, or measures it now. */
 export async function measure(system: System, control: Control): Promise<Measured> {
   const found = known.get(nameOf(system)) ?? (await tried(system, control))
   known.set(nameOf(system), found)
   return found
 }
 
-/** Builds a system, has the first machine on an example's way crash where it is to have that trouble, and asks. */
+/**
+ * Builds a system and runs the queries. If the system should have a crash, first crashes the first hop of the example
+ * query.
+ */
 async function tried(system: System, control: Control): Promise<Measured> {
   const rest = rests(control)
   const built = build(system)
@@ -90,13 +93,13 @@ async function tried(system: System, control: Control): Promise<Measured> {
   }
 }
 
-/** A node at a third of the ring asks for a key at its end: a way that is long enough to be seen. */
+/** The node one third around the ring looks up a key at the end of the ring, which gives a path long enough to see. */
 function exampleOf(ids: Built['ids']): { readonly from: Id; readonly key: Id } {
   const from = ids[Math.floor(ids.length / 3)] as Id
   return { from, key: ids[ids.length - 1] as Id }
 }
 
-/** Queries go through half of the ring where nodes know their successors alone. */
+/** With successors only, a query crosses half of the ring on average, so large rings get fewer queries. */
 function queriesFor({ design, nodes }: System): number {
   if (design !== 'successors') return QUERIES
   return Math.max(FEWEST, Math.min(QUERIES, Math.floor(MOST_STEPS / (nodes / 2))))

@@ -5,18 +5,18 @@ import { distinct } from '../../../protocols/dht/distinct.ts'
 import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
 import { type Change, isPossible, type KeysPlace, LECTURE_KEY, nodesAfter, SIZE } from './place.ts'
 
-/** What one rule moves at a change. */
+/** The keys that one hashing scheme moves at a join or leave. */
 export interface Moves {
   readonly moved: ReadonlySet<Id>
-  /** The share of keys that moves on average over all keys, as a fraction. */
+  /** The fraction of keys that is expected to move. */
   readonly expected: readonly [numerator: number, denominator: number]
 }
 
-/** Both directories at one step: the nodes, the keys, and what the step has moved. */
+/** The state of both hashing schemes at one step: the nodes, the keys, and the keys that the step moved. */
 export interface Directories {
-  /** Ascending; the key of the slide is one of them. */
+  /** In ascending order. Always includes the key from the slides. */
   readonly keys: readonly Id[]
-  /** The nodes of the ring before and after the change, ascending; the strawman has as many. */
+  /** The ring's nodes before and after the change, in ascending order. Modulo hashing uses the same number of nodes. */
   readonly before: readonly Id[]
   readonly after: readonly Id[]
   /** Undefined at the start. */
@@ -25,7 +25,7 @@ export interface Directories {
   readonly hashing: Moves
 }
 
-/** `count` different keys of the ring; the same seed gives the same keys. */
+/** Returns `count` distinct keys. The same seed gives the same keys. */
 export function keysOf(count: number, seed: number): readonly Id[] {
   const others = distinct(count - 1, SIZE - 1, new RandomStream(seed, 'workload'))
   return [LECTURE_KEY, ...[...others].map((id) => (id < LECTURE_KEY ? id : id + 1))].sort((a, b) => a - b)
@@ -36,7 +36,7 @@ export function directoriesAt({ keys: count, seed, changes, cursor }: KeysPlace)
   const after = nodesAfter(changes, cursor)
   const before = nodesAfter(changes, Math.max(0, cursor - 1))
   const made = cursor === 0 ? undefined : changes[cursor - 1]
-  // A remainder survives a change between M and M + 1 nodes in M of the M (M + 1) cases.
+  // Between M and M + 1 nodes, a key keeps its remainder in only M of the M (M + 1) cases.
   const larger = Math.max(before.length, after.length)
   return {
     keys,
@@ -51,31 +51,31 @@ export function directoriesAt({ keys: count, seed, changes, cursor }: KeysPlace)
   }
 }
 
-/** The node that comes or goes when the user leaves it to chance; undefined when none can. */
+/** Picks a random node to add or remove. Returns undefined if no such change is possible. */
 export function byChance({ seed, changes, cursor }: KeysPlace, verb: Change['do']): Change | undefined {
   const nodes = nodesAfter(changes, cursor)
   const possible = Array.from({ length: SIZE }, (_, id): Change => ({ do: verb, id })).filter((one) =>
     isPossible(nodes, one),
   )
   if (possible.length === 0) return undefined
-  // Another draw at each step, the same whenever the step is taken again.
+  // The choice differs from step to step, but repeating a step gives the same choice.
   const dice = new RandomStream(seed + cursor * 7919, 'choices')
   return possible[dice.below(possible.length)]
 }
 
-/** "[9, 15]": what a node of the ring maps. */
+/** Formats the range of identifiers that a node owns, such as "[9, 15]". */
 export function rangeText(id: Id, nodes: readonly Id[]): string {
   const [first, last] = rangeOf(id, nodes, SIZE)
   return `[${first}, ${last}]`
 }
 
-/** What the step shows, in at most two sentences. */
+/** Returns the narration of a step. */
 export function sentenceOf({ keys, before, after, change: made, modulo, hashing }: Directories, k: Id): Sentence {
   if (made === undefined) {
     const owner = ownerOf(k, after) as Id
     return say`Modulo hashing puts ${key(k)} on node ${node(moduloNode(k, after.length))}. Consistent hashing puts it on node ${node(owner)}, the first node at or after identifier ${k}.`
   }
-  // A range stays on one line.
+  // A no-break space keeps the range on one line.
   const range = rangeText(made.id, made.do === 'add' ? after : before).replace(' ', '\u00a0')
   const [byModulo, onRing] = [modulo.moved.size, hashing.moved.size]
   const strawman = say`Modulo hashing moves ${change(`${byModulo} of ${keys.length} keys`)}`

@@ -1,61 +1,63 @@
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 
-/** The ring of CS162 slide 10: m = 6 and its eight nodes. */
+/** The ring of CS162 slide 10 has m = 6 and eight nodes. */
 export const SIZE = 64
 export const LECTURE_NODES: readonly Id[] = [4, 8, 15, 20, 32, 35, 44, 58]
-/** The key of slide 10: it lives on node 15. */
+/** The example key of slide 10, which node 15 stores. */
 export const LECTURE_KEY: Id = 14
 
 export const KEYS = { min: 12, max: SIZE, step: 4 } as const
 export const NODES = { min: 2, max: 16 } as const
 export const MAX_SEED = 1_000_000
-/** More changes than anybody steps through. */
+/** Far more changes than a user would step through. */
 export const MAX_CHANGES = 60
 
-/** A node that comes or goes: on the ring the one with this identifier, in the strawman the last one. */
+/** A node that joins or leaves. On the ring it has this identifier. With modulo hashing it is always the last node. */
 export interface Change {
   readonly do: 'add' | 'remove'
   readonly id: Id
 }
 
-/** What the first part shows. */
+/** The state of the "Placing keys" section. */
 export interface KeysPlace {
-  /** Number of keys. */
+  /** The number of keys. */
   readonly keys: number
   readonly seed: number
-  /** The key whose node is worked out. */
+  /** The selected key, whose node is calculated as an example. */
   readonly key: Id
   readonly changes: readonly Change[]
-  /** How many of the changes have been made. */
+  /** The number of changes that have been applied. */
   readonly cursor: number
 }
 
 export const DESIGNS = ['directory', 'successors', 'fingers'] as const
-/** Who can say where a key is: one directory, or the nodes of a ring that know their successors, or fingers, too. */
+/** The method of finding a key: a central directory, a ring with successors only, or a ring with finger tables. */
 export type Design = (typeof DESIGNS)[number]
 
-/** What the second part shows. */
+/** The state of the "Finding keys" section. */
 export interface QueriesPlace {
-  /** Number of nodes: 2^power. */
+  /** The number of nodes is 2^power. */
   readonly power: number
   readonly design: Design
   readonly trouble: Trouble
 }
 
-/** What is wrong: the first machine on the way of an example has crashed, or all fingers point anywhere. */
+/**
+ * The injected fault. `crashed`: the first hop of the example query is down. `wrecked`: all fingers point to random
+ * nodes.
+ */
 export type Trouble = 'none' | 'crashed' | 'wrecked'
 const TROUBLES: readonly Trouble[] = ['none', 'crashed', 'wrecked']
 
 export const POWERS = { min: 3, max: 12 } as const
 
-/** What the page shows. */
 export interface Place {
   readonly part: 'keys' | 'queries'
   readonly keys: KeysPlace
   readonly queries: QueriesPlace
 }
 
-/** What the page opens with: a node joins, then one goes. */
+/** In the initial state, one join and one leave are ready to step through. */
 export const START: Place = {
   part: 'keys',
   keys: {
@@ -71,7 +73,7 @@ export const START: Place = {
   queries: { power: 8, design: 'directory', trouble: 'none' },
 }
 
-/** The nodes after the first `cursor` of the changes, ascending. */
+/** Returns the nodes after the first `cursor` changes, in ascending order. */
 export function nodesAfter(changes: readonly Change[], cursor: number): readonly Id[] {
   return changes.slice(0, cursor).reduce(changed, LECTURE_NODES)
 }
@@ -80,14 +82,17 @@ function changed(nodes: readonly Id[], { do: verb, id }: Change): readonly Id[] 
   return verb === 'add' ? [...nodes, id].sort((a, b) => a - b) : nodes.filter((other) => other !== id)
 }
 
-/** Whether a change can be made: an identifier is free or taken, and no fewer nodes than 2 or more than 16 remain. */
+/**
+ * Returns whether a change is valid. A joining identifier must be free, a leaving node must exist, and 2 to 16 nodes
+ * must remain.
+ */
 export function isPossible(nodes: readonly Id[], { do: verb, id }: Change): boolean {
   return verb === 'add'
     ? id < SIZE && !nodes.includes(id) && nodes.length < NODES.max
     : nodes.includes(id) && nodes.length > NODES.min
 }
 
-/** The place as the address keeps it: `keys/32/1/14/0/+50-15` or `queries/6/fingers/wrecked`. */
+/** Formats the state for the URL: `keys/32/1/14/0/+50-15` or `queries/6/fingers/wrecked`. */
 export function formatPlace({ part, keys, queries }: Place): string {
   if (part === 'queries') {
     return `queries/${queries.power}/${queries.design}/${queries.trouble}`
@@ -96,10 +101,10 @@ export function formatPlace({ part, keys, queries }: Place): string {
   return `keys/${keys.keys}/${keys.seed}/${keys.key}/${keys.cursor}/${changes}`
 }
 
-/** What an address says, and what of it cannot be shown; untrusted. */
+/** The state parsed from an untrusted URL, with the validation errors. */
 export interface ReadPlace {
   readonly place: Place
-  /** Sentences for a notice; empty for a good address. */
+  /** Error messages for a notice. Empty if the URL is valid. */
   readonly faults: readonly string[]
 }
 
@@ -114,7 +119,7 @@ export function readPlace(rest: string): ReadPlace {
   }
 }
 
-/** A whole number in the digits of an address. */
+/** Parses an integer from the URL. Returns undefined if it is malformed or out of range. */
 function wholeNumber(text: string | undefined, min: number, max: number): number | undefined {
   if (text === undefined || !/^\d{1,7}$/.test(text)) return undefined
   const value = Number(text)
@@ -140,7 +145,7 @@ function readKeys([count, seed, key, cursor, script = '', ...more]: readonly str
   return { place: { ...START, part: 'keys', keys: { ...place, changes, cursor: at } }, faults }
 }
 
-/** The changes up to the first that cannot be made. */
+/** Parses the joins and leaves, and stops at the first invalid change. */
 function readChanges(script: string, faults: string[]): readonly Change[] {
   const words = script.match(/[+-]\d{1,2}/g) ?? []
   if (words.join('') !== script || words.length > MAX_CHANGES) {

@@ -2,16 +2,19 @@ import { change, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { Measured } from './measure.ts'
 import type { Design, QueriesPlace, Trouble } from './place.ts'
 
-/** A step of the second part. */
+/** A step of the "Finding keys" section. */
 export interface Scene {
   readonly design: Design
   readonly trouble: Trouble
-  /** Its name in the row of steps, and in words. */
+  /** The short label in the step bar, and the longer label for screen readers. */
   readonly text: string
   readonly words: string
 }
 
-/** From one directory to a distributed lookup, then what a crash and wrong fingers do (CS162 slides 11 and 12). */
+/**
+ * The steps go from a central directory to a distributed lookup, then show the effects of a crash and of wrong fingers
+ * (CS162 slides 11 and 12).
+ */
 export const SCENES: readonly Scene[] = [
   { design: 'directory', trouble: 'none', text: 'Directory', words: 'A central directory' },
   { design: 'successors', trouble: 'none', text: 'Successors', words: 'A ring with successors only' },
@@ -21,25 +24,28 @@ export const SCENES: readonly Scene[] = [
   { design: 'fingers', trouble: 'wrecked', text: 'Wrong fingers', words: 'All fingers are wrong' },
 ]
 
-/** Which step a place is; a place off the row counts as the step of its design. */
+/**
+ * Returns the index of the step that matches a state. If none matches exactly, returns the first step with the same
+ * design.
+ */
 export function sceneOf({ design, trouble }: QueriesPlace): number {
   const exact = SCENES.findIndex((scene) => scene.design === design && scene.trouble === trouble)
   return exact === -1 ? SCENES.findIndex((scene) => scene.design === design) : exact
 }
 
-/** A share in percent; only what is whole is called 100. */
+/** Formats a fraction as a percentage. It never rounds up to 100%. */
 export const percent = (share: number) => {
   if (share > 0.99 && share < 1) return 'more than 99%'
   return share > 0 && share < 0.1 ? `${(share * 100).toPrecision(2)}%` : `${Math.round(share * 100)}%`
 }
 
-/** 3.84 as "3.8", 526.7 as "527". */
+/** Formats 3.84 as "3.8" and 526.7 as "527". */
 export const figure = (value: number) =>
   value >= 100 || Number.isInteger(value) ? Math.round(value).toLocaleString('en') : value.toFixed(1)
 
 /**
- * What the place shows, in the measured figures.
- * @param base The same design without trouble.
+ * Returns the narration for a state, using the measured values.
+ * @param base the measurement of the same design without the fault.
  */
 export function queriesSentence({ design, trouble }: QueriesPlace, now: Measured, base: Measured): Sentence {
   const right = percent(now.right)

@@ -4,18 +4,19 @@ import type { System } from './designs.ts'
 import { known, type Measured, measure, nameOf } from './measure.ts'
 import { DESIGNS, type Design, type QueriesPlace } from './place.ts'
 
-/** A design as it is, and without its trouble. */
+/** The measurements of a design with the fault (`now`) and without it (`base`). */
 export interface Pair {
   readonly now: Measured
   readonly base: Measured
 }
 
-/** A moment in which a slider may have gone on. */
+/** Wait briefly before measuring, in case the user is still moving the slider. */
 const PAUSE_ms = 80
 
 /**
- * Measures the designs in slices that leave the page alive. Until a design's new figures are there, its old ones
- * stay: `isCurrent` says whether they are of this place. `progress` is 0..1, undefined while nothing is measured.
+ * Measures the designs in time slices, so that the page stays responsive. A design keeps its old results until the new
+ * ones are ready, and `isCurrent` says whether they match the current state. `progress` ranges from 0 to 1, and is
+ * undefined while no measurement is running.
  */
 export function useMeasured({ power, trouble }: QueriesPlace): {
   readonly pairs: Readonly<Partial<Record<Design, Pair>>>
@@ -66,7 +67,7 @@ function isWhole(pair: { now: Measured | undefined; base: Measured | undefined }
   return pair.now !== undefined && pair.base !== undefined
 }
 
-/** A design with its trouble and without. Only fingers can be wrong. */
+/** Returns a design with and without the fault. Wrong fingers affect only the design that has fingers. */
 function systemsOf(design: Design, nodes: number, trouble: QueriesPlace['trouble']): [now: System, base: System] {
   const base: System = { design, nodes, trouble: 'none' }
   return [trouble === 'wrecked' && design !== 'fingers' ? base : { design, nodes, trouble }, base]

@@ -1,7 +1,7 @@
 import type { PageSteps } from '../../../store/pageSteps.ts'
 import { useStepKeys } from '../../../ui/useStepKeys.ts'
 
-/** The keys of steps move along a row of steps 0 to `last`. */
+/** Binds the step shortcuts to a step bar with steps 0 to `last`. */
 export function useRowKeys(current: number, last: number, go: (step: number) => void): void {
   const moves: Partial<PageSteps> = {
     ...(current < last && { forward: () => go(current + 1), toEnd: () => go(last) }),

@@ -9,11 +9,10 @@ import type { RingMarks } from './marks.ts'
 import type { PointerMark } from './pointerMarks.ts'
 
 /**
- * The successors of all nodes as plain pointers, as long as the nodes leave room for that.
+ * Draws the successor pointers of all nodes at full strength, unless the ring is dense.
  *
- * Rings are counted by best successors, the first live entry of each list (Zave 2017), so these are drawn: where a
- * successor is down, the pointer to it is that of the past, and one to the node that the list goes on to stands
- * beside it.
+ * Rings are counted by best successors, the first live entry of each successor list (Zave 2017). If a node's successor
+ * is down, the pointer to it is therefore drawn as old, and a pointer to the best successor is added.
  */
 export function withRings(marks: RingMarks, frame: Frame<unknown>): RingMarks {
   const dense = isDense(marks.nodes.length)
@@ -33,7 +32,7 @@ export function withRings(marks: RingMarks, frame: Frame<unknown>): RingMarks {
   return { ...marks, pointers }
 }
 
-/** Which lists go on behind a successor that is down: `60’s list goes on to 25`. */
+/** Describes the nodes whose successor is down: "Node 60’s first live successor is node 25". */
 export function goingOnWords(frame: Frame<unknown>): string {
   const { best, states } = survey(frame as World<ChordState>)
   return [...best]

@@ -3,13 +3,13 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import type { RingLayout } from '../../../scene/ring.ts'
 
-/** Keys that the last step has brought from one node to another. */
+/** The keys that the last step transferred from one node to another. */
 export interface Handover {
   readonly to: Id
   readonly keys: readonly string[]
 }
 
-/** More would be one smear. */
+/** More moving keys would blur together. */
 const MOST_SLIDING = 8
 
 export function handoverOf({ last, recording }: Frame<ChordState>): Handover | undefined {
@@ -19,13 +19,16 @@ export function handoverOf({ last, recording }: Frame<ChordState>): Handover | u
   return keys.length === 0 ? undefined : { to: last.node as Id, keys: keys.slice(0, MOST_SLIDING) }
 }
 
-/** The place on the ring a part `t` of the shorter way from one identifier to another. */
+/** Returns the ring position at fraction `t` of the shorter arc between two identifiers. */
 export function partWay({ size }: RingLayout, from: Id, to: Id, t: number): number {
   const way = ((to - from + 1.5 * size) % size) - size / 2
   return (from + way * t + size) % size
 }
 
-/** Where a node's pointer points while it swings from `old` to `next`. It never passes over its own node. */
+/**
+ * Returns the target of a pointer at time `t` (0 to 1) of its animation from `old` to `next`. The pointer never passes
+ * over its own node.
+ */
 export function swung(
   { size }: RingLayout,
   node: Id,
@@ -36,7 +39,7 @@ export function swung(
 ): number {
   const side = isClockwise ? 1 : -1
   const reach = (id: Id) => (side * (id - node) + size) % size
-  // One that was nil grows out of its node.
+  // A pointer that was nil grows out of its node.
   const first = reach(old ?? node) || reach(next) / 2
   return (node + side * (first + (reach(next) - first) * t) + size) % size
 }

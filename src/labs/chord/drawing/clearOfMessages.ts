@@ -4,19 +4,19 @@ import { fingerLabelPlaces } from './fingerLabelPlaces.ts'
 import { FINGER_LABEL, type FingerMark, labelWidth } from './fingerMarks.ts'
 import type { MessageMark } from './messageMarks.ts'
 
-/** A message's way, as points, and the box of its capsule. */
+/** Points along a message's path, and the position and width of its capsule. */
 interface Way {
   readonly points: readonly Point[]
   readonly at: Point
   readonly width: number
 }
 
-/** Into so many parts a message's way is divided to find what it crosses. */
+/** The number of segments into which a message's path is divided for collision tests. */
 const PARTS = 40
 
 /**
- * The fingers with no label under the way of a message: a label that one crosses moves along its curve, or beside it
- * where the message goes the same way.
+ * Moves each finger label that a message's path crosses. The label moves along its curve, or beside the curve if the
+ * message follows it.
  */
 export function clearOfMessages(
   fingers: readonly FingerMark[],
@@ -56,7 +56,7 @@ export function clearOfMessages(
   })
 }
 
-/** Whether two boxes, given by their middles, cover each other. */
+/** Returns whether two boxes, given by their centers and sizes, overlap. */
 function isOver(a: Point, width: number, height: number, b: Point, otherWidth: number, otherHeight: number) {
   return Math.abs(a.x - b.x) < (width + otherWidth) / 2 && Math.abs(a.y - b.y) < (height + otherHeight) / 2
 }

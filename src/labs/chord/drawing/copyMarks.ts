@@ -5,31 +5,37 @@ import { changeOf, type Focus } from '../../../scene/focus.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { pointOf, type RingLayout } from '../../../scene/ring.ts'
 
-/** A key where a node stores it, beside that node. */
+/** A stored key, drawn beside the node that stores it. */
 export interface CopyMark {
   readonly node: Id
   readonly key: Id
   readonly at: Point
-  /** On which side of its diamond the key's identifier stands: away from the ring. */
+  /** The side of the diamond on which the key's label appears, facing away from the ring. */
   readonly side: 'left' | 'right'
-  /** The owner's own, or a copy for when the owner fails. */
+  /** `own` if the node owns the key, or `copy` for a replica. */
   readonly kind: 'own' | 'copy'
-  /** Whether the event brings it to the node or takes it away. */
+  /** Whether the current event adds the key to the node or removes it. */
   readonly tone: 'plain' | 'come' | 'gone'
 }
 
-/** With more marks than this they would hide the ring: then the inspector has them. */
+/** More keys would hide the ring. Above this limit only changed keys are drawn, and the inspector lists the rest. */
 const MOST = 48
-/** Marks beside one node; the space between two, and how far outside the ring they stand, in pixels before zoom. */
+/**
+ * The maximum number of keys beside one node, then their spacing and their distance from the ring in pixels before
+ * zoom.
+ */
 const MOST_AT_NODE = 4
 const SPACE = 17
 const OUTSIDE = 37
-/** Up to this share of the radius above or below the centre, the way out of the ring is too flat for two lines. */
+/**
+ * Within this fraction of the radius above or below the center, the outward direction is too horizontal to stack labels
+ * along it.
+ */
 const FLAT = 0.68
 
 /**
- * The keys beside the nodes that store them: all of them where keys have replicas, else those that the event moves
- * from one node to another, and those that cannot be seen on the ring.
+ * Lays out keys beside the nodes that store them. With replication, shows all keys. Otherwise shows only the keys that
+ * the event moves and the keys that a node hides on the ring.
  */
 export function copyMarks(
   world: World<ChordState>,
@@ -72,7 +78,7 @@ function marksAt(
   return shown.map((mark, i) => ({ ...mark, side, at: placeOf(layout, id, i, shown.length) }))
 }
 
-/** One mark after the other away from the ring; one above the other where that would run into the identifiers. */
+/** Stacks the keys outward from the ring, or vertically where they would run into each other's labels. */
 function placeOf(layout: RingLayout, id: Id, i: number, count: number): Point {
   const { centre, radius, zoom } = layout
   const isFlat = Math.abs(pointOf(layout, id).y - centre.y) < FLAT * radius

@@ -1,11 +1,14 @@
 import { type Curve, type Point, pointAt } from '../../../scene/geometry.ts'
 
-/** Where along its curve a label may stand, the best first. */
+/** The candidate positions of a label along its curve, best first. */
 const ALONG = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8] as const
-/** How far beside its curve it may stand, in its own heights. */
+/** The candidate distances of a label from its curve, in label heights. */
 const BESIDE = [0.8, -0.8, 1.3, -1.3] as const
 
-/** The places for a label of a finger, the best first: on the middle of its curve, further along, beside it. */
+/**
+ * Returns the candidate positions for a finger's label, best first: the middle of its curve, elsewhere on the curve,
+ * then beside it.
+ */
 export function fingerLabelPlaces(curve: Curve, width: number, height: number): Point[] {
   return [
     ...ALONG.map((t) => pointAt(curve, t)),
@@ -13,7 +16,7 @@ export function fingerLabelPlaces(curve: Curve, width: number, height: number): 
   ]
 }
 
-/** A place for a label beside a curve, `by` heights clear of it. */
+/** Returns a position for a label beside a curve, `offset` label heights away from it. */
 function besideCurve(curve: Curve, t: number, by: number, width: number, height: number): Point {
   const at = pointAt(curve, t)
   const [before, after] = [pointAt(curve, t - 0.02), pointAt(curve, t + 0.02)]

@@ -8,27 +8,32 @@ import { fingerCurve } from '../../../scene/ringPointers.ts'
 import { fingerGroups, fingerRows, groupText, replacedFingers } from '../picture/fingers.ts'
 import { fingerLabelPlaces } from './fingerLabelPlaces.ts'
 
-/** A chord from a node to the node that some of its fingers point to. */
+/** An arrow across the ring from a node to the target of one or more of its fingers. */
 export interface FingerMark {
   readonly from: Id
   readonly to: Id
-  /** Empty where there is no room for it. */
+  /** Empty if there is no space for a label. */
   readonly label: string
   readonly labelAt: Point
   readonly curve: Curve
-  /** `old`: the event replaces it, and no other entry points there any more; it has no label. */
+  /**
+   * `old` means that the event replaced this finger and no other entry points to its target. An old arrow has no label.
+   */
   readonly tone: 'plain' | 'new' | 'old'
 }
 
-/** Height of a label, and width of one of its characters, in pixels before zoom. */
+/** The label's height, character width and padding, in pixels before zoom. */
 export const FINGER_LABEL = { height: 20, character: 6.6, padding: 8 } as const
 
-/** Width of a label in pixels. */
+/** Returns the width of a finger's label in pixels. */
 export function labelWidth(label: string, zoom: number): number {
   return (label.length * FINGER_LABEL.character + FINGER_LABEL.padding) * zoom
 }
 
-/** The fingers of one node: one chord for those that point to the same node. A finger to the node itself has none. */
+/**
+ * Lays out the fingers of one node. Fingers with the same target share one arrow, and a finger to the node itself has
+ * no arrow.
+ */
 export function fingerMarks(
   world: World<ChordState>,
   focus: Focus,
@@ -53,7 +58,8 @@ export function fingerMarks(
     .map((group): FingerMark => {
       const curve = fingerCurve(layout, id, group.to, radius(id), radius(group.to))
       const mark = { from: id, to: group.to, curve, tone: group.changed ? 'new' : 'plain' } as const
-      // Between letters and identifiers they would be too much to read; the inspector has them.
+      // With machine letters and identifiers on the ring, finger labels would be too much text. The inspector lists the
+      // fingers.
       const label = layout.lettered ? '' : groupText(group)
       const width = labelWidth(label, layout.zoom)
       const labelAt = placeLabel(curve, width, layout, nodes, labels)
@@ -64,7 +70,7 @@ export function fingerMarks(
   return [...replaced, ...current]
 }
 
-/** The middle of the curve, or a place near it, where the label covers no node and no other label. */
+/** Returns a position at or near the middle of the curve where the label covers no node and no other label. */
 function placeLabel(
   curve: Curve,
   width: number,

@@ -16,9 +16,9 @@ export interface FingerLine extends FingerRange {
 
 export type FingerColumn = 'index' | 'start' | 'interval' | 'node' | 'result'
 
-/** How a whole finger table fits into its space without scrolling. Lengths are in pixels at a font size of 15. */
+/** A layout that fits a whole finger table without scrolling. Lengths are in pixels at a font size of 15. */
 export interface FingerTableLayout {
-  /** A strip has its fingers side by side and wraps like text. */
+  /** A strip shows the fingers side by side and wraps like text. */
   readonly shape: 'rows' | 'strip'
   readonly lines: readonly FingerLine[]
   readonly columns: readonly { readonly name: FingerColumn; readonly width: number }[]
@@ -34,7 +34,10 @@ const DIGIT_WIDTH = 9
 const MIN_RESULT_WIDTH = 93
 const STRIP_HEADING_WIDTH = 42
 
-/** Drops the calculations, then the intervals, if width is short. Merges equal fingers if height is short. */
+/**
+ * Lays out a finger table. If width is short, drops the calculations and then the intervals. If height is short, merges
+ * equal fingers.
+ */
 export function fingerTableLayout(table: FingerTableModel, { width, height }: Size): FingerTableLayout {
   const bits = table.rows.length
   const digits = String(2 ** bits - 1).length
@@ -42,7 +45,7 @@ export function fingerTableLayout(table: FingerTableModel, { width, height }: Si
   const lines = linesOf(table, bits * ROW_HEIGHT.unmerged <= space ? bits : space / ROW_HEIGHT.merged)
   const rowHeight = Math.min(ROW_HEIGHT.max, Math.floor(space / lines.length))
   const number = digits * DIGIT_WIDTH
-  // Short identifiers always leave space for a change, so that the columns do not move between steps.
+  // With short identifiers, always reserve space for a changed entry, so that the columns do not move between steps.
   const hasChange = table.rows.some(isChanged) || (digits <= 4 && table.search === undefined)
   const fitting = firstFitting(width, (hasSums, hasIntervals) => [
     ...leadingColumns(number, lines.length < bits, hasSums, hasIntervals),
@@ -54,8 +57,8 @@ export function fingerTableLayout(table: FingerTableModel, { width, height }: Si
 }
 
 /**
- * The layout for presenter mode, in which columns and rows keep their places from step to step. The results of a search
- * take the space that is otherwise reserved for a changed entry.
+ * Lays out the table for presenter mode, where columns and rows do not move between steps. The search results use the
+ * space that is otherwise reserved for a changed entry.
  */
 export function steadyFingerTableLayout(table: FingerTableModel, size: Size): FingerTableLayout {
   const bits = table.rows.length
@@ -77,7 +80,7 @@ export function steadyFingerTableLayout(table: FingerTableModel, size: Size): Fi
 
 type Columns = FingerTableLayout['columns']
 
-/** The columns before the node. `number` is the width of an identifier. */
+/** Returns the columns before the node column. `number` is the width of an identifier. */
 function leadingColumns(number: number, isMerged: boolean, hasSums: boolean, hasIntervals: boolean): Columns {
   return [
     { name: 'index', width: isMerged ? 70 : 30 },

@@ -5,10 +5,10 @@ import { isDense } from '../../../scene/ringNodes.ts'
 import { FINGER_LABEL, type FingerMark, labelWidth } from './fingerMarks.ts'
 import type { RingScene, Seen } from './ringScene.ts'
 
-/** On a dense ring, a finger shorter than this is no chord, in pixels before zoom. */
+/** On a dense ring, shorter fingers are not drawn. In pixels before zoom. */
 const SHORTEST_FINGER = 26
 
-/** The fingers as far as they are on screen, with labels where there is room for them. */
+/** On a dense ring, clips the finger arrows to the viewport and keeps only the labels that fit. */
 export function fingersOnScreen(
   marks: readonly FingerMark[],
   { layout, ground, area }: RingScene,
@@ -22,7 +22,8 @@ export function fingersOnScreen(
     taken.every(
       (o) => Math.abs(o.at.x - at.x) > (o.width + width) / 2 || Math.abs(o.at.y - at.y) > FINGER_LABEL.height * zoom,
     )
-  // The longest first: their labels have the most places to choose from, and say the most.
+  // Place the longest fingers first, because their labels are the most informative and have the most candidate
+  // positions.
   return marks.toReversed().flatMap((mark): FingerMark[] => {
     const length = distance(pointOf(layout, mark.from), pointOf(layout, mark.to))
     const curve = length < SHORTEST_FINGER * zoom ? undefined : seen(mark.curve)

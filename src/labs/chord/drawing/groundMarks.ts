@@ -7,27 +7,33 @@ import { isDense, nodeRadius } from '../../../scene/ringNodes.ts'
 import { indexOf, keysOf, ownedFrom, type RingGround } from '../picture/ground.ts'
 import type { RingScene } from './ringScene.ts'
 
-/** The piece of the ring that a node owns. */
+/** The arc of the ring that a node owns. */
 export interface ArcMark {
   readonly owner: Id
   readonly path: string
-  /** Two greys in turn; the selected node's own; the part that changes hands. */
+  /**
+   * `a` and `b` are two alternating grays. `selected` is the selected node's range, and `moving` is a range that
+   * changes its owner.
+   */
   readonly tone: 'a' | 'b' | 'selected' | 'moving'
 }
 
-/** A key on the ring. */
+/** A key, drawn at its position on the ring. */
 export interface KeyMark {
   readonly key: Id
   readonly at: Point
-  /** Whether the circle of a node hides it. */
+  /** Whether a node's circle hides the key. */
   readonly covered: boolean
-  /** The key that is being looked for. */
+  /** Whether the current lookup searches for this key. */
   readonly sought: boolean
-  /** An identifier that a joining node or a finger is sought for: nothing is stored under it. */
+  /** True if this is only the identifier that a join or finger lookup searches for, with no key stored there. */
   readonly bare: boolean
 }
 
-/** The arcs of all nodes on screen; above a canvas, those of the selected node and of the event. */
+/**
+ * Lays out the key ranges of all visible nodes. If a canvas draws the ring, returns only the selected node's range and
+ * the moving range.
+ */
 export function arcMarks(
   { ground, layout, visible, painted }: RingScene,
   focus: Focus,
@@ -43,7 +49,8 @@ export function arcMarks(
   }
   if (painted) add(selected === undefined ? undefined : indexOf(ground, selected), 'selected')
   else {
-    // The two greys take turns among the nodes that own something, wherever one begins to look.
+    // Alternate the grays over all nodes that own a range, including hidden nodes, so that the colors do not depend on
+    // the viewport.
     let dark = false
     const shown = new Set(visible)
     predecessors.forEach((_, index) => {
@@ -63,14 +70,14 @@ export function arcMarks(
   return arcs
 }
 
-/** An identifier that a query looks for. */
+/** The identifier that a query searches for. */
 export interface Sought {
   readonly key: Id
-  /** A user's key, rather than an identifier of the ring's own maintenance. */
+  /** True for a user's key. False for an identifier that a join or finger lookup searches for. */
   readonly isKey: boolean
 }
 
-/** What the coming or the last message looks for; undefined where it carries no query. */
+/** Returns the target of the query in the next or last message, or undefined if that message has no query. */
 export function soughtKey({ coming, done }: Focus): Sought | undefined {
   const about = [coming, done].find((step) => step?.messageId != null)?.input as ChordMessage | undefined
   if (about === undefined || !('query' in about)) return undefined
@@ -78,9 +85,9 @@ export function soughtKey({ coming, done }: Focus): Sought | undefined {
   return { key, isKey: verb !== 'finger' && verb !== 'join' }
 }
 
-/** The keys of the ring; above a canvas, the one that is looked for. */
+/** Lays out the keys on the ring. If a canvas draws the ring, returns only the lookup target. */
 export function keyMarks({ ground, layout, painted }: RingScene, sought: Sought | undefined): KeyMark[] {
-  // A large ring is asked for its keys only where one of them may be what is sought.
+  // On a large ring, collect the stored keys only when they are needed to check whether the target is one of them.
   const stored = painted && sought?.isKey !== false ? [] : keysOf(ground)
   const keys = new Set<Id>(sought === undefined ? [] : [sought.key])
   if (!painted) for (const key of stored) keys.add(key)
@@ -93,10 +100,12 @@ export function keyMarks({ ground, layout, painted }: RingScene, sought: Sought 
   })
 }
 
-/** Half of a key's diamond, in pixels before zoom. */
+/** Half the width of a key's diamond, in pixels before zoom. */
 const HALF = 6.4
 
-/** Whether a key's diamond is under the circle of a node, wholly or in part. Dots are smaller than a diamond. */
+/**
+ * Returns whether a node's circle covers all or part of a key's diamond. Nodes drawn as dots are too small to cover it.
+ */
 function isCovered({ ids }: RingGround, layout: RingLayout, at: Point): boolean {
   const reach = HALF * layout.zoom
   return (

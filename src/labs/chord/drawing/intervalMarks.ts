@@ -5,15 +5,18 @@ import { angleOf, polar, type RingLayout, spanOf } from '../../../scene/ring.ts'
 import type { FingerRow } from '../picture/fingers.ts'
 import type { FingerRange } from '../picture/fingerTable.ts'
 
-/** How far the intervals lie outside the ring, or inside a ring that has labels around it, in pixels before zoom. */
+/**
+ * The distance of the intervals from the ring, in pixels before zoom. They are drawn inside if the ring has labels
+ * around it.
+ */
 export const INTERVAL_OFFSET = { outside: 32, inside: -15 } as const
-/** The gap at the end of an interval, which does not include that identifier. */
+/** The gap at the end of an interval, which shows that the end is excluded. */
 const END_GAP = 5
 const LABEL = { character: 8, height: 17, gap: 8 } as const
-/** The directions in which a circle leaves space for a long label, in turns from the top. */
+/** The diagonal directions, where a circle leaves space for a long label. In turns from the top. */
 const CORNERS = [0.1, 0.4, 0.6, 0.9] as const
 
-/** A text outside the intervals, centered on `at`. */
+/** A label outside the intervals, centered on `at`. */
 export interface IntervalLabel {
   readonly text: string
   readonly at: Point
@@ -21,7 +24,9 @@ export interface IntervalLabel {
   readonly isLit: boolean
 }
 
-/** The clockwise arc of the interval [start, end), `offset` pixels outside the ring. It may pass identifier 0. */
+/**
+ * Returns the clockwise arc of the interval [start, end), `offset` pixels outside the ring. It may pass identifier 0.
+ */
 export function intervalPath(layout: RingLayout, start: Id, end: Id, offset: number): string {
   const radius = layout.radius + offset
   const span = spanOf(layout, start, end)
@@ -31,7 +36,9 @@ export function intervalPath(layout: RingLayout, start: Id, end: Id, offset: num
   return `M${pair(a)}A${radius} ${radius} 0 ${sweep > Math.PI ? 1 : 0} 1 ${pair(b)}`
 }
 
-/** Labels for the highlighted interval and for as many starts as fit. No label covers another or leaves `bounds`. */
+/**
+ * Places labels for the highlighted interval and for as many starts as fit. No label covers another or leaves `bounds`.
+ */
 export function intervalLabels(
   layout: RingLayout,
   rows: readonly FingerRow[],

@@ -4,21 +4,21 @@ import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { angleOf, LETTERS, pointOf, polar, type RingLayout } from '../../../scene/ring.ts'
 
-/** A machine of a ring with virtual nodes. */
+/** A physical machine in a ring with virtual nodes. */
 export interface Machine {
   readonly number: number
   /** A, B, … Z, then AA, AB, … */
   readonly letter: string
-  /** One of five identities: a colour with its pattern. */
+  /** Selects one of five colors, each with its own pattern. */
   readonly identity: 1 | 2 | 3 | 4 | 5
   readonly ids: readonly Id[]
-  /** How many keys its live nodes are responsible for. */
+  /** The number of keys that the machine's live nodes own. */
   readonly keys: number
-  /** The part of all keys, 0 to 1. */
+  /** The machine's fraction of all keys, from 0 to 1. */
   readonly share: number
 }
 
-/** The machines with what they store, in their order. */
+/** Returns the machines with their nodes and load, sorted by machine number. */
 export function machines(world: World<ChordState>, of: ReadonlyMap<Id, number>): Machine[] {
   const ids = new Map<number, Id[]>()
   for (const [id, machine] of of) ids.set(machine, [...(ids.get(machine) ?? []), id])
@@ -39,7 +39,7 @@ export function machines(world: World<ChordState>, of: ReadonlyMap<Id, number>):
     })
 }
 
-/** How many of the stored keys each live node is responsible for. */
+/** Returns the number of stored keys that each live node owns. */
 function ownedKeys(world: World<ChordState>): Map<Id, number> {
   const live = (world.addresses as readonly Id[]).filter((id) => world.status(id) === 'up').toSorted((a, b) => a - b)
   const keys = new Set(live.flatMap((id) => Object.keys(world.state(id)?.keys ?? {})))
@@ -51,22 +51,22 @@ function ownedKeys(world: World<ChordState>): Map<Id, number> {
   return owned
 }
 
-/** The letter of a node's machine, beside the node. */
+/** The letter of a node's machine, drawn beside the node. */
 export interface LetterMark {
   readonly id: Id
   readonly machine: number
   readonly at: Point
-  /** From the node to its letter. */
+  /** The line from the node to its letter. */
   readonly lead: readonly [Point, Point]
 }
 
-/** How far apart letters stand, and the ends of the lines to them, in pixels before zoom. */
+/** The minimum distance between letters, and the offsets of the leader line's ends, in pixels before zoom. */
 const APART = 16
 const LEAD = { from: 6, to: 18 } as const
-/** So often letters that are too close push each other apart. */
+/** The number of passes in which overlapping letters push each other apart. */
 const ROUNDS = 60
 
-/** The letters around the ring. Those of nodes that lie close together make room for each other. */
+/** Places the machine letters around the ring, and spreads out the letters of nodes that are close together. */
 export function letterMarks(ids: readonly Id[], machines: ReadonlyMap<Id, number>, layout: RingLayout): LetterMark[] {
   const { radius, zoom } = layout
   const lettered = ids.filter((id) => machines.has(id))
@@ -98,7 +98,7 @@ export function identityOf(machine: number): Machine['identity'] {
   return ((machine % 5) + 1) as Machine['identity']
 }
 
-/** "60 keys, 30%". */
+/** Formats a machine's load, such as "60 keys, 30%". */
 export function loadText({ keys, share }: Machine): string {
   return `${keys} ${keys === 1 ? 'key' : 'keys'}, ${Math.round(100 * share)}%`
 }

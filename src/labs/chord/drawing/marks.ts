@@ -24,9 +24,9 @@ import { type PathMark, pathMarks } from './pathMarks.ts'
 import { type PointerMark, pointerMarks } from './pointerMarks.ts'
 import { type RingScene, ringScene } from './ringScene.ts'
 
-/** What is drawn above the ground of a ring. */
+/** All shapes of the ring figure at one frame. */
 export interface RingMarks {
-  /** What the marks stand on; where a canvas paints it, they are only those of the event. */
+  /** The visible part of the ring. If a canvas draws it, the shapes cover only the current event. */
   readonly scene: RingScene
   readonly route: readonly RouteMark[]
   readonly nodes: readonly NodeMark[]
@@ -37,16 +37,16 @@ export interface RingMarks {
   readonly keys: readonly KeyMark[]
   readonly handover?: Handover | undefined
   readonly pointers: readonly PointerMark[]
-  /** One without a label has no room for it. */
+  /** An arrow has no label if there is no space for one. */
   readonly fingers: readonly FingerMark[]
   readonly messages: readonly MessageMark[]
-  /** The ways of lookups that are compared. */
+  /** The paths of the compared lookups. */
   readonly paths?: readonly PathMark[]
 }
 
 /**
- * Everything on the ring at one frame.
- * @param scene the ring as it is looked at, where that is not all of it.
+ * Lays out all shapes on the ring at one frame.
+ * @param scene the visible part of the ring, if it is zoomed in.
  * @param hovered the node under the pointer.
  */
 export function ringMarks(
@@ -89,7 +89,7 @@ export function ringMarks(
   }
 }
 
-/** A ring with the numbered ways of lookups, in place of pointers, which a lookup does not change. */
+/** Replaces the pointers with the numbered paths of the compared lookups. A lookup does not change any pointer. */
 export function withPaths(
   marks: RingMarks,
   comparison: Comparison,
@@ -102,7 +102,7 @@ export function withPaths(
   return { ...marks, pointers: [], paths: pathMarks(comparison, layout, radiusOf, mode, shown) }
 }
 
-/** The ends of the messages on their way. */
+/** Returns the senders and receivers of the messages that are in flight or were just lost. */
 function ends(frame: Frame<unknown>): Id[] {
   return [...frame.inFlight, ...frame.lostNow].flatMap(({ from, to }) => [from as Id, to as Id])
 }
@@ -111,10 +111,13 @@ function hopsOf(frame: Frame<unknown>): Hop[] {
   return routeOf(frame, { label: (message) => label(message as ChordMessage) })
 }
 
-/** A node can be hit this far from its middle, in pixels. */
+/** The maximum distance of a click from a node's center, in pixels. */
 const REACH = 14
 
-/** The node at a point of a painted ring: one that is drawn above the canvas, else the nearest. */
+/**
+ * Returns the node at a point of a ring that is drawn on a canvas. An active or selected node has priority over the
+ * nearest node.
+ */
 export function nodeAt({ nodes, scene }: RingMarks, at: Point): Id | undefined {
   const hit = nodes.findLast((node) => (node.active || node.selected) && distance(at, node.at) <= node.radius)
   return hit?.id ?? nodeNear(scene.layout, scene.ground.ids, at, REACH)

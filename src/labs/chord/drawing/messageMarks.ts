@@ -13,22 +13,22 @@ import { FINGER_LABEL, type FingerMark } from './fingerMarks.ts'
 import type { NodeMark } from './nodeMarks.ts'
 import type { RingScene, Seen } from './ringScene.ts'
 
-/** A message on its way, or just lost. */
+/** A message that is in flight or was just lost. */
 export interface MessageMark extends DrawnMessage {
   readonly from: Id
   readonly to: Id
 }
 
-/** A hop of the route that a lookup or a join has come. */
+/** A hop that a lookup or join has already taken. */
 export interface RouteMark {
   readonly name: string
   readonly curve: Curve
 }
 
-/** The route lies between the predecessors' pointers and the messages. */
+/** The route is drawn between the predecessor pointers and the messages. */
 const ROUTE_DEPTH = 0.4
 
-/** The hops of a way, each inside the ring as deep as it is long. */
+/** Lays out the hops of a route. A longer hop curves deeper into the ring. */
 export function routeMarks(
   hops: readonly Hop[],
   layout: RingLayout,
@@ -37,7 +37,7 @@ export function routeMarks(
 ): RouteMark[] {
   return hops.flatMap(({ from, to }, i) => {
     const radius = (id: Address) => radiusOf.get(id as Id) ?? 18
-    // A short hop is a shallow one: deep and narrow it would be a spike.
+    // Draw a short hop as a shallow curve. A deep, narrow curve would look like a spike.
     const short = Math.min(
       1,
       (spanOf(layout, from as Id, to as Id) * layout.radius) / ((layout.home ?? layout.radius) * (Math.PI / 8)),
@@ -48,10 +48,16 @@ export function routeMarks(
   })
 }
 
-/** The widest capsule, in parts of the ring's radius: a wider one would lie over the nodes on both sides. */
+/**
+ * The maximum width of a message capsule, relative to the ring's radius. A wider capsule would cover the nodes on both
+ * sides.
+ */
 const WIDEST = { betweenCircles: 1.1, betweenDots: 1.5 } as const
 
-/** A message's name with its arguments, without them, or cut, as the ring has room. The message's menu has all of it. */
+/**
+ * Returns the longest label that fits: with arguments, without them, or truncated. The message's menu shows the full
+ * label.
+ */
 function fitting(message: ChordMessage, { home, radius, zoom }: RingLayout, widest: number): string {
   const room = (widest * (home ?? radius)) / zoom - CAPSULE.padding
   const most = Math.max(4, Math.floor(room / CAPSULE.character))
@@ -60,7 +66,7 @@ function fitting(message: ChordMessage, { home, radius, zoom }: RingLayout, wide
   return words.length <= most ? words : `${words.slice(0, most - 1).trimEnd()}…`
 }
 
-/** The messages on their way, their capsules where they cover nothing. */
+/** Lays out the messages in flight, and places their capsules where they cover nothing. */
 export function messageMarks(
   frame: Frame<unknown>,
   { layout, area }: RingScene,
@@ -90,7 +96,7 @@ export function messageMarks(
       height: CAPSULE.height * layout.zoom,
       nodes: [...nodes, ...fingers.map(({ labelAt }) => ({ at: labelAt, radius: labelRadius }))],
       area,
-      // Of a ring that is looked at closely only a part is in sight.
+      // Keep capsules inside the ring only if it is not zoomed. A zoomed ring is only partly visible.
       ring:
         area === undefined ? { centre: layout.centre, radius: layout.radius - (BAND / 2) * layout.zoom } : undefined,
     },
@@ -104,6 +110,6 @@ export function messageMarks(
     to: record.to as Id,
     width: widths[i] as number,
   }))
-  // The most important one is drawn last, over the others.
+  // Draw the most important message last, on top of the others.
   return marks.reverse()
 }

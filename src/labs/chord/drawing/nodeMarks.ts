@@ -6,30 +6,33 @@ import { holdsName, isDense, nodeRadius } from '../../../scene/ringNodes.ts'
 import { indexOf, type Standing } from '../picture/ground.ts'
 import type { RingScene } from './ringScene.ts'
 
-/** A node that is drawn by itself. */
+/** A node that is drawn as its own SVG element. */
 export interface NodeMark {
   readonly id: Id
   readonly at: Point
   readonly radius: number
   readonly standing: Standing
-  /** Where the identifier stands beside a node that is too small to hold it; undefined: inside, or nowhere. */
+  /**
+   * The position of the label beside a node that is too small to contain it. Undefined if the label is inside or
+   * hidden.
+   */
   readonly labelAt: Point | undefined
-  /** Whether the node's circle holds its identifier. */
+  /** Whether the identifier fits inside the node's circle. */
   readonly holdsName: boolean
-  /** Takes part in the event. */
+  /** Whether the node takes part in the current event. */
   readonly active: boolean
   readonly selected: boolean
 }
 
-/** The identifier of a node that is not in the event. */
+/** The label of a node that is not in the current event. */
 export interface NameMark {
   readonly id: Id
   readonly at: Point
 }
 
 /**
- * The nodes that are drawn one by one: all that are on screen, or above a canvas those of the event, those that it
- * shows the way of, and the fingers of the selected node.
+ * Lays out all visible nodes. If a canvas draws the ring, returns only the nodes in the event, the nodes on its route,
+ * and the selected node with its finger targets.
  */
 export function nodeMarks(
   { ground, layout, visible, painted }: RingScene,
@@ -55,7 +58,7 @@ export function nodeMarks(
       const grown = inFocus.has(id) || id === selected
       const plain = nodeRadius(layout, ground.ids, index)
       const radius = grown ? grownRadius(plain, dense, layout.zoom) : plain
-      // Names grow with what is drawn; on a small page they stay as large as they must be.
+      // Labels grow with the zoom, but do not shrink below their readable size on a small page.
       const zoom = Math.max(1, layout.zoom)
       const holds = holdsName({ ...layout, zoom: layout.zoom / zoom }, plain / zoom, count)
       const named = grown || id === hovered || (painted && passed.has(id))
@@ -74,18 +77,24 @@ export function nodeMarks(
         },
       ]
     })
-  // Dots may cover each other: those of the event lie above.
+  // Dots may overlap, so draw the active and selected nodes on top.
   const above = ({ active, selected }: NodeMark) => (dense && (active || selected) ? 1 : 0)
   return marks.sort((a, b) => above(a) - above(b) || a.id - b.id)
 }
 
-/** A node of the event is a little larger; a dot is half as large again, and never lost among the others. */
+/**
+ * Returns the radius of a node in the current event. A circle grows slightly. A dot grows by half and has a minimum
+ * size, so that it is easy to find.
+ */
 function grownRadius(radius: number, dense: boolean, zoom: number): number {
   if (!dense) return radius * (21 / 18)
   return radius > 9 * zoom ? radius * (21 / 18) : Math.min(9 * zoom, Math.max(6 * zoom, radius * 1.5))
 }
 
-/** Where the identifier of a node stands beside it at its largest, so that it never moves, unless another label stands there already. */
+/**
+ * Places a label beside a node, using the node's enlarged radius so that the label never moves. Returns undefined if
+ * another label is there.
+ */
 function freePlace(layout: RingLayout, id: Id, radius: number, taken: NameMark[]): Point | undefined {
   const label = { id, at: labelPoint(layout, id, radius) }
   if (taken.some((other) => collide(label, other, layout.zoom))) return undefined
@@ -93,10 +102,10 @@ function freePlace(layout: RingLayout, id: Id, radius: number, taken: NameMark[]
   return label.at
 }
 
-/** A node that is about to join, at its place on the ring. */
+/** A node that is about to join, drawn at its future position on the ring. */
 export type NewcomerMark = Pick<NodeMark, 'id' | 'at' | 'radius'> & { readonly nameAt: Point }
 
-/** It is as large as it will be among the others. */
+/** The node gets the size that it will have after joining. */
 export function newcomerMark({ ground, layout }: RingScene, id: Id): NewcomerMark {
   const ids = [...ground.ids, id].sort((a, b) => a - b)
   const radius = nodeRadius(layout, ids, ids.indexOf(id))
@@ -105,7 +114,7 @@ export function newcomerMark({ ground, layout }: RingScene, id: Id): NewcomerMar
   return { id, at, radius, nameAt: holds ? at : labelPoint(layout, id, radius) }
 }
 
-/** The identifiers that stand beside their nodes. */
+/** Returns all labels that are drawn beside their nodes. */
 export function namesBeside({
   nodes,
   names,
@@ -117,7 +126,7 @@ export function namesBeside({
   return [...own, ...names]
 }
 
-/** The identifiers of other nodes, where there is room for them. */
+/** Places the labels of the remaining nodes where there is space. */
 export function nameMarks({ ground, layout, named }: RingScene, nodes: readonly NodeMark[]): NameMark[] {
   const labels = namesBeside({ nodes, names: [] })
   const dense = isDense(ground.ids.length)

@@ -15,18 +15,18 @@ export interface PathMark {
   readonly path: string
   readonly numberAt: Point
   readonly side: 'inside' | 'outside'
-  /** By which pointers: each has a look of its own, here as in the list and the plot beside the ring. */
+  /** The routing method. Each method has its own line style, which the list and the plot beside the ring also use. */
   readonly routing: Routing
 }
 
-/** More hops than this are not drawn one by one: their numbers would cover the ring. */
+/** Further hops are not drawn, because their numbers would cover the ring. */
 const MOST_HOPS = 24
-/** Where on a long chord its number stands: off the middle, where the label of the finger is. */
+/** The position of the hop number on a long curve. It avoids the middle, where the finger's label is. */
 const OFF_MIDDLE = 0.34
-/** How deep inside the ring the questions of a second iterative lookup go. */
+/** How deep into the ring the requests of a second iterative lookup curve. */
 const SECOND_DEPTH = 0.62
 
-/** The ways of compared lookups: the first one inside the ring, the second one outside. */
+/** Lays out the paths of the compared lookups: the first inside the ring and the second outside. */
 export function pathMarks(
   { lookups, from }: Comparison,
   layout: RingLayout,
@@ -39,7 +39,7 @@ export function pathMarks(
     const isFirst = which === 0 && lookups.length === 2
     const side = isFirst || (which === 0 && routing === 'finger') ? 'inside' : 'outside'
     return path.slice(1, MOST_HOPS + 1).map((to, i): PathMark => {
-      // Iterative: the node that was asked first asks each one itself.
+      // In an iterative lookup, the starting node contacts each node itself.
       const start = mode === 'iterative' ? from : (path[i] as Id)
       const isInside = side === 'inside' || mode === 'iterative'
       const rest = {

@@ -5,10 +5,10 @@ import type { RingMarks } from './marks.ts'
 
 /** Half of the note's size, in pixels before zoom. */
 const HALF = { width: 72, height: 22 } as const
-/** Where the note may be, in radii below the center of the ring. */
+/** The candidate positions of the note, in radii below the center of the ring. */
 const PLACES = [0, 0.3, -0.3] as const
 
-/** The y coordinate at which a note inside the ring is clear of arrows and messages, if there is one. */
+/** Returns a y coordinate at which a note inside the ring covers no arrow or message, or undefined if there is none. */
 export function placeNote({ scene, pointers, route, fingers, messages }: RingMarks): number | undefined {
   const { centre, radius, zoom } = scene.layout
   const scale = Math.max(1, zoom)

@@ -11,26 +11,29 @@ import { swung } from './changeMarks.ts'
 import type { NodeMark } from './nodeMarks.ts'
 import type { RingScene, Seen } from './ringScene.ts'
 
-/** A pointer of a node to a neighbour. */
+/** An arrow from a node to its successor or predecessor. */
 export interface PointerMark {
   readonly name: string
   readonly kind: 'successor' | 'predecessor'
-  /** `new` and `old` are the two ends of a change; `wrong` is what a changed line of the code has left. */
+  /**
+   * `old` and `new` are the pointer before and after a change. `wrong` is an incorrect pointer caused by a code
+   * mutation.
+   */
   readonly tone: 'plain' | 'new' | 'old' | 'background' | 'wrong'
   readonly from: Id
   readonly to: Id
   readonly path: string | undefined
   readonly curve: Curve | undefined
-  /** Of one that the last step has changed: its path on the way there. */
+  /** For a pointer that the last step changed, returns its SVG path at time `t` (0 to 1) of the animation. */
   readonly swing?: (t: number) => string
 }
 
-/** On a dense ring, an unchanged pointer shorter than this is a blot, in pixels before zoom. */
+/** On a dense ring, a shorter unchanged pointer would be only a blob, so it is not drawn. In pixels before zoom. */
 const SHORTEST_POINTER = 12
 
 /**
- * The pointers of the nodes in the event and of the selected one; of all nodes where that layer is on. A node that is
- * its own successor always has its loop: a ring of its own is not to be taken for a part of another one.
+ * Lays out the pointers of the active and selected nodes, or of all nodes if that layer is on. A node that is its own
+ * successor always shows its loop, so that a one-node ring is not mistaken for part of another ring.
  */
 export function pointerMarks(
   world: World<ChordState>,

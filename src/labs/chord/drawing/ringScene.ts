@@ -8,39 +8,45 @@ import type { Size } from '../../../ui/useSize.ts'
 import type { RingGround } from '../picture/ground.ts'
 
 /**
- * Above so many nodes and keys together, what stands still is painted on a canvas; up to it, it is SVG.
+ * With more nodes and keys than this in total, the static parts of the ring are drawn on a canvas instead of as SVG.
  *
- * What it takes to draw a frame while the wheel turns, in Chromium with software rendering on two cores at 1440 x 900:
- * SVG keeps up with the screen for dozens of nodes, drops frames from some hundred on, and needs about a tenth of a
- * second with 1,024 nodes and twice that with 2,048; a canvas stays near the screen's rate up to 4,096.
+ * Measured while zooming with the mouse wheel, in Chromium with software rendering on two cores at 1440 x 900: SVG
+ * keeps the display's frame rate for dozens of nodes and drops frames from a few hundred nodes. It needs about 100 ms
+ * per frame with 1,024 nodes and twice that with 2,048. A canvas stays near the display's frame rate up to 4,096 nodes.
  */
 export const MOST_SVG = 500
 
-/** What is drawn beyond the edge of the stage, in pixels: labels and arrow heads that reach into it. */
+/**
+ * Shapes up to this many pixels outside the stage are still drawn, because their labels and arrowheads may reach into
+ * it.
+ */
 const MARGIN = 40
 
-/** A ring as it is looked at: what stays while only the event changes. */
+/** The ring as seen through the camera. It does not depend on the current event. */
 export interface RingScene {
   readonly ground: RingGround
-  /** As the camera sees it. */
+  /** The ring's layout after the camera's zoom and pan. */
   readonly layout: RingLayout
-  /** Where between what else stands on the stage capsules may rest; undefined: everywhere. */
+  /**
+   * The area in which message capsules can be placed without covering other parts of the stage. Undefined means
+   * anywhere.
+   */
   readonly area: Box | undefined
-  /** What is on screen; undefined where nothing of the ring is outside. */
+  /** The visible area, or undefined if the whole ring is visible. */
   readonly box: Box | undefined
   readonly pieces: readonly Piece[]
-  /** Numbers of the nodes that are on screen. */
+  /** The indexes of the visible nodes. */
   readonly visible: readonly number[]
-  /** Numbers of those that have room for their identifiers beside them. */
+  /** The indexes of the nodes that have space for a label beside them. */
   readonly named: readonly number[]
-  /** Whether what stands still is painted on a canvas. */
+  /** Whether the static parts of the ring are drawn on a canvas. */
   readonly painted: boolean
 }
 
-/** The part of a curve that is on screen, if any is. */
+/** Returns the visible part of a curve, or undefined if none of it is visible. */
 export type Seen = (curve: Curve) => Curve | undefined
 
-/** The ring on a stage of this `size`; without a size, all of it. */
+/** Computes the visible part of the ring on a stage of this `size`. Without a size, the whole ring is visible. */
 export function ringScene(
   ground: RingGround,
   layout: RingLayout,
@@ -65,7 +71,7 @@ function namedOf(layout: RingLayout, ids: readonly number[], visible: readonly n
   return visible.filter((i) => hasRoom(i) && !holds(i))
 }
 
-/** How far beside the whole ring nothing else stands, in pixels before zoom. */
+/** The width of the empty margin around the unzoomed ring, in pixels before zoom. */
 const BESIDE = 40
 
 function areaOf({ centre, radius, zoom }: RingLayout): Box {

@@ -8,14 +8,14 @@ import { ACTIONS_HEIGHT, MEDIUM } from './stageLayout.ts'
 export interface SidePanel extends Size {
   /** The distance from the right edge of the stage. */
   readonly right: number
-  /** The content is drawn this many times its normal size. */
+  /** The scale factor of the panel's content. */
   readonly scale: number
   readonly isBelowRing: boolean
 }
 
 /** The width of the panel, in pixels before scaling. */
 const PANEL_WIDTH = { min: 280, max: 432 } as const
-/** The part of the stage's width that the panel takes between those limits. */
+/** The fraction of the stage's width that the panel takes, within those limits. */
 const PANEL_SHARE = 0.49
 /** Smaller text would be under 13 px. */
 const MIN_SCALE = 13 / 15
@@ -28,7 +28,10 @@ const MAX_SIZE_OF_ONE_LINE = 1024
 /** The space around the ring for finger intervals and their labels, in pixels before zoom. */
 const AROUND_RING = { x: 56, y: 56 } as const
 
-/** A ring with a panel on its right, or on an upright phone below it. `bounds` is the ring's part of the stage. */
+/**
+ * Lays out the ring with a panel on its right, or below it on a phone in portrait. `bounds` is the ring's part of the
+ * stage.
+ */
 export function sidePanelLayout(
   stage: Size,
   size: number,

@@ -2,30 +2,39 @@ import type { RingLayout } from '../../../scene/ring.ts'
 import { tickReach } from '../../../scene/ringDial.ts'
 import type { Size } from '../../../ui/useSize.ts'
 
-/** From this width the cards have their full size; below the next they stand under the ring. */
+/**
+ * From the wide breakpoint, the node cards have their full size. Below the medium breakpoint, they appear under the
+ * ring.
+ */
 export const WIDE = 860
 export const MEDIUM = 560
 const FULL_PANEL = 780
-/** Whether cards have their full width beside the ring: a projection has no actions there. */
+/**
+ * Returns whether the cards beside the ring get their full width. Presenter mode needs less width, because it has no
+ * action bar.
+ */
 export const hasFullPanel = (width: number, presenting: boolean) => width >= (presenting ? FULL_PANEL : WIDE)
-/** A column of cards and its distance from the ring, in pixels before zoom, and the margins that the page gives a wide stage. */
+/**
+ * The width of a card column including its gap to the ring, in pixels before zoom. `MARGIN` is the page's margin around
+ * a wide stage.
+ */
 const COLUMN = 212
 const MARGIN = { left: 32, right: 64 } as const
-/** What two cards one above the other and the words above them take, in pixels before zoom. */
+/** The height of two stacked cards and the text above them, in pixels before zoom. */
 const TWO_CARDS = 300
-/** Room for pointers outside a ring between two columns, and for the labels above and under it, in pixels before zoom. */
+/** The space for pointers and labels around a ring between two card columns, in pixels before zoom. */
 const AROUND = 48
-/** Whether there is a column of cards on both sides of the ring: on a projection that is low for its width. */
+/** Returns whether cards appear on both sides of the ring, which happens in presenter mode on a wide, short stage. */
 export function hasTwoColumns({ width, height }: Size, zoom: number, presenting: boolean): boolean {
   const between = width - MARGIN.left - MARGIN.right - 2 * COLUMN * zoom
   return presenting && between >= height && height >= TWO_CARDS * zoom
 }
 /** The height of the action bar with its margins, in pixels. */
 export const ACTIONS_HEIGHT = 62
-/** Where the cards end, and the space for pointers on either side of the ring, in pixels before zoom. */
+/** The right edge of the cards, and the space for pointers on either side of the ring, in pixels before zoom. */
 const CARDS_RIGHT = { full: 236, long: 256, small: 180 } as const
 const BESIDE_RING = { left: 72, right: 54 } as const
-/** Identifiers of a larger ring need wider cards. */
+/** A larger ring has longer identifiers, which need wider cards. */
 export const MAX_SIZE_OF_PLAIN_CARDS = 10_000
 const SUMMARY = {
   minWidth: 264,
@@ -38,7 +47,7 @@ const SUMMARY = {
 
 const cardsRight = (size: number) => (size > MAX_SIZE_OF_PLAIN_CARDS ? CARDS_RIGHT.long : CARDS_RIGHT.full)
 
-/** The width of the summary card on the right of the ring, or undefined if the ring would become too small. */
+/** Returns the width of the summary card on the right of the ring, or undefined if the ring would become too small. */
 export function summaryWidth(stage: Size, size: number): number | undefined {
   if (stage.width < WIDE || stage.height < SUMMARY.minHeight) return undefined
   const width = Math.min(SUMMARY.maxWidth, Math.max(SUMMARY.minWidth, Math.round(SUMMARY.share * stage.width)))
@@ -46,7 +55,7 @@ export function summaryWidth(stage: Size, size: number): number | undefined {
 }
 
 /**
- * The largest ring that fits between the cards, beside them, or across a narrow stage.
+ * Returns the largest ring that fits between the cards, beside them, or across a narrow stage.
  *
  * @param summary the width to keep free during the whole run, so that the ring does not move when the summary appears.
  */
@@ -84,7 +93,7 @@ export function stageLayout(
   }
 }
 
-/** A ring with letters around it, in the same room. */
+/** Shrinks a ring, so that the machine letters around it fit in the same area. */
 export function withLetters(layout: RingLayout): RingLayout {
   return { ...layout, radius: layout.radius - 16 * layout.zoom, lettered: true }
 }

@@ -12,7 +12,7 @@ import { type RingMarks, ringMarks, withPaths } from './marks.ts'
 import type { RingScene } from './ringScene.ts'
 import { withWrong } from './wrongPointers.ts'
 
-/** Everything that decides which marks the lab's stage draws. */
+/** The inputs that determine which shapes the Chord stage draws. */
 export interface StageContent {
   readonly frame: Frame<unknown>
   readonly scenario: Scenario
@@ -33,7 +33,7 @@ export function stageMarks(scene: RingScene, content: StageContent): RingMarks {
   const { frame, scenario, focus, layers, selected, hovered, comparison, broken } = content
   const shown = {
     ...layers,
-    // Compared lookups have numbered paths of their own.
+    // Compared lookups have their own numbered paths, so hide the route.
     route: layers.route && comparison === undefined,
     pointers: layers.pointers || broken,
     fingers: content.hasFingerTable,
@@ -45,7 +45,7 @@ export function stageMarks(scene: RingScene, content: StageContent): RingMarks {
   const pointers = all.pointers.filter(
     ({ tone }) => !(tone === 'old' && content.showsWholeRun) && !(tone === 'plain' && hidesUnchanged),
   )
-  // The hatched key range marks keys that are moving now.
+  // The hatched key range means that keys are moving now, so hide it in the overview of the whole run.
   const arcs = all.arcs.filter(({ tone }) => !(tone === 'moving' && content.showsWholeRun))
   const calm = { ...all, pointers, arcs }
   const marks = broken ? withRings(calm, frame) : calm
@@ -53,7 +53,7 @@ export function stageMarks(scene: RingScene, content: StageContent): RingMarks {
   return isMutated && frame.next === undefined ? withWrong(marks, frame) : marks
 }
 
-/** Whether no node labels or lookup paths occupy the space around the ring. */
+/** Returns whether the space around the ring is free of node labels and lookup paths. */
 export function hasFreeOutside({ scene: { ground, layout }, paths = [] }: RingMarks): boolean {
   return !isDense(ground.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
 }

@@ -9,7 +9,7 @@ import { BAND, pointOf, type RingLayout } from '../../../scene/ring.ts'
 import { FINGER_LABEL, labelWidth } from './fingerMarks.ts'
 import type { RingMarks } from './marks.ts'
 
-/** Where a finger begins: n + 2^i on the ring. */
+/** Marks the start of a finger, n + 2^i, on the ring. */
 export interface StartMark {
   readonly node: Id
   readonly i: number
@@ -18,7 +18,7 @@ export interface StartMark {
   readonly label: StartLabel | undefined
 }
 
-/** What stands beside the place: the sum with its result, or where that has no room the result alone. */
+/** The label of a finger's start: the sum with its result, or only the result if space is short. */
 export interface StartLabel {
   readonly at: Point
   /** Which end of the label is at `at`. */
@@ -26,24 +26,24 @@ export interface StartLabel {
   readonly hasSum: boolean
 }
 
-/** A box that nothing may cover, about its middle. */
+/** A box, given by its center, that the label must not cover. */
 interface Taken {
   readonly at: Point
   readonly width: number
   readonly height: number
 }
 
-/** How far inside the ring the label may stand, the best first, in pixels before zoom. */
+/** The candidate distances of the label inside the ring, best first, in pixels before zoom. */
 const INSIDE = [30, 52, 74, 96] as const
-/** Into so many parts a message's way is divided to find what it crosses. */
+/** The number of segments into which a message's path is divided for collision tests. */
 const PARTS = 40
-/** Width of a character of the label, in pixels before zoom. */
+/** In pixels before zoom. */
 const CHARACTER = 8.4
 
 /**
- * The finger that a node uses or looks up at the last step, with the place on the ring where it begins.
+ * Marks the start of the finger that a node uses or looks up in the last step.
  *
- * @param marks what else the ring shows; the label covers no name, no finger's label and no message.
+ * @param shapes the other shapes on the ring. The label avoids their nodes, finger labels and messages.
  */
 export function startMarkAt(
   frame: Frame<unknown>,
@@ -106,7 +106,9 @@ function takenBy(
   ]
 }
 
-/** The finger that fix_fingers looks up, or else the finger that closest_preceding_node selects. */
+/**
+ * Returns the index of the finger that fix_fingers looks up, or else of the finger that closest_preceding_node selects.
+ */
 function fingerOf(notes: readonly FingerNote[]): number | undefined {
   const indexAt = (line: string) => notes.findLast((note) => note.line === line)?.fingerIndex
   return indexAt('fix.ask') ?? indexAt('closest.for')

@@ -8,8 +8,8 @@ import type { RingMarks } from './marks.ts'
 import type { PointerMark } from './pointerMarks.ts'
 
 /**
- * What a changed line of the pseudo-code has left wrong at the end of a run: successors that point past a live node, and
- * dotted beside each where it should point.
+ * Highlights the successor pointers that a code mutation has left wrong at the end of a run. Beside each wrong pointer,
+ * a dotted arrow shows the correct successor.
  */
 export function withWrong(marks: RingMarks, frame: Frame<unknown>): RingMarks {
   const { live, states } = survey(frame as World<ChordState>)

@@ -4,7 +4,7 @@ import { useChanging } from '../../../ui/useChanging.ts'
 import { type Handover, partWay } from '../drawing/changeMarks.ts'
 import styles from './RingFigure.module.css'
 
-/** A pointer that swings to its new node while its step changes it. */
+/** A pointer that animates to its new target during the step that changes it. */
 export function SwingingPath({
   swing,
   ...path
@@ -17,10 +17,10 @@ export function SwingingPath({
   return <path ref={element} {...path} />
 }
 
-/** The part of the motion by which the last key is behind the first. */
+/** The delay of the last key behind the first, as a fraction of the animation. */
 const LAG = 0.4
 
-/** Keys slide along the ring, one behind the other, from the node at which they have arrived to their places. */
+/** Slides the transferred keys along the ring, one after another, from the receiving node to their own positions. */
 export function SlidingKeys({ handover: { to, keys }, layout }: { handover: Handover; layout: RingLayout }) {
   const element = useRef<SVGPathElement>(null)
   const reach = 9 * layout.zoom

@@ -12,7 +12,7 @@ import type { FingerTableView } from './useFingerTable.ts'
 
 const ARROWHEADS = { changed: 'head-changed', used: 'head-message', selected: 'head-successor' } as const
 
-/** The finger table on the ring: each finger's interval, and the interval and arrow of the highlighted row. */
+/** Draws the finger table on the ring: each finger's interval, and the interval and arrow of the highlighted row. */
 export function FingerIntervals({
   view: { table, highlight, select },
   marks,
@@ -22,7 +22,9 @@ export function FingerIntervals({
   view: FingerTableView
   marks: RingMarks
   bounds: Box
-  /** Whether all intervals are drawn around the ring. Otherwise only the highlighted one is drawn, inside it. */
+  /**
+   * Whether all intervals are drawn around the ring. Otherwise only the highlighted interval is drawn, inside the ring.
+   */
   isOutside: boolean
 }) {
   const { layout } = marks.scene

@@ -14,7 +14,7 @@ import type { FingerTableView } from './useFingerTable.ts'
 
 /** In pixels before scaling. */
 const FOOTER_HEIGHT = 48
-/** The explanation is left out if rows would be lower than this, or if it would need a third line. */
+/** The explanation is left out if the rows would be shorter than this, or if it would need a third line. */
 const EXPLAINED = { rowHeight: 24, width: 400 } as const
 
 /** The finger table with its title. Below it is a notice, a shortcut to the complete table, or an explanation. */

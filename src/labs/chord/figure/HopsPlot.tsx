@@ -7,20 +7,20 @@ import styles from './HopsPlot.module.css'
 
 const HEIGHT = 132
 const MARGIN = { right: 18, top: 8, bottom: 22 } as const
-/** Width of a digit, and the gap between a tick's label and its axis, in pixels. */
+/** The width of a digit, and the gap between a tick's label and its axis, in pixels. */
 const DIGIT = 7.8
 const GAP = 6
 const MOST_NODES = 1000
 const SAMPLES = 40
 
-/** ½ N: half of the ring on average, node by node (CS162 slide 13). */
+/** ½ N: an average lookup visits half of the nodes, one by one (CS162 slide 13). */
 const bySuccessors = (n: number) => n / 2
-/** ½ log2 N: half of the bits are right by chance (Stoica et al. 2003, section IV-D). */
+/** ½ log2 N: on average, half of the bits of the distance are already zero (Stoica et al. 2003, section IV-D). */
 const byFingers = (n: number) => Math.log2(n) / 2
 
 /**
- * Mean hops against the size of the ring: the theory of both ways, and what this ring comes to. Both without the last
- * hop to the owner, as in Stoica et al. 2003, section V-C.
+ * Plots the mean number of hops against the ring size: the theoretical curves of both routing methods, and the measured
+ * values for this ring. The last hop to the owner is not counted, as in Stoica et al. 2003, section V-C.
  */
 export function HopsPlot({
   frame,
@@ -35,7 +35,7 @@ export function HopsPlot({
   const successors = reachAt(frame, scenario, 'successor')
   const n = frame.addresses.filter((address) => frame.status(address) === 'up').length
   if (fingers === undefined || successors === undefined) return null
-  // Ways by successors are as long as the ring: of a large one, a few of them do not give their mean.
+  // Successor-only paths can be as long as the ring, so a small sample of a large ring does not give a reliable mean.
   const measured = [
     ...(successors.complete ? [{ name: 'successors', hops: successors.meanForwardings }] : []),
     { name: 'fingers', hops: fingers.meanForwardings },

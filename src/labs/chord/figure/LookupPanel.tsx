@@ -8,11 +8,14 @@ import { type Comparison, lookupText, type ShownLookup } from '../picture/lookup
 import { HopsPlot } from './HopsPlot.tsx'
 import styles from './LookupPanel.module.css'
 
-/** Nodes of a longer way that are shown: its beginning and its end. */
+/** The number of nodes shown at the start and at the end of a long path. */
 const FIRST = 5
 const LAST = 2
 
-/** Lookups of one key from one node beside each other: their hops, and how many hops lookups take in such a ring. */
+/**
+ * Compares lookups of one key from one node: their paths, their hop counts, and the mean hop count for a ring of this
+ * size.
+ */
 export function LookupPanel({
   comparison,
   frame,
@@ -22,7 +25,7 @@ export function LookupPanel({
   comparison: Comparison
   frame: Frame<unknown>
   scenario: Scenario
-  /** How wide the plot of the mean hops is, in pixels before zoom; undefined: there is none. */
+  /** The width of the plot of mean hops, in pixels before zoom. Undefined hides the plot. */
   plot: number | undefined
 }) {
   const { lookups, from, key } = comparison
@@ -82,7 +85,7 @@ function PathSwitch({ lookups }: { lookups: readonly ShownLookup[] }) {
   )
 }
 
-/** The nodes of a way, the middle of a long one left out. */
+/** Lists the nodes on a lookup's path. The middle of a long path is left out. */
 function Way({ path }: { path: readonly Id[] }) {
   const cut = path.length > FIRST + LAST + 1
   const first = cut ? path.slice(0, FIRST) : path
@@ -90,7 +93,7 @@ function Way({ path }: { path: readonly Id[] }) {
   return (
     <ol className={styles.way} aria-label={path.join(', ')}>
       {first.map((id, i) => (
-        // A way may come to a node twice.
+        // A path may visit a node twice, so the key is the index.
         <li key={i}>
           <NodeId address={id} tone={i === 0 ? 'plain' : 'faint'} />
         </li>

@@ -10,10 +10,10 @@ import { identityOf, letterMarks, letterOf } from '../drawing/machineMarks.ts'
 import type { RingMarks } from '../drawing/marks.ts'
 import styles from './MachineArcs.module.css'
 
-/** A letter beside every node of so many, at most. */
+/** With more nodes, the machine letters are not drawn. */
 const MOST_LETTERS = 64
 
-/** The identifiers that a node of each machine owns, in the machine's colour and pattern, with its letter. */
+/** Fills each virtual node's key range with the color and pattern of its machine, and adds the machine's letter. */
 export function MachineArcs({
   world,
   marks,

@@ -16,10 +16,10 @@ import styles from './NodeCards.module.css'
 /** A card lists at most this many keys. With more, it shows the node's key range. */
 const MAX_LISTED_KEYS = 2
 
-/** What a card holds of a successor list, its head included, in characters. */
+/** The number of characters that a card has for the successor list, including its first entry. */
 const ROOM = 10
 
-/** Cards of the nodes in the event: their two pointers, as they are and as they change. */
+/** Shows a card for each node in the current event, with its successor and predecessor and their changes. */
 export function NodeCards({
   places,
   world,
@@ -37,7 +37,7 @@ export function NodeCards({
   standings: ReadonlyMap<Id, Standing>
   selected: Id | undefined
   size: number
-  /** Whether a wide stage's cards have room, with arrows and what a node owns. */
+  /** Whether the stage is wide enough for full cards, with arrows and the key range. */
   full: boolean
   /** Whether cards list their node's keys instead of its key range. */
   showsKeys: boolean
@@ -86,7 +86,7 @@ export function NodeCards({
   )
 }
 
-/** A place without a card: the cards under it stay where they are. */
+/** An invisible placeholder that keeps the cards below it in position. */
 function Free() {
   return (
     <span className={`${styles.card} ${styles.free}`} aria-hidden="true">
@@ -131,12 +131,12 @@ function Pointer({
   )
 }
 
-/** The rest of the successor list; on the highlighter when the event changes it. */
+/** The successor list after its first entry. It is highlighted if the event changes it. */
 function Backups({ id, state, focus }: { id: Id; state: ChordState; focus: Focus }) {
   const { before, after } = successorLists(id, state, focus)
   const [old, rest] = [before.slice(1), after.slice(1)]
   if (rest.length === 0) return null
-  // An old and a new successor leave room for two digits.
+  // An old and a new successor leave space for only two more digits.
   if (changeOf(focus, id, 'successor') !== undefined && String(rest[0]).length > 2) return null
   const changed = rest.length !== old.length || rest.some((one, i) => one !== old[i])
   const room = ROOM - String(after[0]).length

@@ -5,7 +5,7 @@ import type { RingScene } from '../drawing/ringScene.ts'
 import type { Layers } from '../layers.ts'
 import { paintRing, RING_COLOURS } from './paintRing.ts'
 
-/** What stands still of a large ring. It is painted again when the scene or the look of the page changes, not at steps. */
+/** Draws the static parts of a large ring. It repaints when the viewport or the theme changes, not at every step. */
 export const RingCanvas = memo(function RingCanvas({
   scene,
   size: { width, height },

@@ -13,7 +13,10 @@ import type { RingScene } from '../drawing/ringScene.ts'
 import { SlidingKeys, SwingingPath } from './Changes.tsx'
 import styles from './RingFigure.module.css'
 
-/** The ring without what moves: dial, ownership, keys, pointers and nodes. Above a canvas, what of it is in the event. */
+/**
+ * Draws the ring without messages: dial, key ranges, keys, pointers and nodes. On top of a canvas, it draws only the
+ * parts in the current event.
+ */
 export const RingFigure = memo(function RingFigure({
   marks,
   chosen,
@@ -22,13 +25,13 @@ export const RingFigure = memo(function RingFigure({
   above,
 }: {
   marks: RingMarks
-  /** The node that the user has selected: it alone has a double ring. */
+  /** The node that the user has selected. Only this node gets a double circle. */
   chosen?: Id | undefined
   /** Moves the dial's labels inside the ring, to leave the outside to finger intervals. */
   hasInnerDial?: boolean
-  /** What lies on the band and beneath keys, pointers and nodes. */
+  /** Content drawn on the band, below the keys, pointers and nodes. */
   beneath?: ReactNode
-  /** What crosses pointers and lies beneath nodes. */
+  /** Content drawn above the pointers and below the nodes. */
   above?: ReactNode
 }) {
   const { layout } = marks.scene
@@ -69,8 +72,8 @@ const isOutside = ({ kind, tone }: PointerMark) => kind === 'successor' && tone 
 const spanText = ({ from, to }: PointerMark) => `${from}-${to}`
 
 /**
- * The ticks and their labels. Pointers and the identifiers beside which nodes and hops are written are lists as text,
- * so that they are the same while nothing changes.
+ * Draws the ticks and their labels. The labeled identifiers and the pointers are passed as strings, so that `memo` sees
+ * equal props while nothing changes.
  */
 const Dial = memo(function Dial({
   scene: { layout, pieces, painted },
@@ -145,7 +148,7 @@ const Keys = memo(function Keys({ keys, layout }: { keys: readonly KeyMark[]; la
   )
 })
 
-/** An identifier that is sought and is no key: a cross on the ring. */
+/** Draws a cross at a lookup target where no key is stored. */
 function Identifier({ id, at: { x, y }, reach }: { id: Id; at: Point; reach: number }) {
   const across = 2 * reach
   return (
@@ -215,7 +218,7 @@ const Fingers = memo(function Fingers({ fingers, zoom }: { fingers: readonly Fin
 
 const isLabelled = ({ label }: FingerMark) => label !== ''
 
-/** Above every pointer, which they interrupt. */
+/** Drawn on top of all pointers, so that no line crosses a label. */
 const FingerLabels = memo(function FingerLabels({ fingers, zoom }: { fingers: readonly FingerMark[]; zoom: number }) {
   return (
     <g fontSize={14 * zoom}>
@@ -251,7 +254,7 @@ const Route = memo(function Route({ route, zoom }: { route: readonly RouteMark[]
   )
 })
 
-/** The identifiers of nodes that are not in the event, beside them. */
+/** Draws the labels beside the nodes that are not in the current event. */
 const Names = memo(function Names({ names, zoom }: { names: readonly NameMark[]; zoom: number }) {
   return (
     <g fontSize={15 * zoom}>
@@ -264,12 +267,12 @@ const Names = memo(function Names({ names, zoom }: { names: readonly NameMark[];
   )
 })
 
-/** Size of an identifier within its node's circle. */
+/** Returns the font size of an identifier inside its node's circle. */
 function nameSize(radius: number, zoom: number): number {
   return Math.max(13 * Math.max(1, zoom), Math.min(17 * zoom, radius * 0.94))
 }
 
-/** It has no `data-node`: nothing can be asked of it yet. */
+/** A node that is about to join. It has no `data-node` attribute, because it cannot be selected yet. */
 function Newcomer({ mark: { id, at, radius, nameAt }, zoom }: { mark: NewcomerMark; zoom: number }) {
   const size = nameAt === at ? nameSize(radius, zoom) : 15 * zoom
   return (

@@ -10,7 +10,9 @@ import type { PathMark } from '../drawing/pathMarks.ts'
 import { startMarkAt } from '../drawing/startMark.ts'
 import styles from './RingOverlay.module.css'
 
-/** What a ring shows besides itself: compared lookups, where a finger begins, keys beside those that store them. */
+/**
+ * Draws annotations on the ring: the compared lookups, the start of a finger, and the stored keys beside their nodes.
+ */
 export function RingOverlay({
   frame,
   focus,

@@ -20,7 +20,7 @@ export function StageCards({
 }: {
   frame: Frame<unknown>
   focus: Focus
-  /** The number of identifiers. */
+  /** The number of identifiers in the ring. */
   size: number
   hasTwoColumns: boolean
   isFull: boolean

@@ -7,10 +7,10 @@ import { reachAt } from '../picture/reach.ts'
 import { ringMembers, ringsWords } from '../picture/rings.ts'
 import styles from './Survivors.module.css'
 
-/** The experiment takes no greater share. */
+/** The largest fraction of failed nodes that the experiment accepts. */
 const MOST_FAILED = 0.95
 
-/** How many nodes are down, and what part of all lookups still ends at the right node (CS162 slide 30). */
+/** Shows how many nodes are down and what percentage of lookups still reach the correct node (CS162 slide 30). */
 export function Survivors({
   frame,
   scenario,
@@ -18,7 +18,7 @@ export function Survivors({
 }: {
   frame: Frame<unknown>
   scenario: Scenario
-  /** Whether the nodes do not form one ring: then it says what they form. */
+  /** Whether the nodes fail to form exactly one ring. The notice then lists the rings that they form. */
   broken?: boolean
 }) {
   const down = frame.addresses.filter((address) => frame.status(address) === 'crashed').length
@@ -69,13 +69,13 @@ function Share({
 
 type How = Pick<ChordSettings, 'routing' | 'successors' | 'waits'>
 
-/** "successors only, successor list of 1, no timeouts": what the share depends on. */
+/** Describes the settings that affect the success rate, such as "successors only, successor list of 1, no timeouts". */
 export function howWords({ routing, successors, waits }: How): string {
   const by = routing === 'finger' ? 'finger tables' : 'successors only'
   return `${by}, successor list of ${successors}, ${waits ? 'with timeouts' : 'no timeouts'}`
 }
 
-/** The experiment about such failures: rings of as many nodes, of which as many fail. */
+/** Returns the URL of the failure experiment with the same ring size and fraction of failed nodes. */
 function experimentAddress(scenario: Scenario, nodes: number, down: number): string {
   const { successors } = scenario.config as ChordConfig
   const query = new URLSearchParams({
@@ -86,14 +86,14 @@ function experimentAddress(scenario: Scenario, nodes: number, down: number): str
   return `#/chord/experiments/failures/${query}`
 }
 
-/** How the share was found. */
+/** Describes how the success rate was measured. */
 export function wayText(reach: Pick<Reach, 'complete'> | undefined): string {
   return reach?.complete
     ? 'Measured by simulating a lookup of every key from every live node'
     : 'Measured by simulating a sample of lookups from the live nodes'
 }
 
-/** "100 %", "97.3 %": only what is whole is called 100 or 0. */
+/** Formats a fraction such as "97.3%". It never rounds to 100% or 0%. */
 export function shareText(share: number): string {
   if (share === 1) return '100%'
   const percent = Math.min(99.9, Math.max(share === 0 ? 0 : 0.1, 100 * share))

@@ -5,7 +5,7 @@ import type { RingScene } from '../drawing/ringScene.ts'
 import type { Layers } from '../layers.ts'
 import { keysOf, ownedFrom, type Standing } from '../picture/ground.ts'
 
-/** The tokens that a painted ring uses, by their names in the style sheet. */
+/** The CSS custom properties that the canvas uses for its colors. */
 export const RING_COLOURS = [
   '--sunken',
   '--band-a',
@@ -22,14 +22,16 @@ export const RING_COLOURS = [
 ] as const
 export type Colours = Readonly<Record<(typeof RING_COLOURS)[number], string>>
 
-/** Nodes nearer than this on average are strokes across the band, so that one sees where they crowd; in pixels. */
+/**
+ * If the mean spacing in pixels is smaller, nodes are drawn as strokes across the band, which shows where they cluster.
+ */
 const STROKES = 5
-/** Arcs narrower than this on average would be a flicker of the two greys, in pixels. */
+/** If the mean arc is narrower in pixels, the two grays would only flicker, so arcs are not drawn. */
 const FINEST_ARCS = 4
-/** A pointer shorter than this cannot be told from the ring, in pixels. */
+/** A shorter pointer, in pixels, cannot be distinguished from the ring. */
 const SHORTEST_POINTER = 6
 
-/** Paints what stands still of a ring with very many nodes: the same scene that the SVG marks above it stand on. */
+/** Paints the static parts of a very large ring. The SVG shapes on top of the canvas use the same viewport. */
 export function paintRing(
   context: CanvasRenderingContext2D,
   scene: RingScene,
@@ -54,7 +56,7 @@ function track(context: CanvasRenderingContext2D, { centre, radius, zoom }: Ring
   context.stroke()
 }
 
-/** Angle of an identifier as a canvas counts it: clockwise from three o'clock. */
+/** Returns the canvas angle of an identifier, measured clockwise from three o'clock. */
 function canvasAngle({ size }: RingLayout, id: number): number {
   return (id / size) * 2 * Math.PI - Math.PI / 2
 }
@@ -115,7 +117,7 @@ function pointers(context: CanvasRenderingContext2D, { ground, layout, visible }
   }
 }
 
-/** How nodes stand, in the order of painting: what is out of order lies above. */
+/** The node statuses in paint order, so that joining and crashed nodes appear on top. */
 const STANDINGS: readonly Standing[] = ['member', 'left', 'joining', 'down']
 
 function byStanding({ ground, visible }: RingScene): Map<Standing, number[]> {
@@ -125,8 +127,8 @@ function byStanding({ ground, visible }: RingScene): Map<Standing, number[]> {
 }
 
 /**
- * From where to where a stroke goes, beside the middle of the band. Nodes that are down stand outside it: half a ring of
- * them must not hide the other half.
+ * The radial extent of a stroke, relative to the middle of the band. Crashed nodes are drawn outside the band, so that
+ * they do not hide the live nodes.
  */
 const SPANS: Readonly<Record<Standing, readonly [from: number, to: number]>> = {
   member: [-7.5, 7.5],
@@ -134,7 +136,7 @@ const SPANS: Readonly<Record<Standing, readonly [from: number, to: number]>> = {
   joining: [-11, 11],
   down: [9, 17],
 }
-/** More strokes than these are as thin as those of members. */
+/** If more nodes have the same status, their strokes are as thin as those of members. */
 const MANY = 100
 
 function strokes(context: CanvasRenderingContext2D, scene: RingScene, colours: Colours) {
@@ -149,7 +151,7 @@ function strokes(context: CanvasRenderingContext2D, scene: RingScene, colours: C
       path.lineTo(layout.centre.x + far * x, layout.centre.y + far * y)
     }
     const isMember = standing === 'member'
-    // Many nodes one over the other are darker than few.
+    // Transparency makes dense areas darker than sparse areas.
     context.globalAlpha = isMember ? 0.4 : 1
     context.lineWidth = isMember || indices.length > MANY ? 0.8 : 1.6
     context.strokeStyle = strokeOf(standing, colours)

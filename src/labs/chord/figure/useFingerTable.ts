@@ -8,12 +8,12 @@ import { fingerTableOwner } from '../picture/fingerTableOwner.ts'
 /** The state that the finger table shares with its intervals and arrows on the ring. */
 export interface FingerTableView {
   readonly table: FingerTableModel
-  /** The fingers that the user points at, or else those of the step. */
+  /** The fingers that the user points at, or else the fingers of the current step. */
   readonly highlight: FingerHighlight | undefined
   readonly select: (range: FingerRange | undefined) => void
 }
 
-/** Returns undefined for an empty ring. The user's selection ends when the step or the node changes. */
+/** Returns undefined for an empty ring. The user's selection is cleared when the step or the node changes. */
 export function useFingerTable(
   frame: Frame<unknown>,
   clicked: Id | undefined,

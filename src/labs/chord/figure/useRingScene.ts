@@ -17,7 +17,6 @@ import { groundOf, isSameGround, keysOf, type RingGround } from '../picture/grou
 
 const EMPTY: RingGround = { ids: [], standings: [], successors: [], predecessors: [], stores: [] }
 
-/** What `useRingScene` finds on the stage. */
 interface Stage {
   readonly frame: Frame<unknown> | undefined
   readonly focus: Focus | undefined
@@ -26,17 +25,17 @@ interface Stage {
   readonly size: Size | undefined
   /** Whether keys are shown. */
   readonly keys: boolean
-  /** Whether a table is shown in its place. */
+  /** Whether the table view replaces the figure. */
   readonly table: boolean
 }
 
-/** The ring as it is looked at. It stays the same object while only the event changes. */
+/** Returns the ring as seen through the camera. The viewport object keeps its identity while only the event changes. */
 export function useRingScene(
   box: RefObject<HTMLDivElement | null>,
   { frame, focus, selected, layout, size, keys, table }: Stage,
 ): {
   readonly scene: RingScene | undefined
-  /** Whether the ring is so full that one can look at it more closely. */
+  /** Whether the ring is dense enough to allow zooming and panning. */
   readonly movable: boolean
   readonly hovered: Id | undefined
   readonly hover: ((id: Address | undefined) => void) | undefined
@@ -79,7 +78,10 @@ function framed({ layout, size }: Sized<RingLayout>) {
   return { layout, middle: { x: size.width / 2, y: size.height / 2 } }
 }
 
-/** Keeps a node in sight that the user chooses by key, table or card, and on request that of the event. */
+/**
+ * Pans to a node that the user selects by keyboard, table or card. With "Follow the active node" on, also pans to the
+ * active node.
+ */
 export function useInSight(inEvent: Id | undefined, layout: RingLayout | undefined): void {
   const { controls, following } = useCamera()
   const frame = useSession((session) => session.opened?.frame)

@@ -10,14 +10,14 @@ import type { RingMarks } from '../drawing/marks.ts'
 import { indexOf } from '../picture/ground.ts'
 import { keyMoves, moveActions, moveSentence } from './nodeMove.ts'
 
-/** A node that is pulled further off the ring goes back, in pixels before zoom. */
+/** A node that is dragged further than this from the ring snaps back. In pixels before zoom. */
 const OFF_RING = 90
-/** An arrow moves a node by one identifier, or by so many pixels where that could not be seen. */
+/** An arrow key moves a node by one identifier, or by this many pixels if one identifier is too small to see. */
 const LEAST_STEP = 4
-/** The sentence counts the keys that are not marked. */
+/** Further keys are not marked. The narration still counts them. */
 const MOST_MARKED = 200
 
-/** A member of the ring in the hand, with the keys that would move. */
+/** Describes dragging a member along the ring, with a preview of the keys that would move. */
 export function nodeHold({ scene: { ground, layout }, keys }: RingMarks, id: Id): Hold<Id> | undefined {
   if (ground.standings[indexOf(ground, id) ?? -1] !== 'member') return undefined
   const { size, zoom, radius, centre } = layout
@@ -59,7 +59,7 @@ export function nodeHold({ scene: { ground, layout }, keys }: RingMarks, id: Id)
   }
 }
 
-/** The way to the same by a node's menu. */
+/** Returns the menu item that starts the same drag from a node's menu. */
 export function moveItems(marks: RingMarks | undefined, id: Id): MenuItem[] {
   if (marks === undefined || nodeHold(marks, id) === undefined) return []
   return [

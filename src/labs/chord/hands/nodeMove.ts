@@ -4,20 +4,20 @@ import type { Action } from '../../../engine/scenario/scenario.ts'
 import { ascending, type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
 import { keysOf, type RingGround } from '../picture/ground.ts'
 
-/** A key for which another machine would be responsible. */
+/** A key that would get a new owner. */
 interface KeyMove {
   readonly key: Id
   readonly from: Id
   readonly to: Id
 }
 
-/** More keys than these are counted, not named. */
+/** With more keys, the narration gives their number instead of listing them. */
 const MOST_NAMED = 3
 const LIST = new Intl.ListFormat('en-GB')
 
 /**
- * Chord cannot change an identifier: the node joins under the new one and leaves under the old one. It joins first,
- * while all pointers are right, which also lets the only node of a ring move.
+ * Chord cannot change an identifier, so the node joins under the new identifier and leaves under the old one. It joins
+ * first, while all pointers are correct. This order also lets the only node of a ring move.
  */
 export function moveActions({ ids, standings }: RingGround, id: Id, place: Id): Action[] {
   const members = ids.filter((_, i) => standings[i] === 'member')
@@ -30,7 +30,10 @@ export function moveActions({ ids, standings }: RingGround, id: Id, place: Id): 
   ]
 }
 
-/** Keys that the node has in both places are not among them. */
+/**
+ * Returns the keys that get a new owner if the node moves. Keys that the node owns at both identifiers are not
+ * included.
+ */
 export function keyMoves(ground: RingGround, id: Id, place: Id): KeyMove[] {
   const { ids, standings } = ground
   const before = ids.filter((_, i) => standings[i] === 'member' || standings[i] === 'joining')

@@ -2,7 +2,7 @@ import { useSession } from '../../../store/session.ts'
 import { Checks } from '../../../ui/Checks.tsx'
 import { hiddenProperties } from '../hiddenProperties.ts'
 
-/** The properties that mean something for the version of the protocol that runs. */
+/** Lists the invariants that apply to the current version of the protocol. */
 export function ChordChecks() {
   const config = useSession((session) => session.opened?.scenario.config)
   return <Checks hidden={hiddenProperties(config)} />

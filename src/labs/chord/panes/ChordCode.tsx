@@ -10,7 +10,7 @@ export function ChordCode() {
   return idleProcedure === undefined ? <CodePane /> : <CodePane idleProcedure={idleProcedure} />
 }
 
-/** A run that begins with a crash, or has no steps, shows lookup(). So does a run that the user is predicting. */
+/** Falls back to lookup() if the run begins with a crash, has no steps, or is in Predict mode. */
 function firstProcedure({ frame, listing }: Opened): string {
   const line = frame.foretells && frame.next ? runningLine(frame.next) : undefined
   return findLine(listing, line ?? '')?.procedure.name ?? 'lookup'

@@ -21,7 +21,7 @@ import { ownedWords, toneOfStanding } from '../words.ts'
 import { MachineBars } from './MachineBars.tsx'
 import { SuccessorList } from './SuccessorList.tsx'
 
-/** The state of one node, and what the machines of a ring with virtual nodes store. */
+/** Shows the state of one node and, in a ring with virtual nodes, the number of keys per machine. */
 export function ChordInspector() {
   const opened = useSession((session) => session.opened)
   return (
@@ -32,7 +32,7 @@ export function ChordInspector() {
   )
 }
 
-/** Where the stage has no room for figures about the whole ring. */
+/** At this width, the stage has no space for statistics of the whole ring. */
 const PHONE = '(max-width: 559px)'
 
 /** The state of one node, before and after the event. */
@@ -44,7 +44,8 @@ function NodePane() {
   const config = opened.scenario.config as ChordConfig
   const world = opened.frame as World<ChordState>
   const state = id === undefined ? undefined : world.state(id)
-  // The node cards show the key range, but the finger table takes their place. A successor list needs the row.
+  // The node cards normally show the key range, but the finger table replaces them. Show the range here, unless the
+  // successor list needs the row.
   const hasKeyRange = config.routing === 'finger' && config.successors === 1
   if (id === undefined || state === undefined) {
     return (

@@ -7,10 +7,13 @@ import pane from '../../../ui/Inspector.module.css'
 import { loadText, type Machine, machines } from '../drawing/machineMarks.ts'
 import styles from './MachineBars.module.css'
 
-/** So many machines have their bars; of more, the most and the least loaded ones. */
+/** With more machines, only the most and the least loaded machines get a bar. */
 const MOST = 8
 
-/** How the keys of a ring with virtual nodes spread over its machines. Nothing where each node is a machine. */
+/**
+ * Shows how the keys of a ring with virtual nodes are distributed over its machines. Renders nothing without virtual
+ * nodes.
+ */
 export function MachineBars({ world, scenario }: { world: World<ChordState>; scenario: Scenario }) {
   const of = useMemo(() => machinesOf(scenario), [scenario])
   const all = useMemo(() => machines(world, of), [world, of])

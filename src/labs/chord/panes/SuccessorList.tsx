@@ -9,13 +9,13 @@ import { countThatFits, listText } from '../listText.ts'
 import { concatenationAt } from '../picture/concatenation.ts'
 import { successorLists } from '../picture/successorLists.ts'
 
-/** What the pane holds of a list, in pixels; and of each of two lists side by side, in characters. */
+/** The pane's width for one list in pixels, and the length of each list in an old → new pair in characters. */
 const ROOM = 272
 const ROOM_OF_TEXT = 12
-/** Width of "and 3 more". */
+/** The width of "and 3 more". */
 const MORE = 80
 
-/** The successor list of a node, nearest first, as it is and as it changes; and of what stabilize makes it. */
+/** Shows a node's successor list (nearest first) with its changes, and the parts from which stabilize() built it. */
 export function SuccessorList({ id, state, focus }: { id: Id; state: ChordState; focus: Focus }) {
   const { before, after, changed } = successorLists(id, state, focus)
   const pieces = concatenationAt(focus, id, after)
@@ -28,7 +28,7 @@ export function SuccessorList({ id, state, focus }: { id: Id; state: ChordState;
         ) : (
           <>
             {after.slice(0, shown).map((one, i) => (
-              // An artificial or short ring's list names a node more than once.
+              // A list can contain a node twice in a very small or artificial ring, so the key is the index.
               <NodeId key={i} address={one} />
             ))}
             {after.length === 0 && <span className={pane.none}>empty</span>}
@@ -50,7 +50,7 @@ export function SuccessorList({ id, state, focus }: { id: Id; state: ChordState;
   )
 }
 
-/** Width of a node's identifier in its ring, with the gap after it, in pixels. */
+/** Returns the width of a node's chip and the gap after it, in pixels. */
 function widthOf(id: Id): number {
   return 8 + Math.max(23, 9 + 8.2 * String(id).length)
 }

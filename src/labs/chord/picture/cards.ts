@@ -3,19 +3,21 @@ import type { Recording } from '../../../engine/record/recording.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import { type Focus, focusOf } from '../../../scene/focus.ts'
 
-/** So many nodes have cards. */
 const MOST = 3
 
-/** The places that a node's card may take, the best first. */
+/** Returns the slots that a node's card may use, best first. */
 export type PlacesFor = (id: Id) => readonly number[]
 
 /** One column, filled from the top. */
 export const IN_COLUMN: PlacesFor = () => [0, 1, 2]
 
-/** Where on a turn of the ring the four places around it are: on the left the upper and the lower one, then on the right. */
+/**
+ * The positions of the four slots around the ring, in turns from the top: upper left, lower left, upper right, lower
+ * right.
+ */
 const AROUND = [0.875, 0.625, 0.125, 0.375] as const
 
-/** Four places around a ring of `size` identifiers: a node takes the one that it is nearest to. */
+/** Four slots around a ring of `size` identifiers. A node prefers the nearest slot. */
 export function aroundRing(size: number): PlacesFor {
   return (id) => {
     const distances = AROUND.map((turn) => {
@@ -26,15 +28,18 @@ export function aroundRing(size: number): PlacesFor {
   }
 }
 
-/** Places are told from so many stops before, at most: from then on they are the same wherever the user comes from. */
+/**
+ * Slots are computed by replaying from the last multiple of this many steps. The result therefore does not depend on
+ * how the user reached a step.
+ */
 export const LOOKED_BACK = 256
 
-/** The node of each place for a card; undefined where none is. */
+/** The node in each card slot, or undefined for an empty slot. */
 export type CardPlaces = readonly (Id | undefined)[]
 
 /**
- * The nodes that have cards beside the ring: the chosen one and those of the event. A node keeps its place while it is
- * in the event, and finds it again when it comes back, unless another one needed it.
+ * Assigns card slots to the selected node and the nodes in the current event. A node keeps its slot while it is in the
+ * event, and gets the same slot when it returns, unless another node needed it.
  */
 export function cardPlaces(
   frame: Frame<unknown>,
@@ -63,8 +68,8 @@ function nodesOf(frame: Frame<unknown>, chosen: Id | undefined, focus = focusOf(
 }
 
 /**
- * Who had a place last owns it. The others take their former place if its owner is away, else the best place that
- * nobody owns, else the best one whose owner is away.
+ * A node keeps a slot that it still owns. Any other node takes its previous slot if the owner is not shown, or else the
+ * best unowned slot, or else the best slot whose owner is not shown.
  */
 function placed(
   before: CardPlaces,

@@ -3,7 +3,10 @@ import type { ChordMessage } from '../../../protocols/chord/messages.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import type { Focus } from '../../../scene/focus.ts'
 
-/** The pieces of which a node makes its new successor list: nodes that it knows, and the list that came with an answer. */
+/**
+ * The parts from which a node builds its new successor list: nodes that it already has pointers to, and the list in a
+ * reply.
+ */
 export interface Concatenation {
   readonly own: readonly Id[]
   readonly from: Id
@@ -11,10 +14,10 @@ export interface Concatenation {
 }
 
 /**
- * What a node puts together when the answer to stabilize arrives (CS162 slide 30): its new
- * successor, the one that answers, and that one's list.
+ * Returns the parts that a node combines when the reply to stabilize() arrives (CS162 slide 30): its new successor, the
+ * replying node, and that node's list.
  *
- * @param after its list then.
+ * @param after the node's successor list after the step.
  */
 export function concatenationAt(focus: Focus, id: Id, after: readonly Id[]): Concatenation | undefined {
   const step = focus.done

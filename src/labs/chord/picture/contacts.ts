@@ -4,13 +4,16 @@ import type { Id } from '../../../protocols/dht/identifiers.ts'
 import { ascending } from './ground.ts'
 import { isMember } from './membership.ts'
 
-/** The live nodes that have a successor, in ascending order. Only these can answer a join or a lookup. */
+/** Returns the live nodes that have a successor, in ascending order. Only these nodes can answer a join or a lookup. */
 export function joinedNodes(frame: Frame<unknown>): readonly Id[] {
   const hasJoined = (id: Id) => frame.status(id) === 'up' && (frame.state(id) as ChordState).successor !== null
   return ascending((frame.addresses as readonly Id[]).filter(hasJoined))
 }
 
-/** The node that forms suggest as the first contact: the selected node, unless it is not a full member of the ring. */
+/**
+ * Returns the node that forms suggest as the first contact: the selected node, unless it is not a full member of the
+ * ring.
+ */
 export function defaultContact(frame: Frame<unknown>, joined: readonly Id[], selected: Id | undefined): Id | undefined {
   if (selected !== undefined && joined.includes(selected) && isMember(frame, selected)) return selected
   return joined.find((id) => isMember(frame, id)) ?? joined[0]

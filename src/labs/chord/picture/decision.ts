@@ -3,18 +3,18 @@ import type { FingerNote } from '../../../protocols/chord/fingerNote.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import type { FingerRow } from './fingers.ts'
 
-/** What `closest_preceding_node` found of an entry of the table. */
+/** The result of checking one finger in `closest_preceding_node`. */
 export type Tried = 'yes' | 'no' | 'dead' | 'untried'
 
-/** How a node came to the next hop at the last step, as its notes say. */
+/** A node's search for the next hop in the last step, reconstructed from the step's notes. */
 export interface Decision {
-  /** The condition in words: "(80, 42)". */
+  /** The interval in which a finger must lie, such as "(80, 42)". */
   readonly interval: string
-  /** The different nodes that it tried, the furthest finger first. */
+  /** The result for each distinct node that was checked, starting with the furthest finger. */
   readonly tries: ReadonlyMap<Id, Exclude<Tried, 'untried'>>
 }
 
-/** The choice that the node made at the frame's last step; undefined when it made none. */
+/** Returns the search that the node performed in the frame's last step, or undefined if it performed none. */
 export function decisionAt(frame: Frame<unknown>, id: Id): Decision | undefined {
   const { last } = frame
   if (last?.node !== id) return undefined
@@ -28,14 +28,12 @@ export function decisionAt(frame: Frame<unknown>, id: Id): Decision | undefined 
   return interval === undefined ? undefined : { interval, tries }
 }
 
-/**
- * What was found of each entry, the last one first: the search stops at the first yes.
- */
+/** Returns the result for each finger. The search starts at the last finger and stops at the first match. */
 export function triedOf(rows: readonly FingerRow[], { tries }: Decision): Map<number, Tried> {
   const found = new Map<number, Tried>()
   let stopped = false
   for (const { i, after: finger } of rows.toSorted((a, b) => b.i - a.i)) {
-    // What the last step changed had been changed when the table was searched.
+    // Use the finger's new value, because the step changed the table before searching it.
     const tried: Tried | undefined = stopped || finger === undefined ? undefined : tries.get(finger)
     found.set(i, tried ?? 'untried')
     stopped ||= tried === 'yes'

@@ -13,9 +13,12 @@ export interface FingerRange {
   readonly last: number
 }
 
-/** The fingers whose rows, intervals and arrows light up together. */
+/** The fingers whose rows, intervals and arrows are highlighted together. */
 export interface FingerHighlight extends FingerRange {
-  /** `changed`: this step sets them. `used`: this step follows or looks up the finger. `selected`: by the user. */
+  /**
+   * `changed`: this step sets the fingers. `used`: this step follows or looks up the finger. `selected`: the user
+   * points at them.
+   */
   readonly tone: 'changed' | 'used' | 'selected'
 }
 
@@ -55,7 +58,7 @@ export const overlaps = (a: FingerRange, b: FingerRange): boolean => a.first <= 
 
 const MAX_STEPS_AHEAD = 5000
 
-/** The later step at which a node's incomplete finger table becomes complete, if there is one. */
+/** Returns the later step at which a node's incomplete finger table becomes complete, if there is one. */
 export function tableCompletionStep(
   { recording, cursor }: Frame<unknown>,
   { owner, rows }: FingerTableModel,

@@ -10,8 +10,8 @@ const COMMANDS_WITH_LOOKUPS: readonly string[] = ['join', 'fixFingers', 'lookup'
 const MAX_STEPS_BACK = 256
 
 /**
- * The node whose finger table is on the stage. This is the clicked node, or else the node that uses its table at this
- * step. Between such steps, the table stays with the node that started the latest join or lookup.
+ * Returns the node whose finger table is shown: the clicked node, or else the node that uses its table at this step.
+ * Between such steps, the table stays with the node that started the latest join or lookup.
  */
 export function fingerTableOwner(frame: Frame<unknown>, focus: Focus, clicked: Id | undefined): Id | undefined {
   if (clicked !== undefined && isPresent(frame, clicked)) return clicked
@@ -26,7 +26,7 @@ export function fingerTableOwner(frame: Frame<unknown>, focus: Focus, clicked: I
   return firstActor ?? candidates.find((id) => id !== undefined && frame.status(id) === 'up')
 }
 
-/** While a node fills its table, that table stays on the stage, even at the steps of the nodes that it asks. */
+/** While a node fills its table, that table stays on the stage, even during the steps of the nodes that it queries. */
 function isFingerQuery({ kind, input }: Step<unknown>): boolean {
   const message = input as ChordMessage
   return kind === 'message' && 'query' in message && message.query.do === 'finger'

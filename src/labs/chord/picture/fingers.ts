@@ -8,14 +8,16 @@ export interface FingerRow {
   readonly i: number
   /** n + 2^i. */
   readonly start: Id
-  /** Where the identifiers end that the entry is for, excluded: the start of the next one, or the node itself. */
+  /**
+   * The exclusive end of the finger's interval: the start of the next finger, or the node itself for the last finger.
+   */
   readonly end: Id
-  /** The node that the entry points to before and after the event; undefined: not built yet. */
+  /** The finger's target before and after the event. Undefined if the finger is not set yet. */
   readonly before: Id | undefined
   readonly after: Id | undefined
 }
 
-/** The finger table of a node at a frame, finger 0 first (slide 29; Stoica et al. 2003, table I). */
+/** Returns a node's finger table at a frame, finger 0 first (slide 29; Stoica et al. 2003, table I). */
 export function fingerRows(id: Id, state: Pick<ChordState, 'fingers'>, focus: Focus, bits: number): FingerRow[] {
   const change = changeOf(focus, id, 'fingers')
   const before = (change === undefined ? state.fingers : (change.before ?? [])) as readonly Id[]
@@ -30,16 +32,16 @@ export function fingerRows(id: Id, state: Pick<ChordState, 'fingers'>, focus: Fo
   }))
 }
 
-/** Entries one after the other that point to the same node. */
+/** Consecutive fingers that point to the same node. */
 export interface FingerGroup {
   readonly first: number
   readonly last: number
   readonly to: Id
-  /** The event makes one of them point there. */
+  /** Whether the current event set any of these fingers. */
   readonly changed: boolean
 }
 
-/** A table without what is not built, entries with the same node together. */
+/** Groups consecutive fingers with the same target, and skips fingers that are not set. */
 export function fingerGroups(rows: readonly FingerRow[]): FingerGroup[] {
   const groups: FingerGroup[] = []
   for (const { i, before, after } of rows) {
@@ -52,19 +54,19 @@ export function fingerGroups(rows: readonly FingerRow[]): FingerGroup[] {
   return groups
 }
 
-/** The nodes that entries pointed to until the event, each once. */
+/** Returns the distinct nodes that fingers pointed to before the event but no longer do. */
 export function replacedFingers(rows: readonly FingerRow[]): Id[] {
   const still = new Set(rows.map(({ after }) => after))
   const old = rows.flatMap(({ before, after }) => (before === undefined || before === after ? [] : [before]))
   return [...new Set(old)].filter((id) => !still.has(id))
 }
 
-/** "i = 5", "i = 0 to 4". */
+/** Formats a group's indexes, such as "i = 5" or "i = 0 to 4". */
 export function groupText({ first, last }: FingerGroup): string {
   return first === last ? `i = ${first}` : `i = ${first} to ${last}`
 }
 
-/** The calculation of a finger's start: "80 + 16", or "144 mod 128" if the sum wraps around. */
+/** Formats the calculation of a finger's start: "80 + 16", or "144 mod 128" if the sum wraps around. */
 export function startText(id: Id, i: number, bits: number): string {
   const sum = id + 2 ** i
   return sum < 2 ** bits ? `${id} + ${2 ** i}` : `${sum} mod ${2 ** bits}`

@@ -7,28 +7,30 @@ import type { Id } from '../../../protocols/dht/identifiers.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import { isMember } from './membership.ts'
 
-/** How a node stands in the ring. */
 export type Standing = 'member' | 'joining' | 'down' | 'left'
 
 /**
- * What a ring is while nobody joins, goes or repairs: its nodes in ascending order, how each stands and what it
- * points to. Most steps leave it as it was, and what is drawn from it stays, too.
+ * The structure of a ring: its nodes in ascending order, with their statuses, pointers and keys. Most steps do not
+ * change it, so shapes derived from it can be reused.
  */
 export interface RingGround {
   readonly ids: readonly Id[]
   readonly standings: readonly Standing[]
   readonly successors: readonly (Id | null)[]
   readonly predecessors: readonly (Id | null)[]
-  /** The keys of each node, as its state has them. */
+  /** The keys that each node stores. */
   readonly stores: readonly ChordState['keys'][]
 }
 
-/** The ground of a frame. A node that has left is in it for as long as the event is about it, or its goodbye is on its way. */
+/**
+ * Builds the snapshot of a frame. A node that has left is included while it is in the current event or has a message in
+ * flight.
+ */
 export function groundOf(frame: Frame<unknown>, focus: Focus): RingGround {
   const world = frame as World<ChordState>
   const kept = new Set<Address>([...focus.nodes, ...frame.inFlight.map((record) => record.from)])
   const ids = (world.addresses as readonly Id[]).filter((id) => world.status(id) !== 'stopped' || kept.has(id))
-  // Nodes that join stand behind the others, so the list is ascending nearly always.
+  // Joining nodes are appended to the list, so it is almost always sorted already.
   if (ids.some((id, i) => i > 0 && id < (ids[i - 1] as Id))) ids.sort((a, b) => a - b)
   const states = ids.map((id) => world.state(id) as ChordState)
   return {
@@ -40,19 +42,18 @@ export function groundOf(frame: Frame<unknown>, focus: Focus): RingGround {
   }
 }
 
-/** The node that the next step lets join. It has its place on the ring, and is no node yet. */
+/** Returns the node that joins in the next step. It is drawn on the ring although it does not exist yet. */
 export function newcomerOf(frame: Frame<unknown>): Id | undefined {
   const id = frame.foretells ? frame.next?.node : undefined
   return id != null && frame.status(id) === undefined ? (id as Id) : undefined
 }
 
-/** Nodes that join come last, so the list is ascending already nearly always. */
+/** Sorts identifiers in ascending order. Joining nodes are appended, so the list is almost always sorted already. */
 export function ascending(ids: readonly Id[]): readonly Id[] {
   const isSorted = ids.every((id, i) => i === 0 || id > (ids[i - 1] as Id))
   return isSorted ? ids : [...ids].sort((a, b) => a - b)
 }
 
-/** Whether two frames have the same ground. */
 export function isSameGround(a: RingGround, b: RingGround): boolean {
   return (
     isSameList(a.ids, b.ids) &&
@@ -63,36 +64,38 @@ export function isSameGround(a: RingGround, b: RingGround): boolean {
   )
 }
 
-/** Whether two lists hold the same values in the same order. */
+/** Returns whether two lists have the same values in the same order. */
 export function isSameList(a: readonly unknown[], b: readonly unknown[]): boolean {
   return a === b || (a.length === b.length && a.every((value, i) => value === b[i]))
 }
 
-/** A node that is up is a member from when it first knows both its neighbours, and joining before. */
+/** A live node is joining until it first has both a successor and a predecessor. After that, it is a member. */
 function standingOf(frame: Frame<unknown>, id: Id): Standing {
   const status = frame.status(id)
   if (status !== 'up') return status === 'stopped' ? 'left' : 'down'
   return isMember(frame, id) ? 'member' : 'joining'
 }
 
-/** How each of these nodes stands. */
 export function standingsOf(frame: Frame<unknown>, ids: readonly Id[]): Map<Id, Standing> {
   return new Map(ids.map((id) => [id, standingOf(frame, id)]))
 }
 
-/** The number of a node in the ring; undefined where it is not there. */
+/** Returns a node's index in the snapshot, or undefined if the node is not in it. */
 export function indexOf({ ids }: RingGround, id: Id): number | undefined {
   const index = bisectLeft(ids, id)
   return ids[index] === id ? index : undefined
 }
 
-/** Behind which identifier a node's keys begin; undefined where it owns none that it knows of. */
+/**
+ * Returns the exclusive start of a node's key range, which is its predecessor. Undefined if the node is not live or has
+ * no predecessor.
+ */
 export function ownedFrom({ predecessors, standings }: RingGround, index: number): Id | undefined {
   const isUp = standings[index] === 'member' || standings[index] === 'joining'
   return isUp ? (predecessors[index] ?? undefined) : undefined
 }
 
-/** Every key that a live node stores, once. */
+/** Returns the distinct keys that live nodes store. */
 export function keysOf({ standings, stores }: RingGround): Id[] {
   const keys = new Set<Id>()
   stores.forEach((store, i) => {

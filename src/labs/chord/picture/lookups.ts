@@ -17,33 +17,33 @@ import type { Id } from '../../../protocols/dht/identifiers.ts'
 import { MOST_SVG } from '../drawing/ringScene.ts'
 import { type WrongAnswer, wrongAnswerOf } from './wrongAnswer.ts'
 
-/** A lookup as far as it has come at a frame. */
+/** The progress of a lookup at a frame. */
 export interface ShownLookup {
   readonly operation: OperationId
   readonly routing: Routing
-  /** The nodes that it has been at, the one that was asked first; where it is done, with the owner. */
+  /** The nodes visited so far, beginning with the starting node. A finished lookup ends with the owner. */
   readonly path: readonly Id[]
   readonly hops: number
-  /** `failed`: nobody was left to ask. */
+  /** `failed` means that no node was left to try. */
   readonly state: 'pending' | 'found' | 'failed'
-  /** The answer, where it came from a node that does not own the key. */
+  /** Set if the lookup ended at a node that does not own the key. */
   readonly wrong?: WrongAnswer | undefined
-  /** What sets it apart from an earlier one by the same pointers: "again, after 20 crashed". */
+  /** Distinguishes this lookup from an earlier one with the same routing, such as "again, after node 20 crashed". */
   readonly again?: string
 }
 
-/** Lookups of one key from one node: the frame is about one of them. */
+/** Lookups of the same key from the same node. The frame's event belongs to one of them. */
 export interface Comparison {
   readonly key: Id
   readonly from: Id
-  /** At most two, a lookup by fingers before one by successors. */
+  /** At most two lookups. A lookup with fingers comes before a lookup with successors only. */
   readonly lookups: readonly ShownLookup[]
 }
 
 /**
- * The lookup of the frame's event with the latest other one of the same key from the same node: that by the other
- * pointers, or else the one before it. Undefined when there is nothing to compare: a lookup that nobody has asked
- * to travel in a way of its own, alone.
+ * Pairs the current lookup with the latest other lookup of the same key from the same node, preferring one with the
+ * other routing method. Returns undefined if there is no other lookup and the current lookup does not specify its
+ * routing.
  */
 export function comparisonAt(frame: Frame<unknown>, config: ChordConfig): Comparison | undefined {
   const current = operationOf(frame)
@@ -70,7 +70,7 @@ export function comparisonAt(frame: Frame<unknown>, config: ChordConfig): Compar
   return { key, from, lookups }
 }
 
-/** How a lookup differs from an earlier one of the same kind: by the nodes that crashed between the two. */
+/** Describes a repeated lookup by the nodes that crashed since the first lookup. */
 function againWords(frame: Frame<unknown>, first: Operation, second: Operation): string {
   const crashed = new Set<Id>()
   for (let at = frame.cursor; at > 0; at--) {
@@ -83,32 +83,38 @@ function againWords(frame: Frame<unknown>, first: Operation, second: Operation):
   return `again, after ${crashed.size === 1 ? `node ${one}` : `${crashed.size} nodes`} crashed`
 }
 
-/** The comparison that the page shows: on a ring that is painted, numbered ways lie upon each other. */
+/**
+ * Returns the comparison to show. Rings that are large enough for a canvas get none, because the numbered paths would
+ * overlap.
+ */
 export function shownComparison(frame: Frame<unknown>, config: ChordConfig): Comparison | undefined {
   return frame.addresses.length > MOST_SVG ? undefined : comparisonAt(frame, config)
 }
 
-/** Steps back that are looked at: a lookup's messages cause each other, and what acknowledges them. */
+/**
+ * The maximum length of the cause chain to follow. Each message of a lookup causes the next message and its
+ * acknowledgment.
+ */
 const MOST_CAUSES = 64
 
-/** The wrong answer that the last step is about: what happens to the ring later is no matter of it. */
+/** Returns the wrong result of the lookup that the last step belongs to. Later, unrelated steps do not show it. */
 export function wrongAnswerAt(frame: Frame<unknown>): WrongAnswer | undefined {
   const id = operationBehind(frame, frame.last)
   const operation = frame.operations.find((one) => one.id === id)
   return operation && wrongAnswerOf(frame, operation)
 }
 
-/** The operation that the last step, or else the coming one, is about. */
+/** Returns the operation that the last step belongs to, or else the operation of the next step. */
 function operationOf(frame: Frame<unknown>): OperationId | undefined {
   return operationBehind(frame, frame.last) ?? queryOf(frame.next)?.operation
 }
 
-/** The operation that a step belongs to: its own, or that of the step that caused it, and so on. */
+/** Returns the operation that a step belongs to, following the chain of causes if necessary. */
 function operationBehind(frame: Frame<unknown>, last: Step<unknown> | undefined): OperationId | undefined {
   let step = last
   for (let i = 0; step !== undefined && i < MOST_CAUSES; i++) {
     const { kind, node, time_us, input, causedBy } = step
-    // Who asks a node for a key begins an operation; its maintenance is none.
+    // A command with a key starts an operation. A maintenance command does not.
     if (kind === 'command' && 'key' in (input as ChordCommand))
       return frame.operations.findLast((one) => one.node === node && one.invoked_us === time_us)?.id
     const query = queryOf(step)
@@ -118,7 +124,7 @@ function operationBehind(frame: Frame<unknown>, last: Step<unknown> | undefined)
   return undefined
 }
 
-/** The query in a message that arrives or is lost. */
+/** Returns the query in a message that this step delivers or loses. */
 function queryOf(step: Step<unknown> | undefined): Query | undefined {
   if (step?.kind !== 'message' && step?.kind !== 'lost') return undefined
   return queryIn(step.input as ChordMessage)
@@ -140,7 +146,9 @@ function shownLookup(frame: Frame<unknown>, operation: Operation, routing: Routi
   return { operation: id, routing, path, hops: path.length - 1, state: answer ? 'failed' : 'pending' }
 }
 
-/** The longest path that a message on its way, the last event or a waiting node carries of a lookup. */
+/**
+ * Returns the longest path of a lookup that is found in a message in flight, in the last event, or at a waiting node.
+ */
 function pathSoFar(frame: Frame<unknown>, { id, node }: Operation): readonly Id[] {
   let longest: readonly Id[] = [node as Id]
   const take = (query: Query | undefined) => {
@@ -159,8 +167,8 @@ function waitingAt(frame: Frame<unknown>, address: Id): readonly Query[] {
 }
 
 /**
- * "Fingers: 3 hops", "Successors only: 2 hops so far", "Fingers again, after 20 crashed: 2 hops",
- * "Fingers: 1 hop, wrong: 38 owns 30".
+ * Formats a lookup's progress, such as "Fingers: 3 hops", "Successors only: 2 hops so far" or "Fingers: 1 hop, wrong
+ * result (node 38 owns key 30)".
  */
 export function lookupText({ routing, hops, state, wrong, again }: ShownLookup): string {
   const by = routing === 'finger' ? 'Fingers' : 'Successors only'

@@ -2,13 +2,13 @@ import type { Frame, Recorded } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 
-/** From which step on a node is a member, or not yet or no longer one. */
+/** A step at which a node becomes a member or stops being one. */
 interface Turn {
   readonly step: number
   readonly member: boolean
 }
 
-/** What has been found of a recording, as far as it was looked through. */
+/** The membership changes in the part of a recording that has been scanned so far. */
 interface Memberships {
   lookedThrough: number
   readonly turns: Map<Id, Turn[]>
@@ -17,8 +17,9 @@ interface Memberships {
 const found = new WeakMap<Recorded<unknown>, Memberships>()
 
 /**
- * Whether a node is in the ring. It is once it knows both its neighbours, and stays so when it loses one of them: only
- * who joins is joining. A state alone does not tell the two apart.
+ * Returns whether a node is a member of the ring. A node becomes a member once it has both neighbors, and stays a
+ * member if it later loses its predecessor. The current state alone cannot distinguish that case from a joining node,
+ * so this function scans the history.
  */
 export function isMember({ recording, cursor }: Frame<unknown>, id: Id): boolean {
   return turnBefore(membershipsOf(recording, cursor), id, cursor) ?? wasMember(recording, id)
@@ -48,7 +49,7 @@ function turnBefore({ turns }: Memberships, id: Id, cursor: number): boolean | u
   return turns.get(id)?.findLast(({ step }) => step <= cursor)?.member
 }
 
-/** The nodes of the start are members. */
+/** The nodes of the initial ring are members. */
 function wasMember(recording: Recorded<unknown>, id: Id): boolean {
   const state = recording.stateAt(id, 0) as ChordState | undefined
   return state !== undefined && state.successor !== null

@@ -5,10 +5,13 @@ import type { ChordState, Routing } from '../../../protocols/chord/messages.ts'
 import { type Reach, reachOf } from '../../../protocols/chord/reach.ts'
 import { settingsOf } from '../../../protocols/chord/settings.ts'
 
-/** What was found for a frame: more than one part of the page shows it. */
+/** Cached per frame, because several components show the same statistics. */
 const reaches = new WeakMap<Frame<unknown>, Map<Routing, Reach | undefined>>()
 
-/** What lookups come to in the ring of a frame, by the pointers of the scenario or by others. */
+/**
+ * Returns the success rate and hop counts of lookups in a frame's ring, using the given routing method or else the
+ * scenario's.
+ */
 export function reachAt(frame: Frame<unknown>, scenario: Scenario, routing?: Routing): Reach | undefined {
   const settings = settingsOf(scenario)
   const by = routing ?? settings.routing

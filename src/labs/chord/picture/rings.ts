@@ -5,17 +5,17 @@ import { survey } from '../../../protocols/chord/survey.ts'
 
 const COUNTS = ['no ring', 'one ring', 'two rings', 'three rings'] as const
 
-/** `two rings`: how many cycles the best successors form. */
+/** Formats the number of cycles that the best successors form, such as "two rings". */
 export function ringsWords(frame: Frame<unknown>): string {
   const { live, cycles } = survey(frame as World<ChordState>)
   if (live.length === 0) return 'no live nodes'
   return COUNTS[cycles.length] ?? `${cycles.length} rings`
 }
 
-/** More members of a ring than these say nothing in a table. */
+/** A longer list of members is not useful in a table. */
 const MOST_MEMBERS = 12
 
-/** `25 → 60 → 25`: the rings with their members. */
+/** Lists the members of each ring, such as "25 → 60 → 25". */
 export function ringMembers(frame: Frame<unknown>): string {
   const { cycles } = survey(frame as World<ChordState>)
   return cycles
@@ -26,7 +26,7 @@ export function ringMembers(frame: Frame<unknown>): string {
     .join('; ')
 }
 
-/** Whether the nodes that have joined form no ring, or more than one. */
+/** Returns whether the nodes that have joined form no ring, or more than one. */
 export function isBroken(frame: Frame<unknown>): boolean {
   const { members, cycles } = survey(frame as World<ChordState>)
   return members.length > 0 && cycles.length !== 1

@@ -8,7 +8,10 @@ const POINTERS = ['successor', 'predecessor'] as const
 
 /** The pointers that are highlighted at the end of a run. */
 export interface RunChanges {
-  /** After a crash, the repair is shown: it may well restore the pointers of the start. */
+  /**
+   * The baseline for the changes. After a crash, the baseline is the crash, because the repair may restore the initial
+   * pointers.
+   */
   readonly since: 'start' | 'crash'
   readonly changes: readonly Change[]
 }

@@ -3,7 +3,10 @@ import { successorsOf } from '../../../protocols/chord/state.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import { changeOf, type Focus } from '../../../scene/focus.ts'
 
-/** A node's successor list before and after the event, nearest first; the same list where it stays. */
+/**
+ * Returns a node's successor list before and after the event, nearest first. The two lists are equal if the event does
+ * not change it.
+ */
 export function successorLists(
   id: Id,
   state: ChordState,

@@ -5,29 +5,29 @@ import { survey } from '../../../protocols/chord/survey.ts'
 import type { Answer } from '../../../protocols/dht/answers.ts'
 import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
 
-/** An answer from a node that did not own the key. */
+/** A lookup that ended at a node that did not own the key. */
 export interface WrongAnswer {
   readonly key: Id
   readonly answered: Id
-  /** The node that owned it. */
+  /** The actual owner of the key. */
   readonly owner: Id
 }
 
-/** What was wrong with the answer of an operation; undefined where it was right, or there is none. */
+/** Returns the details of an operation's wrong result, or undefined if the result is correct or has not arrived. */
 export function wrongAnswerOf(frame: Frame<unknown>, operation: Operation): WrongAnswer | undefined {
   const { id, description, result, judgement } = operation
   const answered = (result as Answer | undefined)?.owner ?? null
   if (answered === null || (judgement as { ok: boolean }).ok) return undefined
   const { key } = description as Asked
-  // Who owns a key may have changed since the answer came.
+  // Use the frame at which the reply arrived, because the key's owner may have changed since.
   const then = new Frame(frame.recording, frame.recording.returnedStep(id)) as World<unknown>
   const { ring, members } = survey(then as World<ChordState>)
-  // Where the pointers form no ring, its live members are still in the order of their identifiers.
+  // If the pointers form no ring, find the owner among the live members by identifier.
   const owner = ownerOf(key, ring.length > 0 ? ring : members)
   return owner === undefined || owner === answered ? undefined : { key, answered, owner }
 }
 
-/** "Wrong result: the lookup of key 30 ended at node 42, but the owner is node 38." */
+/** Returns a sentence such as "Wrong result: the lookup of key 30 ended at node 42, but the owner is node 38." */
 export function wrongText({ key, answered, owner }: WrongAnswer): string {
   return `Wrong result: the lookup of key ${key} ended at node ${answered}, but the owner is node ${owner}.`
 }

@@ -15,21 +15,23 @@ import { type Box, boxIn, type JobLayout } from './layout.ts'
 import { partitionRows, wordsOfPartition } from './partitions.ts'
 import { capsuleText, wayOf } from './places.ts'
 
-/** Height of a capsule and width of one of its characters, in pixels before zoom. */
+/** The height of a message capsule, the width of one character and the padding, in pixels before zoom. */
 const CAPSULE = { height: 28, character: 9.05, padding: 22 } as const
-/** Longer words do not fit between the columns. */
+/** A longer label does not fit between the columns. */
 const MOST_CHARACTERS = 16
-/** With more messages than this on their way, only the one that the frame is about and the next one have their words. */
+/** If more messages than this are in flight, only the current message and the next message keep their labels. */
 const MOST_WORDS = 10
 
-/** The messages on their way, each at rest where it covers no other one and no node. */
+/**
+ * Lays out the messages in flight. Each capsule is placed so that it covers no other capsule and no node, if possible.
+ */
 export function capsulesOf(
   frame: Frame<unknown>,
   picture: JobPicture,
   around: Surroundings,
   followed?: FollowedWord,
 ): DrawnMessage[] {
-  // Who comes first gets the better place.
+  // Sort by importance, because capsules that are placed earlier get better positions.
   const order = shownMessages(frame)
     .filter(({ record }) => around.layout.hasNodes || (record.message as MapReduceMessage).kind === 'piece')
     .sort((a, b) => byImportance(a.look, b.look))
@@ -63,7 +65,7 @@ export function capsulesOf(
       width: width * around.layout.zoom,
       small,
     }))
-    .reverse() // The most important one is drawn last, over the others.
+    .reverse() // The most important message is drawn last, on top of the others.
 }
 
 interface Unplaced {
@@ -80,20 +82,23 @@ function isHeartbeat({ kind }: MapReduceMessage): boolean {
   return kind === 'ping' || kind === 'pong' || kind === 'heartbeat'
 }
 
-/** The first words of a piece. */
+/** Returns the keys in a shuffle message that has at most three pairs, and no keys for any other message. */
 function keysIn(message: MapReduceMessage): readonly string[] {
   if (message.kind !== 'piece' || message.piece === null || message.piece.records > 3) return []
   return [...new Set(pairsIn(message.piece.data).map(([word]) => toText(word)))]
 }
 
-/** What a piece has of the word that one follows. */
+/**
+ * Returns the followed word with its values in a shuffle message, or undefined if the message does not contain the
+ * word.
+ */
 function pieceWith(message: MapReduceMessage, word: string): string | undefined {
   if (message.kind !== 'piece' || message.piece === null) return undefined
   const values = valuesIn(message.piece.data, toBytes(word))
   return values.length === 0 ? undefined : `${word} ${values.map(shownValue).join(', ')}`
 }
 
-/** A piece says what is in it, where that is short. */
+/** Returns the label of a message. A shuffle message lists its pairs if they fit, and otherwise gives their number. */
 function wordsOf(message: MapReduceMessage): string {
   if (message.kind !== 'piece' || message.piece === null) return capsuleText(message, label(message))
   if (message.piece.records > 3) return `${message.piece.records.toLocaleString('en')} pairs`
@@ -102,7 +107,7 @@ function wordsOf(message: MapReduceMessage): string {
   return all.length <= MOST_CHARACTERS ? all : counted(message.piece.records, 'pair')
 }
 
-/** Boxes with words in them, which a capsule should leave free where it can. */
+/** Returns the boxes that contain text. A capsule should avoid covering them. */
 function written({ splits, maps, reduces }: JobPicture, layout: JobLayout): Box[] {
   const boxes = [
     ...splits.map(({ index }) => boxIn(layout, 'split', index)),
@@ -113,7 +118,7 @@ function written({ splits, maps, reduces }: JobPicture, layout: JobLayout): Box[
   return boxes.filter((box) => box !== undefined)
 }
 
-/** The text on both sides of the shuffle, whose gap is narrower than a capsule. */
+/** Returns the areas of the text on both sides of the shuffle gap, which is narrower than a capsule. */
 function besideShuffle({ maps, reduces }: JobPicture, layout: JobLayout): Box[] {
   const height = layout.letters.mono
   const pairs = maps.flatMap((map) =>
@@ -128,13 +133,13 @@ function besideShuffle({ maps, reduces }: JobPicture, layout: JobLayout): Box[] 
   ]
 }
 
-/** The word that one follows. Where the sentence tells of it, other messages step back. */
+/** The word that the user follows. While the narration is about this word, other messages are dimmed. */
 export interface FollowedWord {
   readonly word: string
   readonly isTold: boolean
 }
 
-/** Where on its way a capsule may rest, the best place first. */
+/** The positions that a capsule may take, as fractions of its path, best first. */
 const RESTS = [
   0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.22, 0.78, 0.14, 0.86, 0.1, 0.9, 0.3, 0.7, 0.38, 0.62, 0.46,
   0.54,
@@ -172,7 +177,7 @@ function placeCapsules(
   })
 }
 
-/** The area that two boxes share, with a little space around them. */
+/** Returns the area in which two boxes overlap, including a small margin around them. */
 function overlap(a: Box, b: Box): number {
   const space = 3
   const wide = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) + space
@@ -180,7 +185,7 @@ function overlap(a: Box, b: Box): number {
   return wide > 0 && high > 0 ? wide * high : 0
 }
 
-/** How much of a box lies beyond the edges of the stage. */
+/** Returns the area of a box that lies beyond the left or right edge of the stage. */
 function outside({ x, width, height }: Box, stage: number): number {
   return (Math.max(0, 4 - x) + Math.max(0, x + width - stage + 4)) * height
 }

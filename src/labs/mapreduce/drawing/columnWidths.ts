@@ -9,7 +9,7 @@ export type Widths = Readonly<Record<Column, { readonly width: number; readonly 
 /** The kind of data in a job: words and counts, a list of pairs, or the results of custom functions. */
 export type Content = 'words' | 'pairs' | 'custom'
 
-/** Every table for a wide stage adds up to this width, at which 13 px text fits. */
+/** Each set of widths for a wide stage adds up to this total, at which 13 px text fits. */
 export const BASE_WIDTH = 784
 
 function widths(
@@ -26,7 +26,7 @@ function widths(
   }
 }
 
-/** For a stage that is too small to show the pairs that map emits. */
+/** The widths for a stage that is too small to show the pairs that map emits. */
 export const COMPACT_WIDTHS = widths([130, 124, 200, 220, 120], 116, 20)
 
 const WIDTHS: Readonly<Record<Content, Widths>> = {
@@ -35,7 +35,7 @@ const WIDTHS: Readonly<Record<Content, Widths>> = {
   custom: widths([108, 156, 136, 172, 126], 56),
 }
 
-/** A split is wider when it names the workers that store it. */
+/** The split column is wider when each split lists the workers that store it. */
 const WORDS_WITH_NODES = widths([106, 190, 164, 156, 78], 60)
 
 export const widthsFor = (content: Content, hasNodes: boolean): Widths =>

@@ -4,28 +4,28 @@ import { type Box, boxIn, type JobLayout } from './layout.ts'
 import type { Place, Way } from './places.ts'
 import type { ChipPlace } from './strip.ts'
 
-/** Where things are that messages travel between. */
+/** The positions of the elements that messages travel between. */
 export interface Surroundings {
   readonly layout: JobLayout
   readonly chips: ReadonlyMap<Address, ChipPlace>
   /** The row of a map task's output for one reducer. */
   readonly partition: (map: number, reducer: number) => Box | undefined
-  /** The names of the columns. */
+  /** The boxes of the column headings. */
   readonly titles: readonly Box[]
-  /** Boxes of replicas while the input is written. */
+  /** The box of a replica, while the input is being written. */
   readonly replica: (split: number, worker: string) => Box | undefined
-  /** Where a tile of a task stands, where there are tiles. */
+  /** The box of a task's tile, if the job is drawn as tiles. */
   readonly tile: (kind: 'map' | 'reduce', index: number) => Box | undefined
 }
 
-/** Space that an arrow keeps before what it points to. */
+/** The gap between the tip of an arrow and its target. */
 const SHORT = 5
-/** How far beside a box a way from the nodes comes down to it, in pixels before zoom. */
+/** The horizontal distance between a box and a curve that comes down to it from the nodes, in pixels before zoom. */
 const BESIDE = 64
-/** How far beside a box it passes the titles of the columns: between two of them. */
+/** The horizontal distance from the box at which that curve passes between two column headings. */
 const BETWEEN = 6
 
-/** The way of a message between two places. */
+/** Returns the curve of a message between its two endpoints. */
 export function curveOf({ from, to }: Way, around: Surroundings): Curve {
   if (from.at === 'node' && to.at === 'node') return overStrip(from.address, to.address, around)
   if (from.at === 'node') return fromStrip(from.address, to, around)
@@ -44,7 +44,7 @@ function reversed({ from, control, control2, to }: Curve): Curve {
 
 const middle = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
 
-/** A box for every place; the chip of the master where the figure has none. */
+/** Returns the box of an endpoint. Falls back to the top left corner of the columns if the endpoint is not drawn. */
 export function boxOf(place: Place, around: Surroundings): Box {
   const { layout } = around
   const fallback: Box = { x: layout.margin, y: layout.top, width: 0, height: 0 }
@@ -66,7 +66,10 @@ export function boxOf(place: Place, around: Surroundings): Box {
   }
 }
 
-/** Between two nodes: straight to the neighbour, else under the others. */
+/**
+ * Returns the curve between two nodes. It is straight between neighbors, and otherwise passes under the nodes in
+ * between.
+ */
 function overStrip(from: Address, to: Address, { chips, layout }: Surroundings): Curve {
   const [a, b] = [chips.get(from), chips.get(to)]
   if (a === undefined || b === undefined) return straight({ x: 0, y: 0 }, { x: 0, y: 0 })
@@ -80,9 +83,9 @@ function overStrip(from: Address, to: Address, { chips, layout }: Surroundings):
     return straight(start, end)
   }
   const [start, end] = [middle(a), middle(b)]
-  // A message to oneself leaves on one side and comes back on the other.
+  // A message from a node to itself leaves on one side and returns on the other.
   const aside = a === b ? a.width / 4 : 0
-  // So deep that the middle of the way, where a capsule rests, lies in the corridor.
+  // Choose the depth so that the curve's midpoint, where the capsule is drawn, lies in the corridor below the nodes.
   const stripEnd = Math.max(a.y + a.height, b.y + b.height)
   const deep = stripEnd + (layout.corridorY - stripEnd) / 0.75
   return {
@@ -97,7 +100,10 @@ function straight(from: Point, to: Point): Curve {
   return { from, control: { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }, to }
 }
 
-/** From a node down a gap between the columns to the edge of a box, near its top: to a reducer from the left. */
+/**
+ * Returns a curve from a node, down a gap between the columns, to the side of a box near its top. It enters a reducer
+ * from the left.
+ */
 function fromStrip(address: Address, place: Place, around: Surroundings): Curve {
   const { layout, chips } = around
   const chip = chips.get(address)
@@ -107,11 +113,12 @@ function fromStrip(address: Address, place: Place, around: Surroundings): Curve 
     const end = { x: middle(box).x, y: box.y - SHORT }
     return { from: start, control: { x: end.x, y: layout.corridorY }, to: end }
   }
-  // A replica has the arrow to the next one at half its height, and is narrower than the name above it.
+  // The arrow between two replicas is at half their height, so this curve ends higher. A replica is also narrower than
+  // its column heading.
   const isReplica = place.at === 'replica'
   const y = box.y + Math.min(box.height / (isReplica ? 4 : 2), 32 * layout.zoom)
   const fromLeft = (place.at === 'reduce' || place.at === 'backup') && layout.part !== 'output'
-  // So far beside the box the way comes down that a capsule does not cover it.
+  // The curve comes down far enough from the box that a capsule does not cover the box.
   const aside = BESIDE * layout.zoom
   const gap = fromLeft ? box.x - aside : box.x + box.width + aside
   const end = { x: fromLeft ? box.x - SHORT : box.x + box.width + SHORT, y }
@@ -129,11 +136,11 @@ function fromStrip(address: Address, place: Place, around: Surroundings): Curve 
 }
 
 /**
- * The first control of a curve down from the nodes that passes the row of titles at `x`: between two of them.
+ * Returns the x coordinate of the first control point for a cubic curve that crosses the row of headings at `x`.
  *
- * @param y the height of that row.
- * @param xs of the start, the second control and the end.
- * @param ys of all four.
+ * @param y the y coordinate of that row.
+ * @param xs the x coordinates of the start, the second control point and the end.
+ * @param ys the y coordinates of all four points.
  */
 function controlFor(
   x: number,
@@ -156,7 +163,7 @@ function cubic(t: number, a: number, b: number, c: number, d: number): number {
   return s ** 3 * a + 3 * s ** 2 * t * b + 3 * s * t ** 2 * c + t ** 3 * d
 }
 
-/** Between neighbours of one row: over the gap between them. */
+/** Returns a straight line across the gap between two neighboring boxes in a row. */
 function acrossGap(a: Box, b: Box, layout: JobLayout): Curve {
   const right = b.x > a.x
   const low = Math.min(a.y + a.height, b.y + b.height) - Math.min(20 * layout.zoom, a.height / 2)
@@ -168,7 +175,7 @@ function acrossGap(a: Box, b: Box, layout: JobLayout): Curve {
   )
 }
 
-/** From a partition to its reducer: level at both ends, like a rope between two hooks. */
+/** Returns the curve from a partition to its reducer. The curve is horizontal at both ends. */
 export function shuffleCurve(from: Box, to: Point, zoom: number): Curve {
   const start = { x: from.x + from.width, y: middle(from).y }
   const reach = (to.x - start.x) * 0.5
@@ -180,7 +187,10 @@ export function shuffleCurve(from: Box, to: Point, zoom: number): Curve {
   }
 }
 
-/** Where a map's piece comes in on the left of its reducer: in the order of the maps, below the title. */
+/**
+ * Returns the point on a reducer's left edge where a map task's data arrives. The points lie below the title, in the
+ * order of the map tasks.
+ */
 export function hookOf(box: Box, map: number, maps: number, zoom: number): Point {
   const above = Math.min(30 * zoom, box.height * 0.3)
   const room = box.height - above - Math.min(14 * zoom, box.height * 0.15)

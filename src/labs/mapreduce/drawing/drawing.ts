@@ -15,39 +15,39 @@ import { type ChipPlace, placeChips } from './strip.ts'
 import { type Tiles, tilesOf } from './tiles.ts'
 import { type Title, titlesOf } from './titles.ts'
 
-/** A node on the strip. */
+/** A node in the row above the columns. */
 export interface ChipMark extends ChipPlace {
   readonly standing: 'up' | 'down'
-  /** By how much it is slowed down; 1 is not at all. */
+  /** The slowdown factor. 1 means normal speed. */
   readonly slow: number
   readonly active: boolean
   readonly selected: boolean
 }
 
-/** A replica of a block of the input, while it is written. */
+/** A replica of an input block, drawn while the input is being written. */
 export interface ReplicaMark extends Box {
   readonly split: number
   readonly worker: string
   readonly stored: boolean
 }
 
-/** Everything that is drawn of a job at one frame. */
+/** Everything that the job figure draws for one frame. */
 export interface JobDrawing {
   readonly picture: JobPicture
   readonly layout: JobLayout
   readonly chips: readonly ChipMark[]
-  /** The names of the columns. */
+  /** The column headings. */
   readonly titles: readonly Title[]
   readonly replicas: readonly ReplicaMark[]
   readonly shuffle: readonly ShuffleMark[]
-  /** Undefined where there are boxes. */
+  /** Undefined if the tasks are drawn as boxes. */
   readonly tiles: Tiles | undefined
-  /** The things of the figure that the event is about, by `placeName`. */
+  /** The elements that the current event involves, keyed by `jobEndpointKey`. */
   readonly active: ReadonlySet<string>
   readonly messages: readonly DrawnMessage[]
 }
 
-/** Draws a frame into a layout. */
+/** Positions the contents of one frame within the job's column layout. */
 export function drawJob(
   frame: Frame<unknown>,
   focus: Focus,
@@ -95,7 +95,9 @@ export function drawJob(
   }
 }
 
-/** The replicas of each block in a row behind it, as far apart as capsules between them need. */
+/**
+ * Places the replicas of each block in a row to the right of its split, with enough space for capsules between them.
+ */
 function replicaMarks({ pipelines }: JobPicture, layout: JobLayout): ReplicaMark[] {
   const { columns, zoom, letters } = layout
   const end = Math.min(columns.reduce.x - 24 * zoom, layout.size.width - layout.margin)
@@ -118,7 +120,7 @@ function replicaMarks({ pipelines }: JobPicture, layout: JobLayout): ReplicaMark
   })
 }
 
-/** A place as a key. */
+/** Returns a string that identifies an endpoint, for use in sets. */
 export function placeName(place: Place): string {
   switch (place.at) {
     case 'node':
@@ -134,14 +136,16 @@ export function placeName(place: Place): string {
   }
 }
 
-/** The ends of the message of the event. Where a task acts by itself, the task. */
+/**
+ * Returns the keys of the elements to highlight: the endpoints of the delivered message, or the task whose timer fired.
+ */
 function activePlaces(focus: Focus, picture: JobPicture): Set<string> {
   const step = focus.done
   const active = new Set<string>()
   if (step?.kind === 'message' && step.from !== null && step.node !== null) {
     const message = step.input as Parameters<typeof wayOf>[0]['message']
     const { from, to } = wayOf({ from: step.from, to: step.node, message }, picture)
-    // The receiver acts. In the shuffle the sending map task is highlighted too.
+    // Highlight the receiver. In the shuffle, also highlight the sending map task.
     active.add(placeName(to))
     if (to.at === 'reduce') active.add(placeName(from))
   } else if (step?.kind === 'timer') {

@@ -1,36 +1,39 @@
 import type { Value } from '../../../protocols/mapreduce/state.ts'
 
-/** Width of a character, as a part of the letters' size: of the code's font, and of the interface's on average. */
+/**
+ * The width of a character as a fraction of the font size: exact for the monospace font, and an average for the UI
+ * font.
+ */
 const MONO = 0.6
 const UI = 0.52
 
-/** How many characters of the code's font fit. */
+/** Returns how many monospace characters fit into `width` pixels. */
 export function monoFits(width: number, letters: number): number {
   return Math.max(1, Math.floor(width / (letters * MONO) + 0.01))
 }
 
-/** Width of a text in the code's font, in pixels. */
+/** Returns the width of a text in the monospace font, in pixels. */
 export function monoWidth(text: string, letters: number): number {
   return text.length * letters * MONO
 }
 
-/** About how many characters of the interface's font fit. */
+/** Estimates how many characters of the UI font fit into `width` pixels. */
 export function uiFits(width: number, letters: number): number {
   return Math.max(1, Math.floor(width / (letters * UI)))
 }
 
-/** A text in the interface's font, cut to about `width` pixels. */
+/** Truncates a text in the UI font to about `width` pixels. */
 export function cutUi(text: string, width: number, letters: number): string {
   return cut(text, uiFits(width, letters))
 }
 
-/** A text cut to `most` characters; what is cut ends in an ellipsis. */
+/** Truncates a text to `limit` characters. A truncated text ends with an ellipsis. */
 export function cut(text: string, most: number): string {
   const characters = Array.from(text)
   return characters.length <= most ? text : `${characters.slice(0, Math.max(1, most - 1)).join('')}…`
 }
 
-/** Values with commas, as many whole ones as `most` characters hold; an ellipsis stands for the rest. */
+/** Joins as many whole values with commas as fit into `limit` characters. An ellipsis replaces the rest. */
 export function fitValues(values: readonly Value[], most: number): string {
   const all = values.join(', ')
   if (all.length <= most) return all
@@ -43,7 +46,7 @@ export function fitValues(values: readonly Value[], most: number): string {
   return shown === '' ? '…' : `${shown} …`
 }
 
-/** A text in lines of at most `wide` characters, at most `most` of them; words are broken where they must. */
+/** Wraps a text into at most `limit` lines of `maxColumns` characters. A word that is longer than a line is broken. */
 export function wrap(text: string, wide: number, most: number): string[] {
   const lines: string[] = []
   for (const paragraph of text.replace(/\n+$/, '').split('\n')) {

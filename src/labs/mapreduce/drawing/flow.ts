@@ -2,7 +2,7 @@ import type { Pair } from '../../../protocols/mapreduce/state.ts'
 import { formatPair } from '../../../protocols/mapreduce/words.ts'
 import { monoWidth } from './fit.ts'
 
-/** A piece of text on the figure that stays in one line, and the words of the job that it stands for. */
+/** A piece of figure text that is kept on one line, with the job's keys that it represents. */
 export interface Token {
   readonly text: string
   readonly keys: readonly string[]
@@ -14,22 +14,22 @@ export const tokenOfPair = (pair: Pair): Token => ({ text: formatPair(...pair), 
 
 export const ELLIPSIS: Token = { text: '…', keys: [] }
 
-/** A token in its line, from column `at` on. */
+/** A token with its start column, `at`, in its line. */
 export interface Placed extends Token {
   readonly at: number
 }
 
-/** Characters of East Asian scripts, and signs such as emoji, are wider than the code's font. */
+/** East Asian characters and emoji are wider than other characters in the monospace font. */
 const WIDE =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe4f\uff00-\uff60\uffe0-\uffe6]|[\u{1f300}-\u{1faff}\u{20000}-\u{3fffd}]/gu
 
-/** Punctuation is set narrower than a letter by this share, so that more pairs fit into a line. */
+/** Punctuation is drawn narrower than a letter by this fraction, so that more pairs fit on a line. */
 const SQUEEZE = 0.4
 const NARROW = /[()[\]", ]/
 
 const squeezeOf = (character = '') => (NARROW.test(character) ? SQUEEZE : 0)
 
-/** The `dx` of an SVG text whose width is then `columnsOf(text)`. */
+/** Returns the SVG `dx` attribute that narrows the punctuation, so that the text is `widthInColumns(text)` wide. */
 export function kerningOf(text: string, size: number): string | undefined {
   if (!NARROW.test(text)) return undefined
   const half = monoWidth('0', size) / 2
@@ -39,7 +39,7 @@ export function kerningOf(text: string, size: number): string | undefined {
     .join(' ')
 }
 
-/** The width of a text in characters of the code's font. */
+/** Returns the width of a text, measured in monospace characters. */
 export function columnsOf(text: string): number {
   const wide = text.match(WIDE) ?? []
   const units = wide.reduce((sum, character) => sum + character.length, 0)
@@ -48,8 +48,8 @@ export function columnsOf(text: string): number {
 }
 
 /**
- * Sets lines of tokens into at most `most` lines of `wide` characters. What does not fit is one token at the end, an
- * ellipsis that stands for all its words.
+ * Wraps paragraphs of tokens into at most `maxLines` lines of `maxColumns` characters. Tokens that do not fit are
+ * replaced by one ellipsis token that carries all their keys.
  */
 export function flow(
   paragraphs: readonly (readonly Token[])[],
@@ -78,7 +78,7 @@ export function flow(
   while (last.length > 1 && endOf(last) + 2 > wide) rest.push(last.pop() as Placed)
   const [first] = last
   if (first !== undefined && endOf(last) > wide - 1) {
-    // A piece of a long word fills the line.
+    // A fragment of a long word fills the whole line, so shorten it to fit the ellipsis.
     last[0] = { keys: first.keys, at: first.at, text: piecesOf(first, wide - 1)[0]?.text ?? '' }
   }
   last.push({ text: '…', keys: rest.flatMap(({ keys }) => keys), at: Math.min(endOf(last) + 1, wide - 1) })
@@ -90,7 +90,7 @@ const endOf = (line: readonly Placed[]) => {
   return last === undefined ? -1 : last.at + columnsOf(last.text)
 }
 
-/** A word that is longer than a line is broken. */
+/** Breaks a token that is longer than a line into fragments. */
 function piecesOf(token: Token, wide: number): readonly Token[] {
   if (columnsOf(token.text) <= wide) return [token]
   const pieces = ['']

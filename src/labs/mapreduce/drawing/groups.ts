@@ -10,10 +10,13 @@ export interface Groups {
 }
 
 const GAP = 0.8
-/** Long lists may take this share of a line from long keys. */
+/** If both keys and value lists are long, the lists get up to this fraction of the line. */
 const MAX_LIST_SHARE = 0.6
 
-/** Formats rows for lines of `wide` characters. The result of reduce is left out before any value is. */
+/**
+ * Formats rows for lines of `maxColumns` characters. If a row does not fit, the result of reduce is dropped before any
+ * value is.
+ */
 export function formatGroups(rows: readonly ReduceRow[], wide: number): Groups {
   const widest = (texts: readonly string[]) => Math.max(0, ...texts.map(columnsOf))
   const lists = rows.map((row) => formatValues(row, wide))

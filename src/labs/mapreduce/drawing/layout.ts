@@ -9,7 +9,7 @@ import {
   widthsFor,
 } from './columnWidths.ts'
 
-/** A rectangle of the drawing, in pixels from its top left corner. */
+/** A rectangle in pixels, measured from the top left corner of the figure. */
 export interface Box {
   readonly x: number
   readonly y: number
@@ -17,58 +17,61 @@ export interface Box {
   readonly height: number
 }
 
-/** Part of a column, from left to right. */
+/** A horizontal range in pixels. */
 export interface Span {
   readonly x: number
   readonly width: number
 }
 
-/** What a narrow stage shows of the columns at a time. */
+/** The group of columns that a narrow stage shows at one time. */
 export type Part = 'map' | 'shuffle' | 'output'
 
-/** Whether there is room for a box for each task, or only for tiles. */
+/** Whether each task is drawn as a box, or as a small tile because boxes do not fit. */
 export type Scale = 'boxes' | 'tiles'
 
-/** Where everything stands on the stage of a job. */
+/** The positions of the nodes, headings, columns and rows on the job stage. */
 export interface JobLayout {
   readonly size: Size
-  /** Everything but the columns is drawn this many times its normal size. */
+  /** The scale factor for everything except the column widths. */
   readonly zoom: number
   readonly scale: Scale
-  /** Whether the boxes of maps have room for a line for each reducer, and those of reducers for their words. */
+  /**
+   * Whether a map task's box is tall enough for one line per reducer, and whether a reducer's box is tall enough to
+   * list its keys.
+   */
   readonly detailed: { readonly maps: boolean; readonly reduces: boolean }
-  /** Whether the boxes of maps have room for the pairs that map emits. */
+  /** Whether the boxes of the map tasks are large enough to show the emitted pairs. */
   readonly withPairs: boolean
-  /** Whether each task is a line of words across a narrow stage, which has no room for boxes. */
+  /** Whether each task is drawn as a row of text, because the stage is narrow and boxes do not fit. */
   readonly inLines: boolean
-  /** Which part of the columns a narrow stage shows; undefined where all are seen. */
+  /** The section that a narrow stage shows. Undefined if all columns are visible. */
   readonly part: Part | undefined
   readonly margin: number
-  /** Where the nodes and the columns end on the right. */
+  /** The right edge of the nodes and the columns. */
   readonly right: number
   /** Whether the row of nodes is drawn, with the messages that start or end there. */
   readonly hasNodes: boolean
-  /** The row of nodes on top: two lines of them on a narrow stage. */
+  /** The row of nodes at the top. It wraps to two lines on a narrow stage. */
   readonly strip: { readonly y: number; readonly height: number; readonly lines: 1 | 2 }
-  /** Middle of the free way between the nodes and the columns' titles. */
+  /** The vertical center of the corridor for messages between the nodes and the column headings. */
   readonly corridorY: number
   readonly headings: { readonly y: number; readonly height: number }
-  /** Baseline of the columns' titles. */
+  /** The baseline of the column headings. */
   readonly titleY: number
   readonly columns: Readonly<Record<Column, Span>>
-  /** A box's height and place in each row of the maps, and of the reducers; empty for tiles. */
+  /** The position and height of each map row and each reducer row. Empty if tasks are drawn as tiles. */
   readonly rows: readonly { readonly y: number; readonly height: number }[]
   readonly reduceRows: readonly { readonly y: number; readonly height: number }[]
-  /** Where the columns begin and end. */
+  /** The top and bottom edges of the columns. */
   readonly top: number
   readonly bottom: number
-  /** Where a backup of a reducer stands, under the reducers. */
+  /** The box for a reducer's backup task, below the reducers. */
   readonly backup: Box
-  /** Sizes of letters in pixels. */
+  /** The font sizes in pixels. */
   readonly letters: { readonly text: number; readonly mono: number }
 }
 
-/** The size of a job. */
+/** The properties of a job that determine its layout. */
 export interface JobShape {
   readonly maps: number
   readonly reducers: number
@@ -89,34 +92,36 @@ const TITLE_LINES = 1.55
 /** A reducer with more keys than this gets no extra height for them. */
 const MAX_WEIGHTED_KEYS = 10
 
-/** The columns of each part of a narrow stage. */
+/** The first and last column of each section on a narrow stage. */
 const PARTS: Readonly<Record<Part, readonly [Column, Column]>> = {
   map: ['split', 'partition'],
   shuffle: ['partition', 'reduce'],
   output: ['reduce', 'output'],
 }
-/** Below this width a stage shows a part of its columns at a time. */
+/** A stage narrower than this shows only one section of the columns at a time. */
 export const NARROW = 600
-/** Below this height, as on a projector of 1280 x 720, all stands closer together. */
+/** A stage shorter than this, such as on a 1280 x 720 projector, uses tighter spacing. */
 const LOW = 460
-/** Below this height one line of nodes is all there is room for. */
+/** A stage shorter than this has space for only one line of nodes. */
 const LOWEST = { upright: 260, wide: 320 } as const
-/** From this width on the names of the nodes fit in one line. */
+/** At this width and above, the node names fit on one line. */
 const ONE_LINE = 460
-/** Below this width the actions stand elsewhere (see `Figure`). */
+/** On a stage narrower than this, the action buttons are placed elsewhere (see `Figure`). */
 const PHONE = 560
 
-/** Height of a line of words. */
+/** The height of a task that is drawn as a row of text. */
 const LINE = 18
 
-/** Space behind the last column on a projection, where the code may follow; alone, it ends where the way on does. */
+/** The gap after the last column in presenter mode, where the code pane may be directly to the right. */
 export const BEFORE_CODE = 32
 
-/** The most boxes that are drawn; the rest is for tiles. */
+/** A job with more tasks than this is drawn as tiles. */
 const MOST_MAPS = 12
 const MOST_REDUCERS = 8
 
-/** Lays the figure out for a stage. `presenting`: there are no actions under it. */
+/**
+ * Lays out the job figure for a stage of the given size. In presenter mode, no space is reserved for action buttons.
+ */
 export function layOut(
   size: Size,
   zoom: number,
@@ -141,14 +146,14 @@ export function layOut(
   const top = headings.y + headings.height + (low ? 6 : 9) * zoom
   const bottom = size.height - roomBelow(size, phone, presenting, zoom, shape.hasBackups ?? true)
   const shown = narrow ? PARTS[part] : (['split', 'output'] as const)
-  // On a projection the code follows at once.
+  // In presenter mode, the code pane may be directly to the right of the figure.
   const right = size.width - margin - (presenting && !narrow ? BEFORE_CODE : 0)
-  // On a projection maps go down to the edge: a backup of a reducer stands in another column.
+  // In presenter mode, the map rows extend to the bottom edge, because a reducer's backup task is in another column.
   const mapBottom = presenting ? size.height - 8 : bottom
   const gap = (low || presenting ? 6 : 12) * zoom
   const rows = rowsIn(shape.maps, top, mapBottom, 150 * zoom, gap)
   const evenRows = rowsIn(shape.reducers, top, bottom, 260 * zoom, gap)
-  // Without a map, such as for an empty text, there is room enough; so there is without reducers, for HDFS alone.
+  // An empty text has no map tasks, and an HDFS-only scenario has no reducers. Missing rows do not limit the height.
   const row = rows[0]?.height ?? Number.POSITIVE_INFINITY
   const reduceRow = evenRows[0]?.height ?? Number.POSITIVE_INFINITY
   const scale = scaleOf(shape, row, reduceRow, zoom)
@@ -203,7 +208,10 @@ export function layOut(
   }
 }
 
-/** Shares the height of even rows by their number of keys. A row with one key gets `least`, if there is space. */
+/**
+ * Redistributes the height of equal rows by their number of keys. Every row gets at least `minHeight`, if there is
+ * space.
+ */
 function weighted(rows: JobLayout['rows'], keys: readonly number[], least: number): JobLayout['rows'] {
   const even = rows[0]?.height ?? 0
   const base = Math.min(even, least)
@@ -219,7 +227,10 @@ function weighted(rows: JobLayout['rows'], keys: readonly number[], least: numbe
 
 const lowest = ({ width }: Size) => (width < ONE_LINE ? LOWEST.upright : LOWEST.wide)
 
-/** What stands under the columns: a backup, and beside it the actions; on a projection there are none. */
+/**
+ * Returns the height to reserve below the columns for a backup task and the action buttons. Presenter mode has no
+ * buttons.
+ */
 function roomBelow(size: Size, phone: boolean, presenting: boolean, zoom: number, hasBackups: boolean): number {
   const { height } = size
   if ((height < lowest(size) || !hasBackups) && (phone || presenting)) return 8
@@ -227,7 +238,10 @@ function roomBelow(size: Size, phone: boolean, presenting: boolean, zoom: number
   return presenting ? 44 * zoom : height < LOW ? 62 : 64
 }
 
-/** Columns so wide that those from `first` to `last` go from `start` to `end`; others lie beyond. */
+/**
+ * Scales the columns so that the range from `first` to `last` fills the space from `start` to `end`. The other columns
+ * lie outside that space.
+ */
 function spans(
   widths: Widths,
   start: number,
@@ -251,7 +265,7 @@ function spans(
   return found
 }
 
-/** `count` rows between `top` and `bottom`, none higher than `most`; from the top. */
+/** Stacks `count` equal rows from `top` toward `bottom`. No row is taller than `maxHeight`. */
 function rowsIn(
   count: number,
   top: number,
@@ -271,7 +285,7 @@ function scaleOf({ maps, reducers }: JobShape, row: number, reduceRow: number, z
   return tooMany || row < 24 * zoom || reduceRow < 34 * zoom ? 'tiles' : 'boxes'
 }
 
-/** The box of a column in a row. */
+/** Returns the box at the given column and row. */
 export function boxIn(layout: JobLayout, column: Column, index: number): Box | undefined {
   const row = (column === 'reduce' || column === 'output' ? layout.reduceRows : layout.rows)[index]
   return row && { ...layout.columns[column], ...row }

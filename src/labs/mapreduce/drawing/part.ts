@@ -4,12 +4,12 @@ import type { MapReduceMessage, MapReduceTimer } from '../../../protocols/mapred
 import { parseAttempt } from '../picture/attempts.ts'
 import type { Part } from './layout.ts'
 
-/** So many steps back a part is looked for: heartbeats of a large cluster lie between. */
+/** How many steps to search backward. In a large cluster, many heartbeats can lie between two relevant steps. */
 const FURTHEST = 500
 
 /**
- * The part of the columns in which the event is: what a narrow stage shows. Where the event is about nodes
- * alone, such as a heartbeat, that of the last event that has a place among the columns.
+ * Returns the section of columns in which the current event happens, for a narrow stage to show. If the event involves
+ * only nodes, such as a heartbeat, the most recent event within the columns decides.
  */
 export function partOf(frame: Frame<unknown>): Part {
   for (let index = frame.cursor; index > 0 && index > frame.cursor - FURTHEST; index--) {

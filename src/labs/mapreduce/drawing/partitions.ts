@@ -24,7 +24,7 @@ function tokensOf({ pairs, records }: PartitionPicture): Token[] {
   return [...pairs.map(tokenOfPair), ...(records > pairs.length ? [ELLIPSIS] : [])]
 }
 
-/** One row for each partition that has pairs. Spare lines go to the rows that need them. */
+/** Returns one row for each partition that has pairs. Spare lines go to the rows that need them. */
 export function partitionRows({ index, partitions = [] }: MapPicture, layout: JobLayout): PartitionRow[] {
   const box = boxIn(layout, 'partition', index)
   if (box === undefined || !layout.detailed.maps) return []
@@ -51,13 +51,13 @@ export function partitionRows({ index, partitions = [] }: MapPicture, layout: Jo
   })
 }
 
-/** The row of one partition, or the whole box if the partition has no row. */
+/** Returns the row of one partition, or the whole box if the partition has no row. */
 export function partitionRow(map: MapPicture | undefined, reducer: number, layout: JobLayout): Box | undefined {
   if (map === undefined) return undefined
   return partitionRows(map, layout).find((row) => row.reducer === reducer) ?? boxIn(layout, 'partition', map.index)
 }
 
-/** The pairs of a row. The followed word comes first if it would otherwise be cut off. */
+/** Positions the pairs in a row. The followed word comes first if it would otherwise be cut off. */
 export function wordsOfPartition(
   partition: PartitionPicture,
   row: PartitionRow,

@@ -6,11 +6,11 @@ import { parseAttempt } from '../picture/attempts.ts'
 import type { JobPicture } from '../picture/picture.ts'
 import { blockName } from '../picture/splits.ts'
 
-/** A thing on the figure that messages come from and go to. */
+/** An element of the job figure at which a message can start or end. */
 export type Place =
   | { readonly at: 'node'; readonly address: Address }
   | { readonly at: 'split'; readonly index: number }
-  /** A replica of a split's block, while the input is written. */
+  /** A replica of a split's block, drawn while the input is being written. */
   | { readonly at: 'replica'; readonly split: number; readonly worker: string }
   | { readonly at: 'map'; readonly index: number }
   | { readonly at: 'partition'; readonly map: number; readonly reducer: number }
@@ -18,7 +18,7 @@ export type Place =
   | { readonly at: 'backup'; readonly reducer: number }
   | { readonly at: 'output'; readonly index: number }
 
-/** The two ends of a message on the figure. */
+/** The two endpoints of a message in the job figure. */
 export interface Way {
   readonly from: Place
   readonly to: Place
@@ -31,8 +31,8 @@ interface Sent {
 }
 
 /**
- * Between which things of the figure a message travels: what it is about, where that has a place among the
- * columns, and else the nodes themselves.
+ * Returns the endpoints of a message. They are the tasks, splits or partitions that the message concerns, if the
+ * columns show them. Otherwise they are the sending and receiving nodes.
  */
 export function wayOf({ from, to, message }: Sent, picture: JobPicture): Way {
   const nodes: Way = { from: { at: 'node', address: from }, to: { at: 'node', address: to } }
@@ -94,7 +94,7 @@ export function wayOf({ from, to, message }: Sent, picture: JobPicture): Way {
   }
 }
 
-/** The box of an attempt; the node itself for any other reader or writer. */
+/** Returns the box of a task attempt, or the node itself if the reader or writer is not an attempt. */
 function attempt(id: string, node: Address, picture: JobPicture): Place {
   const name = parseAttempt(id)
   if (name === undefined) return { at: 'node', address: node }
@@ -112,7 +112,7 @@ function readFrom(reader: string, node: Address): Place {
   return name?.kind === 'map' ? { at: 'split', index: name.task } : { at: 'node', address: node }
 }
 
-/** What is being written: a block of the input, which a split begins with, or a reducer's output. */
+/** The data being written: the input block at the start of a split, or a reducer's output. */
 type Target = { readonly split: number } | { readonly output: number } | undefined
 
 function writing(writer: string, file: string, index: number, picture: JobPicture): Target {
@@ -123,7 +123,7 @@ function writing(writer: string, file: string, index: number, picture: JobPictur
   return found && { split: found.split }
 }
 
-/** An acknowledgement names its block alone. */
+/** An acknowledgment has only the block's ID, not its file and index. */
 function stored(writer: string, block: string, picture: JobPicture): Target {
   const name = parseAttempt(writer)
   if (name !== undefined) return { output: name.task }
@@ -131,7 +131,7 @@ function stored(writer: string, block: string, picture: JobPicture): Target {
   return found && { split: found.split }
 }
 
-/** Place number `at` of a pipeline: 0 is the writer, then come the datanodes. */
+/** Returns the endpoint at position `at` in a write pipeline. Position 0 is the writer, and the datanodes follow. */
 function alongPipeline(at: number, node: Address, writer: string, target: Target, picture: JobPicture): Place {
   if (at === 0) return attempt(writer, node, picture)
   if (target === undefined) return { at: 'node', address: node }
@@ -139,7 +139,7 @@ function alongPipeline(at: number, node: Address, writer: string, target: Target
   return at === 1 ? { at: 'output', index: target.output } : { at: 'node', address: node }
 }
 
-/** A message in the few words that its capsule has room for; `fallback` is what the protocol calls it. */
+/** Returns a label that is short enough for a message capsule. `fallback` is the protocol's own label. */
 export function capsuleText(message: MapReduceMessage, fallback: string): string {
   switch (message.kind) {
     case 'allocate':

@@ -3,27 +3,27 @@ import type { ReducePicture, ReduceRow } from '../picture/reduces.ts'
 import { type Box, boxIn, type JobLayout } from './layout.ts'
 import { headOf, linesIn, padOf } from './words.ts'
 
-/** What stands in a line of a box. */
+/** One row of a box, with its position. */
 export interface Row<T> {
   readonly row: T
   readonly x: number
-  /** The baseline of its letters. */
+  /** The text baseline. */
   readonly y: number
   readonly width: number
 }
 
-/** The lines of a box, and how many have no room in it. */
+/** The visible rows of a box, and the number of rows that do not fit. */
 export interface Rows<T> {
   readonly rows: readonly Row<T>[]
   readonly more: number
-  /** The start of the line that says how many. */
+  /** The position of the "… N more" line. */
   readonly moreAt: Point
 }
 
 /**
- * Sets rows under the title of a box.
+ * Places rows under the title of a box.
  *
- * @param isWanted a row that is shown in any case: the last one makes room for it.
+ * @param isWanted selects a row that must be shown. If necessary, it replaces the last visible row.
  */
 function place<T>(all: readonly T[], box: Box, layout: JobLayout, isWanted: (row: T) => boolean): Rows<T> {
   const { most, lead } = linesIn(box, layout, all.length)
@@ -37,14 +37,16 @@ function place<T>(all: readonly T[], box: Box, layout: JobLayout, isWanted: (row
   }
 }
 
-/** The first rows; where one that is wanted is further down, it is among them. */
+/** Returns the first `count` rows. If the wanted row comes later, it replaces the last of them. */
 function withWanted<T>(rows: readonly T[], count: number, isWanted: (row: T) => boolean): readonly T[] {
   const wanted = rows.findIndex(isWanted)
   if (wanted < count || count === 0) return rows.slice(0, count)
   return [...rows.slice(0, count - 1), rows[wanted] as T]
 }
 
-/** The words of a reducer. Of those that do not fit, what the event brings and the word that one follows are shown. */
+/**
+ * Lays out a reducer's keys. If not all keys fit, the followed word stays visible, or else a key that has just arrived.
+ */
 export function rowsOfReduce(
   { index, rows }: Pick<ReducePicture, 'index' | 'rows'>,
   layout: JobLayout,
@@ -56,7 +58,7 @@ export function rowsOfReduce(
   return place(rows, box, layout, isWanted)
 }
 
-/** The lines of an output file. */
+/** Lays out the lines of an output file. */
 export function rowsOfOutput<T extends readonly [string, unknown]>(
   { index, pairs }: { readonly index: number; readonly pairs: readonly T[] },
   layout: JobLayout,

@@ -5,19 +5,19 @@ import { hookOf, shuffleCurve } from './curves.ts'
 import { boxIn, type JobLayout } from './layout.ts'
 import { partitionRow } from './partitions.ts'
 
-/** The way of one partition of a map's output to its reducer. */
+/** The line from one partition of a map task's output to its reducer. */
 export interface ShuffleMark {
   readonly map: number
   readonly reducer: number
   readonly standing: Exclude<PieceStanding, 'none'>
   readonly curve: Curve
-  /** Where it ends at the reducer. */
+  /** The point where the line ends at the reducer. */
   readonly hook: Point
-  /** Pixels: more pairs are a stronger line. */
+  /** The stroke width in pixels. It grows with the number of pairs. */
   readonly width: number
 }
 
-/** The ways of the shuffle; one for each piece that is not empty. None where there are tiles. */
+/** Returns one line for each partition that is not empty. Returns no lines if tasks are drawn as tiles. */
 export function shuffleMarks({ maps, reduces }: JobPicture, layout: JobLayout): ShuffleMark[] {
   if (layout.scale === 'tiles') return []
   return reduces.flatMap((reduce) => {
@@ -42,7 +42,7 @@ export function shuffleMarks({ maps, reduces }: JobPicture, layout: JobLayout): 
   })
 }
 
-/** Small boxes have one line for all partitions: the ways leave it one under the other. */
+/** A small box has a single row for all partitions, so the shuffle lines start at evenly spaced heights on its edge. */
 function startBox(
   layout: JobLayout,
   row: { x: number; y: number; width: number; height: number },

@@ -1,15 +1,15 @@
 import type { Box, JobLayout } from './layout.ts'
 
-/** A node on the strip above the columns. */
+/** The position of a node in the row above the columns. */
 export interface ChipPlace extends Box {
   readonly address: string
-  /** Undefined where there is no room for a name. */
+  /** Undefined if the chip is too small for a name. */
   readonly label: string | undefined
 }
 
 const CHARACTER = 8
 const PADDING = 20
-/** Names are written in 14 px, and never in less than 13 px. */
+/** Names are 14 px times the zoom, and never smaller than 13 px. */
 export const nameSize = (zoom: number) => Math.max(13, 14 * zoom)
 const widthOfName = (letters: number, zoom: number, padding = PADDING) =>
   (letters * CHARACTER * nameSize(zoom)) / 14 + padding * zoom
@@ -17,15 +17,16 @@ const widthOfName = (letters: number, zoom: number, padding = PADDING) =>
 const SQUARE = 14
 
 /**
- * Places the nodes: client, namenode and master on the left, the workers on the right, all in one line or,
- * where the stage is narrow, in two. Many workers become squares, in as many rows as they need.
+ * Places the client, namenode and master on the left and the workers on the right. A narrow stage uses two lines. If
+ * the workers' names do not fit, the workers become squares in as many rows as needed.
  */
 export function placeChips(layout: JobLayout, services: readonly string[], workers: readonly string[]): ChipPlace[] {
   const { zoom, margin, right, strip } = layout
   const widthOf = (name: string) => widthOfName(name.length, zoom)
   const inTwo = strip.lines === 2
   const needed = services.reduce((sum, name) => sum + widthOf(name) + 6 * zoom, 0)
-  // In one line the workers get as much of it as their names need, which leaves the others two thirds at most.
+  // On a single line, try giving the workers more and more of the width until their names fit. The other nodes start
+  // with two thirds.
   const halves = (inTwo ? [1] : [0.66, 0.5, 0.4]).map((share) => {
     const end = margin + Math.max((right - margin) * share, Math.min(needed, right - margin))
     const x = inTwo ? margin : end + 12 * zoom
@@ -41,7 +42,7 @@ export function placeChips(layout: JobLayout, services: readonly string[], worke
   ]
 }
 
-/** Chips with names, of one width: with as much room in them as there is; undefined where they do not fit. */
+/** Returns equally wide chips with names, with full padding if possible. Returns undefined if they do not fit. */
 function named(workers: readonly string[], box: Box, fromLeft: boolean, zoom: number): ChipPlace[] | undefined {
   const longest = Math.max(0, ...workers.map((name) => name.length))
   for (const padding of [PADDING, 8]) {
@@ -60,7 +61,7 @@ function named(workers: readonly string[], box: Box, fromLeft: boolean, zoom: nu
   return undefined
 }
 
-/** Names spread over a line: from its start with even room behind each, or from edge to edge. */
+/** Distributes names along a line, either from its start with an equal gap after each name, or from edge to edge. */
 function spread(
   names: readonly string[],
   from: number,
@@ -79,7 +80,7 @@ function spread(
   })
 }
 
-/** As large as all of them fit into the box. */
+/** Returns the largest squares that all fit into the box. */
 function squares(names: readonly string[], box: Box): ChipPlace[] {
   let side = SQUARE
   const inRow = () => Math.max(1, Math.floor((box.width + 2) / (side + 2)))

@@ -10,29 +10,29 @@ import { partitionRow } from './partitions.ts'
 import { rowsOfOutput, rowsOfReduce } from './rows.ts'
 import { type Word, wordsOfMap, wordsOfSplit } from './words.ts'
 
-/** A stretch of the way of the word that one follows. */
+/** One segment of the followed word's path through the job. */
 export interface ThreadMark {
-  /** Where it leads: `map 0`, `shuffle 0`, `output`. */
+  /** The part of the job that the segment covers: `map 0`, `shuffle 0` or `output`. */
   readonly name: string
-  /** The line, as the `d` of a path. */
+  /** The `d` attribute of the SVG path. */
   readonly line: string
   readonly width: number
-  /** Whether the word has come this way already. */
+  /** Whether the word has already traveled along this segment. */
   readonly hasCome: boolean
 }
 
-/** The word that one follows, through the whole job. */
+/** The path of the followed word through the whole job. */
 export interface Thread {
   readonly marks: readonly ThreadMark[]
-  /** The boxes that have it, or will have it, by `placeName`; all others step back. */
+  /** The boxes that contain the word now or later, keyed by `jobEndpointKey`. All other boxes are dimmed. */
   readonly places: ReadonlySet<string>
   readonly reducer: number
 }
 
-/** Pixels for each time that a word was counted, and for all of them at most. */
+/** Stroke widths in pixels: per occurrence of the word, the maximum for all occurrences together, and the minimum. */
 const THICKNESS = { each: 2.4, all: 16, least: 1.75 } as const
 
-/** The way of a word through what stands on the figure. */
+/** Computes the path of a word through the boxes of the figure. */
 export function threadOf(picture: JobPicture, layout: JobLayout, word: string): Thread {
   const { splits, maps, reduces, outputs, shape } = picture
   const key = toBytes(word)
@@ -61,7 +61,7 @@ export function threadOf(picture: JobPicture, layout: JobLayout, word: string): 
   if (box === undefined || own === undefined) return { marks, places, reducer }
   const rowOf = rowsOfReduce(own, layout, word)?.rows.find(({ row }) => row.word === word)
   const mono = layout.letters.mono
-  // The threads come in one under the other, as thick as their line when there are many.
+  // The lines arrive stacked below each other, centered on the word's row in the reducer.
   let y = rowOf && rowOf.y - mono * 0.33 - thickness(total) / 2
   counts.forEach((count, i) => {
     const row = partitionRow(maps[i], reducer, layout)
@@ -85,7 +85,10 @@ export function threadOf(picture: JobPicture, layout: JobLayout, word: string): 
   return { marks, places, reducer }
 }
 
-/** From each place in the text under its pair, and on to what is left of them after the combiner. */
+/**
+ * Returns the SVG path from each occurrence in the text, under its emitted pair, to the partition that holds the
+ * combined pairs.
+ */
 function throughMap(
   inText: readonly Word[],
   emitted: readonly Word[],
@@ -108,7 +111,7 @@ function throughMap(
     .join('')
 }
 
-/** A line that is level at both ends. */
+/** Returns an SVG curve that is horizontal at both ends. */
 function level(from: Point, to: Point): string {
   const middle = (from.x + to.x) / 2
   return `M${from.x} ${from.y}C${middle} ${from.y} ${middle} ${to.y} ${to.x} ${to.y}`

@@ -7,17 +7,17 @@ import type { PieceStanding } from '../picture/reduces.ts'
 import { hookOf, shuffleCurve } from './curves.ts'
 import type { Box } from './layout.ts'
 
-/** A piece on its way to a reducer, in the small drawing. */
+/** The line from a partition to its reducer in the thumbnail. */
 export interface SmallPiece {
   readonly map: number
   readonly reducer: number
   readonly standing: Exclude<PieceStanding, 'none'>
-  /** It is the message that arrives next. */
+  /** Whether this partition is the next message to arrive. */
   readonly isNext: boolean
   readonly curve: Curve
 }
 
-/** A job so small that it has no words: where its boxes stand. */
+/** The positions of a job's boxes in the thumbnail, which has no text. */
 export interface SmallJob {
   readonly splits: readonly Box[]
   readonly maps: readonly Box[]
@@ -25,11 +25,11 @@ export interface SmallJob {
   readonly reduces: readonly Box[]
   readonly outputs: readonly Box[]
   readonly pieces: readonly SmallPiece[]
-  /** The reducer that the next message is for. */
+  /** The reducer that receives the next message. */
   readonly active: number | undefined
 }
 
-/** Columns of a drawing of 404 units: where they begin, and how wide they are. */
+/** The start and width of each column. The whole thumbnail is `UNITS` wide. */
 const COLUMNS = {
   split: [2, 40],
   map: [60, 36],
@@ -39,7 +39,6 @@ const COLUMNS = {
 } as const
 const UNITS = 400
 
-/** Lays a picture out in a small drawing. */
 export function smallJob(picture: JobPicture, frame: Frame<unknown>, width: number, height: number): SmallJob {
   const unit = width / UNITS
   const column = (name: keyof typeof COLUMNS, count: number, gap: number): Box[] => {

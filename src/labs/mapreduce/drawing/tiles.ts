@@ -1,39 +1,39 @@
 import type { JobPicture } from '../picture/picture.ts'
 import type { Box, JobLayout } from './layout.ts'
 
-/** How a tile looks: one group for each state of a task. */
+/** The state of a task, which decides the style of its tile. */
 export type TileState = 'waiting' | 'running' | 'again' | 'done'
 
-/** A grid of tasks too many for boxes. */
+/** A grid of tiles, used when there are too many tasks to draw as boxes. */
 export interface TileGrid {
-  /** Outlines of all tiles in a state, as one path each: thousands of tiles are four elements. */
+  /** One SVG path per state, with all tiles in that state. Thousands of tiles therefore need only four elements. */
   readonly paths: Readonly<Record<TileState, string>>
   readonly counts: Readonly<Record<TileState, number>>
   readonly area: Box
-  /** Size of a tile. */
+  /** The side length of a tile, in pixels. */
   readonly side: number
-  /** Where a task's tile is. */
+  /** Returns the box of a task's tile. */
   boxOf(index: number): Box | undefined
 }
 
-/** The tasks of a large job. */
+/** The tiles for the tasks of a large job. */
 export interface Tiles {
   readonly maps: TileGrid
   readonly reduces: TileGrid
-  /** How much of each reducer's input has arrived, 0..1. */
+  /** The fraction of each reducer's input that has arrived, from 0 to 1. */
   readonly copied: readonly number[]
 }
 
 const GAP = 2
 const LARGEST = 52
-/** Room for messages beside lines of words. */
+/** The width reserved for messages beside the rows of text. */
 const MESSAGES = 128
 
 export function tilesOf(picture: JobPicture, layout: JobLayout): Tiles {
   const tiles = inGrids(picture, layout)
   if (!layout.inLines) return tiles
   const { top, bottom, margin, right, part } = layout
-  // What is on its way to the reducers stands before them.
+  // During the shuffle, leave space for messages in flight to the left of the reducers.
   const x = part === 'shuffle' ? margin + MESSAGES : margin
   const lines = (count: number) => (index: number) =>
     index < count
@@ -51,7 +51,7 @@ export function tilesOf(picture: JobPicture, layout: JobLayout): Tiles {
 
 function inGrids(picture: JobPicture, layout: JobLayout): Tiles {
   const { columns, bottom, zoom } = layout
-  // Over the tiles are the counts.
+  // Leave space above the tiles for the task counts.
   const top = layout.top + 30 * zoom
   const height = Math.max(20, bottom - top)
   const area = (from: 'split' | 'reduce', to: 'partition' | 'output'): Box => ({
@@ -85,7 +85,7 @@ function simple(standing: string): TileState {
   return standing === 'done' ? 'done' : standing === 'planned' || standing === 'waiting' ? 'waiting' : 'running'
 }
 
-/** Lays tiles out in rows, as large as they all fit into the area. */
+/** Lays out tiles in rows, at the largest size at which they all fit into the area. */
 export function gridOf(states: readonly TileState[], area: Box): TileGrid {
   const side = sideFor(states.length, area)
   const inRow = Math.max(1, Math.floor((area.width + GAP) / (side + GAP)))

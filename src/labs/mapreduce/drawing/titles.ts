@@ -5,12 +5,12 @@ import type { Box, JobLayout, Span } from './layout.ts'
 /** The heading of a column. The box encloses its text. */
 export interface Title extends Box {
   readonly name: string
-  /** The arrow behind the text. */
+  /** The extent of the arrow-shaped band behind the text. */
   readonly band: Span
   readonly tense: Tense
 }
 
-/** The font size in pixels. */
+/** Returns the font size in pixels. */
 export function titleSize({ zoom, letters }: Pick<JobLayout, 'zoom' | 'letters'>): number {
   return Math.max(13, Math.min(15 * zoom, letters.text * 1.05))
 }
@@ -42,7 +42,7 @@ function headingsOf(layout: JobLayout, combiner: boolean, isWriting: boolean): r
   ]
 }
 
-/** The column headings. While the input is being written, its replicas take the place of the map tasks. */
+/** Lays out the column headings. While the input is being written, its replicas replace the map tasks. */
 export function titlesOf(layout: JobLayout, combiner: boolean, isWriting: boolean, now: Phase): Title[] {
   const { columns, titleY, zoom, right, inLines } = layout
   const letter = titleSize(layout)

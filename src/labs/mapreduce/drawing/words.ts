@@ -10,15 +10,15 @@ import { monoFits, monoWidth } from './fit.ts'
 import { columnsOf, ELLIPSIS, flow, type Placed, type Token, tokenOfPair } from './flow.ts'
 import { type Box, boxIn, type JobLayout, LEAD } from './layout.ts'
 
-/** A word where it stands on the figure. */
+/** A text token with its pixel position in the figure. */
 export interface Word extends Token {
   readonly x: number
-  /** The baseline of its letters. */
+  /** The text baseline. */
   readonly y: number
   readonly width: number
 }
 
-/** The baseline of the title of a box. */
+/** Returns the baseline of a box's title. */
 export function headOf(box: Box, { letters }: JobLayout): number {
   const isLow = box.height < 6 * letters.text
   return box.y + Math.min(letters.text * (isLow ? 1.2 : 1.45), box.height * 0.5 + letters.text * 0.35)
@@ -26,7 +26,7 @@ export function headOf(box: Box, { letters }: JobLayout): number {
 
 export const padOf = (box: Box, { zoom }: JobLayout) => Math.min(10 * zoom, Math.max(6, box.width * 0.04))
 
-/** How many lines fit under the title of a box, and their height if `wanted` lines are needed. */
+/** Returns how many lines fit under the title of a box, and the line height to use if `wanted` lines are needed. */
 export function linesIn(box: Box, layout: JobLayout, wanted: number): { most: number; lead: number } {
   const { mono } = layout.letters
   const space = box.y + box.height - headOf(box, layout) - mono * 0.42
@@ -34,10 +34,10 @@ export function linesIn(box: Box, layout: JobLayout, wanted: number): { most: nu
   return { most, lead: Math.min(mono * LEAD.high, space / Math.max(1, Math.min(most, wanted))) }
 }
 
-/** The baseline of the line at the bottom of a split that says where it is stored. */
+/** Returns the baseline of a split's footer, which says where the split is stored. */
 export const footOf = (box: Box, { letters }: JobLayout) => box.y + box.height - letters.text * 0.6
 
-/** The lowest baseline of a split's text that leaves space for its location below. */
+/** Returns the lowest baseline for a split's text that leaves space for the footer. */
 export const lastLineAboveFoot = (box: Box, layout: JobLayout) => footOf(box, layout) - layout.letters.text * 1.2
 
 export const showsLocation = ({ hosts }: SplitPicture, { hasNodes }: JobLayout) => hasNodes || hosts.length === 0
@@ -45,7 +45,7 @@ export const showsLocation = ({ hosts }: SplitPicture, { hasNodes }: JobLayout) 
 /** A split that has space for fewer lines above its location puts the location in its title instead. */
 const MIN_LINES_ABOVE_FOOT = 5
 
-/** The words of a split's text. */
+/** Positions the words of a split's text inside its box. */
 export function wordsOfSplit(split: SplitPicture, how: MapFunction, layout: JobLayout): Word[] {
   const box = boxIn(layout, 'split', split.index)
   if (box === undefined) return []
@@ -55,7 +55,7 @@ export function wordsOfSplit(split: SplitPicture, how: MapFunction, layout: JobL
   return placed(tokensOf(split.text, how), box, layout, keepsFoot ? aboveFoot : undefined)
 }
 
-/** The pairs that map emits, each line of the split beginning a line. */
+/** Positions the pairs that map emits. Each input line starts a new line of pairs. */
 export function wordsOfMap({ index, emission }: MapPicture, layout: JobLayout): Word[] {
   const box = boxIn(layout, 'map', index)
   if (box === undefined || emission === undefined || !layout.withPairs) return []
@@ -63,7 +63,7 @@ export function wordsOfMap({ index, emission }: MapPicture, layout: JobLayout): 
   return placed(emission.count === undefined ? [...lines, [ELLIPSIS]] : lines, box, layout)
 }
 
-/** A task in words, across a narrow stage: what has become of its text by now. */
+/** Positions a task's current data (text, pairs or output) as a row of text across a narrow stage. */
 export function wordsInLine(
   { splits, maps, reduces, outputs, shape }: JobPicture,
   index: number,
@@ -123,7 +123,7 @@ function placed(lines: readonly (readonly Token[])[], box: Box, layout: JobLayou
 const known = new Map<string, readonly (readonly Token[])[]>()
 const MOST_KNOWN = 256
 
-/** The lines of a text in pieces, with the words that map makes of each. */
+/** Splits each line of a text into tokens, each with the keys that map emits for it. */
 function tokensOf(text: string, how: MapFunction): readonly (readonly Token[])[] {
   const name = `${how} ${text}`
   let lines = known.get(name)
@@ -141,7 +141,7 @@ const tokenOfWord = (how: MapFunction) => (text: string) => ({
   keys: map(toBytes(text), how).map(([key]) => toText(key)),
 })
 
-/** The key of a pair, which the figure parts from its value by a space. */
+/** Splits the line of an input pair into its key and its value, which the figure separates with a space. */
 function tokensOfPair(line: string): readonly Token[] {
   const space = line.lastIndexOf(' ')
   if (space < 0) return [{ text: line, keys: [] }]

@@ -4,7 +4,7 @@ import type { ReducePicture } from '../picture/reduces.ts'
 import styles from './boxes.module.css'
 import ink from './ink.module.css'
 
-/** The reduce attempts that run beside slow ones, under the reducers. */
+/** Draws the backup attempts of slow reducers below the reducer column. */
 export function Backups({
   reduces,
   layout,

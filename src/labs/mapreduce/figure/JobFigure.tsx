@@ -23,7 +23,10 @@ import { TilesFigure } from './TilesFigure.tsx'
 import { Titles } from './Titles.tsx'
 import { Featured, Followed } from './Words.tsx'
 
-/** A job without what moves: the nodes, and the columns from the splits to the output. */
+/**
+ * Draws the static part of a job: the nodes, and the columns from the splits to the output. Messages are drawn
+ * separately.
+ */
 export const JobFigure = memo(function JobFigure({ drawing }: { drawing: JobDrawing }) {
   const { layout, chips, titles } = drawing
   return (
@@ -142,7 +145,7 @@ function Columns({ drawing }: { drawing: JobDrawing }) {
   )
 }
 
-/** The box in which a step touches the word. */
+/** Returns the key of the box in which a step affects the followed word. */
 function placeTouched({ kind, map, reducer }: Touch): string {
   if (kind === 'map') return `map ${map}`
   if (kind === 'combine') return `partition ${map}`

@@ -2,7 +2,7 @@ import { uiFits, wrap } from '../drawing/fit.ts'
 import type { Box, JobLayout } from '../drawing/layout.ts'
 import ink from './ink.module.css'
 
-/** A text in as many lines as a box has room for under its title. */
+/** Draws a text wrapped into as many lines as fit under the title of a box. */
 export function Lines({
   text,
   box,
@@ -12,7 +12,7 @@ export function Lines({
 }: {
   text: string
   box: Box
-  /** Baseline of the title. */
+  /** The baseline of the box's title. */
   from: number
   pad: number
   letters: JobLayout['letters']

@@ -4,7 +4,7 @@ import { wordsInLine } from '../drawing/words.ts'
 import ink from './ink.module.css'
 import { Words } from './Words.tsx'
 
-/** A small job on a phone: a line of words for each task of the part that the event is in. */
+/** Draws a small job on a phone, with one row of text for each task in the visible section. */
 export function LinesFigure({ drawing: { tiles, layout, picture } }: { drawing: JobDrawing }) {
   const follow = useView((view) => view.follow)
   const { part, letters } = layout

@@ -10,7 +10,7 @@ import { Lines } from './Lines.tsx'
 import { Arrow } from './shapes.tsx'
 import { Words } from './Words.tsx'
 
-/** A map task: who runs it, and how far it is. */
+/** Draws a map task with its worker and its progress. */
 export function MapBox({
   map,
   box,
@@ -75,7 +75,7 @@ export function MapBox({
   )
 }
 
-/** The same with the pairs that map emits, beside the lines of its split. */
+/** Draws a map task with the pairs that it emits, aligned with the lines of its split. */
 function WideBox({
   map,
   lines,
@@ -138,7 +138,7 @@ interface Line {
   readonly tone: 'plain' | 'faint' | 'struck' | 'greenInk'
 }
 
-/** What a task says about itself, the most important first. */
+/** Returns the status lines of a task, most important first. */
 function linesOf({ standing, worker, down, lost, again, backup, byBackup, doing, pairs }: MapPicture): Line[] {
   if (standing === 'planned') return []
   const lines: Line[] = []

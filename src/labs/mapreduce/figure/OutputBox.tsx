@@ -15,7 +15,7 @@ import { Followable, Followed, litRow } from './Words.tsx'
 
 const WORDS = { none: 'empty', writing: 'writing', gone: 'no live replica' } as const
 
-/** An output file in HDFS: words and counts, once it is complete. */
+/** Draws an output file in HDFS. Its keys and values appear once the file is complete. */
 export function OutputBox({
   output,
   box,

@@ -7,7 +7,7 @@ import ink from './ink.module.css'
 import { Swatch } from './shapes.tsx'
 import { Followed, Words } from './Words.tsx'
 
-/** What a map leaves on its worker's disk: a row of pairs for each reducer. */
+/** Draws the output that a map task writes to its worker's disk, with one row of pairs for each reducer. */
 export function PartitionBox({
   map,
   box,
@@ -71,7 +71,7 @@ function Rows({ map, layout, active }: { map: MapPicture; layout: JobLayout; act
   })
 }
 
-/** In a small box: a swatch for each reducer, with the number of pairs where there is room. */
+/** The compact form for a small box: one swatch per reducer, with the number of pairs if it fits. */
 function Counts({
   partitions,
   box,

@@ -9,7 +9,7 @@ import { Lines } from './Lines.tsx'
 import { ReduceRows } from './ReduceRows.tsx'
 import { Arrow, Swatch } from './shapes.tsx'
 
-/** A reduce task: whose keys it gets, and each word with its values and what they add up to. */
+/** Draws a reduce task with its key range, and each key with its values and result. */
 export function ReduceBox({
   reduce,
   box,
@@ -29,7 +29,7 @@ export function ReduceBox({
   const side = Math.min(letters.text, box.height * 0.4)
   const head = headOf(box, layout)
   const pale = look === styles.pale
-  // The output of one that is done is in HDFS, and outlives its worker.
+  // A finished reducer's output is in HDFS, so it survives a crash of the worker.
   const isLost = down && standing !== 'done'
   const titleX = box.x + pad + side + 5 * zoom
   const right = box.x + box.width - pad
@@ -78,14 +78,17 @@ export function ReduceBox({
   )
 }
 
-/** The reducer's worker. Without the row of nodes it is named only after a failure or a backup. */
+/**
+ * Returns the label for the reducer's worker. If the row of nodes is hidden, the worker is named only after a failure
+ * or a backup.
+ */
 function statusOf({ worker, lost, byBackup }: ReducePicture, hasNodes: boolean): string {
   if (worker === undefined) return lost.length > 0 ? `${lost.at(-1)} ✕` : ''
   if (lost.length > 0 || byBackup) return `now ${worker}`
   return hasNodes ? worker : ''
 }
 
-/** In a small box: how many pieces are there, then the words with their counts. */
+/** Returns the text for a small box: the fetch progress at first, and later the words with their counts. */
 function summaryOf({ standing, pieces, rows }: ReducePicture): string {
   if (standing === 'planned' || standing === 'waiting') return ''
   if (standing === 'copying') {

@@ -4,7 +4,7 @@ import styles from './boxes.module.css'
 import ink from './ink.module.css'
 import { Arrow, CutCorner } from './shapes.tsx'
 
-/** The datanodes of a block's pipeline, in order: solid once they have stored it. */
+/** Draws the datanodes of each block's write pipeline in order. A replica becomes solid once it is stored. */
 export function Replicas({
   marks,
   layout,
@@ -12,7 +12,7 @@ export function Replicas({
 }: {
   marks: readonly ReplicaMark[]
   layout: JobLayout
-  /** How the copies of a split's block look while one follows a word. */
+  /** Returns the CSS class for the replicas of a split's block while a word is followed. */
   look: (split: number) => string | undefined
 }) {
   const { letters, zoom } = layout

@@ -6,7 +6,7 @@ import styles from './Shuffle.module.css'
 
 const TONES = { here: styles.here, asked: styles.asked, coming: styles.coming } as const
 
-/** The ways of the partitions to their reducers: those that are there in the colour of the reducer. */
+/** Draws the lines from the partitions to their reducers. The line of a fetched partition has its reducer's color. */
 export const Shuffle = memo(function Shuffle({ marks, zoom }: { marks: readonly ShuffleMark[]; zoom: number }) {
   return (
     <g className={styles.shuffle}>

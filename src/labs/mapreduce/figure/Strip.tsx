@@ -4,7 +4,7 @@ import type { JobLayout } from '../drawing/layout.ts'
 import { nameSize } from '../drawing/strip.ts'
 import styles from './Strip.module.css'
 
-/** The nodes: client, namenode and master, and the workers, each a tasktracker and a datanode. */
+/** Draws the client, the namenode, the master and the workers. Each worker is both a tasktracker and a datanode. */
 export const Strip = memo(function Strip({ chips, layout }: { chips: readonly ChipMark[]; layout: JobLayout }) {
   return (
     <g>

@@ -1,7 +1,7 @@
 import type { Thread } from '../drawing/thread.ts'
 import styles from './Words.module.css'
 
-/** The way of the word that one follows, as one thread as thick as its count. */
+/** Draws the path of the followed word. The line is thicker for a higher count. */
 export function ThreadLines({ thread }: { thread: Thread }) {
   return thread.marks.map(({ name, line, width, hasCome }) => (
     <path

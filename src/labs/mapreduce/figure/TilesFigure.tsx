@@ -4,7 +4,7 @@ import ink from './ink.module.css'
 import { identityFill } from './shapes.tsx'
 import styles from './TilesFigure.module.css'
 
-/** A job with too many tasks for boxes: a tile for each, and how many there are of each kind. */
+/** Draws a job that has too many tasks for boxes, with one tile per task and the number of tasks in each state. */
 export function TilesFigure({ drawing: { tiles, layout, picture } }: { drawing: JobDrawing }) {
   if (tiles === undefined) return null
   const { maps, reduces, copied } = tiles
@@ -73,7 +73,7 @@ function Grid({ grid, outline = false }: { grid: TileGrid; outline?: boolean }) 
   )
 }
 
-/** The names of the tasks, where tiles have room for them. */
+/** Draws the task names if the tiles are large enough. */
 function Names({ grid, count, letter }: { grid: TileGrid; count: number; letter: string }) {
   if (grid.side < 34) return null
   return Array.from({ length: count }, (_, i) => {
@@ -96,7 +96,7 @@ function Names({ grid, count, letter }: { grid: TileGrid; count: number; letter:
   })
 }
 
-/** "412 of 2,000 done, 12 run, 3 again". */
+/** Returns a text such as "412 of 2,000 done, 12 running, 3 rerunning". */
 function wordsOf({ counts }: TileGrid): string {
   const total = counts.waiting + counts.running + counts.again + counts.done
   const number = (count: number) => count.toLocaleString('en')

@@ -11,13 +11,13 @@ export const Followed = createContext<string | undefined>(undefined)
 /** The key that the headline quotes. */
 export const Featured = createContext<string | undefined>(undefined)
 
-/** Whether a piece of text stands for the word that the user follows. */
+/** Returns whether the keys of a piece of text include the followed word. */
 export function useIsFollowed(keys: readonly string[]): boolean {
   const followed = useContext(Followed)
   return followed !== undefined && keys.includes(followed)
 }
 
-/** Words that a click follows; the one that is followed is lit. */
+/** Draws words that the user can click to follow. The followed word is highlighted. */
 export function Words({ words, tone, size }: { words: readonly Word[]; tone: string; size: number }) {
   return words.map((word, i) => <OneWord key={i} word={word} tone={tone} size={size} />)
 }
@@ -33,14 +33,16 @@ export function OneWord({ word, tone, size }: { word: Word; tone: string; size: 
   )
 }
 
-/** What stands for a word: a click follows it, and it is lit while one does. */
+/**
+ * Wraps content that represents a word. Clicking it follows the word, and it is highlighted while the word is followed.
+ */
 export function Followable({
   keys,
   lit,
   children,
 }: {
   keys: Token['keys']
-  /** What is behind it then. */
+  /** The rectangle of the highlight behind the content. */
   lit: { readonly x: number; readonly y: number; readonly width: number; readonly height: number }
   children: React.ReactNode
 }) {
@@ -61,7 +63,7 @@ export function Followable({
   )
 }
 
-/** What is behind a whole line of a box while its word is followed. */
+/** Returns the highlight rectangle for a whole row of a box. */
 export function litRow({ x, y, width }: { x: number; y: number; width: number }, size: number) {
   return { x: x - 3, y: y - size * 0.92, width: width + 6, height: size * 1.2 }
 }

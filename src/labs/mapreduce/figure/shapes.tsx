@@ -2,7 +2,7 @@ import { fillOfLook, lookOf } from '../../../scene/identity.ts'
 import type { Box } from '../drawing/layout.ts'
 import styles from './boxes.module.css'
 
-/** A rectangle with a cut corner: a block or a file. */
+/** A rectangle with a folded corner, used for a block or a file. */
 export function CutCorner({ box, zoom, className = '' }: { box: Box; zoom: number; className?: string }) {
   const { x, y, width, height } = box
   const fold = Math.min(10 * zoom, height / 3)
@@ -14,12 +14,14 @@ export function CutCorner({ box, zoom, className = '' }: { box: Box; zoom: numbe
   )
 }
 
-/** The fill of a reducer's identity. */
+/** Returns the fill color or pattern that identifies a reducer. */
 export function identityFill(reducer: number): string {
   return fillOfLook(lookOf(reducer))
 }
 
-/** The sign of a reducer: solid, stripes or dots; an empty one where there is nothing for it. */
+/**
+ * A square in a reducer's pattern: solid, striped or dotted. It is only an outline if there is no data for the reducer.
+ */
 export function Swatch({
   reducer,
   x,

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useRef } from 'react'
 import type { openEditor } from './codeEditor.ts'
 
-/** A field for a function in JavaScript. Where `text` changes from outside, so does what is in it. */
+/** An editor field for one JavaScript function. Its content is replaced when the `text` prop changes from outside. */
 export function CodeField({
   label,
   text,
@@ -23,7 +23,8 @@ export function CodeField({
     if (element === null) return
     const view = open(element, label, first(), (now) => changed(now))
     editor.current = view
-    // Out of the shadow root, keys look as if nobody were typing: the page would take them for its own.
+    // Outside the shadow root, key events do not appear to come from a text field, so the page would treat them as
+    // shortcuts.
     const keep = (event: KeyboardEvent) => {
       if (event.key !== 'Escape') event.stopPropagation()
     }

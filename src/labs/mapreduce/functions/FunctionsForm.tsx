@@ -28,7 +28,10 @@ const NAMES = ['map', 'combine', 'reduce'] as const
 
 const isSameDraft = (a: Draft, b: Draft) => NAMES.every((name) => a[name] === b[name])
 
-/** The functions of the job in editors, with ready jobs to begin with. Nothing of it is in the run before it is sent. */
+/**
+ * A form for editing the job's functions, with example jobs to start from. Edits affect the run only after the user
+ * submits them.
+ */
 export function FunctionsForm({ onDone }: { onDone(): void }) {
   const config = useSession((session) => session.opened?.scenario.config as MapReduceConfig | undefined)
   const how = config !== undefined && mapOf(config) === 'pairs' ? 'pairs' : 'words'
@@ -122,14 +125,14 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
   )
 }
 
-/** The job that runs now, in one file. */
+/** Downloads the current job as one ZIP file. */
 function takeAway(): void {
   const scenario = editedRun()?.scenario
   if (scenario === undefined) return
   const { texts, input } = streamingBundle(scenario)
   const files = {
     ...Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, strToU8(text)])),
-    // Data is a string of bytes already.
+    // The input data is already a byte string, so it must not be encoded again.
     ...Object.fromEntries(Object.entries(input).map(([name, data]) => [name, strToU8(data, true)])),
   }
   download('hadoop-job.zip', 'application/zip', zipSync(files))
@@ -144,7 +147,10 @@ const TAKES = {
   pairs: { map: '(key, value) → [[key, value], …]', ...FOLD },
 } as const
 
-/** What the interpreter says of the functions before they have any input: that they cannot be read, or are none. */
+/**
+ * Evaluates the functions without input, and returns an error for each source that cannot be parsed or is not a
+ * function.
+ */
 function faultsOf(job: OwnJob): string[] {
   return NAMES.flatMap((name: FunctionName) => {
     const source = job[name]

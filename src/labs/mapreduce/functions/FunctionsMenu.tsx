@@ -3,10 +3,10 @@ import { Button } from '../../../ui/Button.tsx'
 import { CloseMoreActions } from '../../../ui/MoreActions.tsx'
 import { Popup } from '../../../ui/Popup.tsx'
 
-// The editor is larger than the rest of the lab.
+// Loaded on demand, because the editor is larger than the rest of the lab.
 const FunctionsForm = lazy(async () => ({ default: (await import('./FunctionsForm.tsx')).FunctionsForm }))
 
-/** What map, combine and reduce do: a ready job, or functions of the user's own. */
+/** A popup for choosing map, combine and reduce, either from an example job or as the user's own code. */
 export function FunctionsMenu() {
   const [open, setOpen] = useState(false)
   const closeMoreActions = use(CloseMoreActions)

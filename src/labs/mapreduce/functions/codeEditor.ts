@@ -20,8 +20,9 @@ const words = HighlightStyle.define([
 ])
 
 /**
- * An editor of JavaScript in `host`. It lives in a shadow root, because only there CodeMirror adopts its styles rather than
- * writing them into the page, which the page's policy forbids. Tab leaves it, as it leaves every field.
+ * Creates a JavaScript editor inside `host`. The editor uses a shadow root, because only there does CodeMirror use
+ * adopted style sheets. Elsewhere it writes a style element, which the Content Security Policy forbids. Tab moves the
+ * focus out of the editor, as in any other field.
  */
 export function openEditor(
   host: HTMLElement,

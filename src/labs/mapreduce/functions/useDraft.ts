@@ -11,7 +11,10 @@ interface DraftState {
   readonly replaced?: Draft | undefined
 }
 
-/** Drafts that have not been run, by the job that they started from. They outlive the form, which closes on any outside click. */
+/**
+ * Drafts that have not been run, keyed by the job that they started from. They outlive the form, which closes on any
+ * outside click.
+ */
 const drafts = new Map<string, DraftState>()
 
 /** The state of the form for a job's functions. Call `forget` when the draft has become part of the scenario. */

@@ -17,7 +17,10 @@ import { type BlockPicture, type HdfsPicture, hdfsPictureOf } from './picture/pi
 import { reasonsOfCopies } from './picture/reasons.ts'
 import { datanodeWords } from './words.ts'
 
-/** The block that is selected or in the event: its copies, and why the next one goes where it goes. Or the node that is selected. */
+/**
+ * Shows the replicas of the selected block, or of the block in the current event, and explains where its next replica
+ * goes. If a node is selected, shows that node instead.
+ */
 export function BlockPane() {
   const opened = useSession((session) => session.opened)
   const chosen = useView((view) => view.selected)
@@ -73,7 +76,7 @@ function Block({
   namenode,
 }: {
   block: BlockPicture
-  /** Why each datanode has it. */
+  /** The reason why each datanode was chosen for a replica, by datanode name. */
   reasons: ReadonlyMap<string, string>
   picture: HdfsPicture
   namenode: NamenodeState

@@ -5,10 +5,10 @@ import styles from './BlockPane.module.css'
 import type { HdfsPicture } from './picture/picture.ts'
 import { type CandidateStatus, formatStatus, type Reason, reasonsFor, sentenceOf } from './picture/reasons.ts'
 
-/** More datanodes than this stand together by what is said of them. */
+/** With more datanodes than this, the list groups them by status. */
 const MOST_SINGLE = 12
 
-/** Why the next copy of a block goes where it goes, or why there is none. */
+/** Explains why a datanode was chosen for the next replica of a block, or why no datanode can be chosen yet. */
 export function BlockWhy({
   block,
   picture,

@@ -15,7 +15,7 @@ import styles from '../ActionBar.module.css'
 import { useStageLayers } from '../layers.ts'
 import { workersIn } from '../picture/picture.ts'
 
-/** What users can ask of the file system, and what can happen to its datanodes. */
+/** The buttons under the HDFS figure, for file operations and for crashing or recovering datanodes. */
 export function HdfsActions({ world, selected }: { world: World<MapReduceState>; selected: Address | undefined }) {
   const { layers } = useStageLayers()
   const control = useOneOpen()
@@ -115,7 +115,7 @@ export function HdfsActions({ world, selected }: { world: World<MapReduceState>;
   )
 }
 
-/** "notes.txt", or "notes2.txt" where there is one. */
+/** Returns "notes.txt", or "notes2.txt" and so on if that name is taken. */
 function newName(files: readonly string[]): string {
   for (let i = 1; ; i++) {
     const name = `notes${i === 1 ? '' : i}.txt`

@@ -1,6 +1,6 @@
 import { Checks } from '../../../ui/Checks.tsx'
 
-/** The properties of the file system; those of a job mean nothing here. */
+/** Lists the invariants of the file system. The job invariants are hidden because they do not apply. */
 export function HdfsChecks() {
   return <Checks hidden={['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount']} />
 }

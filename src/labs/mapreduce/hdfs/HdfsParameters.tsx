@@ -7,7 +7,7 @@ import { inRacks, racksOf } from './racks.ts'
 
 const MOST_COPIES = 10
 
-/** The parameters of HDFS alone; each change runs it again at once. */
+/** The parameter controls for an HDFS-only scenario. Every change reruns the scenario immediately. */
 export function HdfsParameters({ scenario }: { scenario: Scenario }) {
   const config = scenario.config as MapReduceConfig
   const datanodes = workersOf(config).length

@@ -19,7 +19,7 @@ import { menuOf } from './menu.ts'
 import { hdfsPictureOf } from './picture/picture.ts'
 import { seatingOf } from './picture/seating.ts'
 
-/** HDFS as a thing of its own: the namenode's map over the racks and their disks. */
+/** The HDFS stage. It shows the namenode's metadata above the racks and their datanodes. */
 export function HdfsStage({ opened }: { opened: Opened }) {
   const { frame, scenario, recording, recordingOn } = opened
   const config = scenario.config as MapReduceConfig
@@ -39,7 +39,8 @@ export function HdfsStage({ opened }: { opened: Opened }) {
     ],
     [picture],
   )
-  // In a projection nothing jumps; the page gives all of its room to what is there now.
+  // Presenter mode reserves a slot for every block, so that nothing jumps between steps. Otherwise the current blocks
+  // use all the space.
   const seating = useMemo(
     () => (presenting && !recordingOn ? seatingOf(recording, config) : undefined),
     [presenting, recordingOn, recording, config],

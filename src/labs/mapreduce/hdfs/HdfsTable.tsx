@@ -2,10 +2,10 @@ import { nthBlock } from '../../../protocols/mapreduce/hdfs/nthBlock.ts'
 import { TwinTable, TwinTables } from '../../../ui/TwinTable.tsx'
 import type { BlockPicture, HdfsPicture } from './picture/picture.ts'
 
-/** More rows than this are not read by anybody; the figure counts the rest. */
+/** Nobody reads a longer table. The figure still counts the remaining blocks. */
 const MOST_ROWS = 200
 
-/** Files with the places of their blocks, what is to be copied, and the disks: what the figure shows. */
+/** The table view of HDFS. It lists the block locations, the re-replication queue and the blocks on each datanode. */
 export function HdfsTable({ picture }: { picture: HdfsPicture }) {
   const { files, lacking, racks } = picture
   const blocks = files.flatMap((file) => file.blocks.map((block) => ({ block, file })))

@@ -12,13 +12,16 @@ import { Sheet } from './figure/Sheet.tsx'
 import { hdfsPictureOf } from './picture/picture.ts'
 
 const GAP = 6
-/** A block with the space beside it. */
+/** The width and maximum height of a block, and the gap after it. */
 const BLOCK = { width: 19, most: 22, gap: 4 } as const
 
-/** Where on its way a message is: before the datanodes, which lie over the rest. */
+/**
+ * The position of a message's dot, as a fraction of its line. It lies before the datanodes, which cover the rest of the
+ * line.
+ */
 const DOT_AT = 0.35
 
-/** HDFS, small and without words: the client beside the namenode, racks of datanodes with their blocks. */
+/** A thumbnail of HDFS without text: the client and the namenode, above racks of datanodes with their blocks. */
 export function SmallHdfs({
   frame,
   config,
@@ -111,7 +114,9 @@ export function SmallHdfs({
   )
 }
 
-/** The way from the edge of one box to that of the other: from the upper or the left one. */
+/**
+ * Returns the line between the edges of two boxes. It starts at the upper box, or at the left box if they are level.
+ */
 function between(a: Box, b: Box): { readonly start: Point; readonly end: Point } {
   const middle = ({ x, width }: Box) => x + width / 2
   if (a.y === b.y) {

@@ -5,7 +5,7 @@ import type { MenuItem } from '../../../ui/Menu.tsx'
 import { nodeActions } from '../nodeActions.ts'
 import type { HdfsPicture } from './picture/picture.ts'
 
-/** What can be done to a node or a block now. */
+/** Returns the actions that are available for a node or a block now. */
 export function menuOf(id: string, world: World<MapReduceState>, { files }: HdfsPicture): MenuItem[] {
   if (world.status(id) !== undefined) return nodeActions(id, world, { hasJob: false })
   const file = files.find(({ blocks }) => blocks.some((block) => block.id === id))

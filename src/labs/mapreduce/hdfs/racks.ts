@@ -1,11 +1,13 @@
 import { type MapReduceConfig, workersOf } from '../../../protocols/mapreduce/config.ts'
 
-/** The names of the racks, in the order of their first datanodes. */
+/** Returns the names of the racks, in the order of their first datanodes. */
 export function racksOf(config: Pick<MapReduceConfig, 'workers'>): string[] {
   return [...new Set(workersOf(config).map(({ rack }) => rack))]
 }
 
-/** The configuration with its datanodes spread over so many racks, neighbours in one rack. */
+/**
+ * Returns the configuration with its datanodes spread evenly over `count` racks. Consecutive datanodes share a rack.
+ */
 export function inRacks(config: MapReduceConfig, count: number): MapReduceConfig {
   const racks = racksOf(config).slice(0, count)
   const prefix = (racks[0] ?? 'rack1').replace(/\d+$/, '')

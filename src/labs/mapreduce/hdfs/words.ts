@@ -3,7 +3,7 @@ import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { counted, nodeWords } from '../words.ts'
 import type { HdfsPicture } from './picture/picture.ts'
 
-/** What there is to say about a node where there is no job. */
+/** Returns a one-line summary of a node for the HDFS view. */
 export function datanodeWords(node: string, world: World<MapReduceState>, { racks }: HdfsPicture): string {
   const datanode = racks.flatMap(({ datanodes }) => datanodes).find(({ name }) => name === node)
   if (datanode === undefined) return nodeWords(world, node)

@@ -12,7 +12,10 @@ import { type Amount, type ShuffledBytes, shuffledBytes } from '../picture/shuff
 import styles from './BytesShuffled.module.css'
 import { Counters } from './Counters.tsx'
 
-/** What crosses the network in the shuffle, with the combiner and without; and Hadoop's counters. */
+/**
+ * Compares the bytes that the shuffle sends with and without the combiner. It also has the button for Hadoop's
+ * counters.
+ */
 export function BytesShuffled({ opened }: { opened: Opened }) {
   const world = opened.frame as World<MapReduceState>
   const config = opened.scenario.config as MapReduceConfig
@@ -60,7 +63,10 @@ function CombinerSwitch({ on }: { on: boolean }) {
   )
 }
 
-/** The counted amount is solid as far as it has been fetched, and pale beyond; the other is an outline. */
+/**
+ * The bar for the current setting is solid up to the bytes fetched so far, and pale beyond. The bar for the other
+ * setting is an outline.
+ */
 function Bar({
   name,
   amount,
@@ -90,7 +96,7 @@ function Bar({
   )
 }
 
-/** "The combiner merges 25 pairs into 13." */
+/** Returns a note such as "The combiner merges 25 pairs into 13." */
 function noteOf({ with: combined, without, combiner, fetched }: ShuffledBytes): string {
   if (without.pairs === 0) return 'No map task has finished yet.'
   const number = (value: number) => value.toLocaleString('en')

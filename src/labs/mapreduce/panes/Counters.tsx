@@ -3,7 +3,9 @@ import type { Job } from '../../../protocols/mapreduce/state.ts'
 import { Popup } from '../../../ui/Popup.tsx'
 import styles from './Counters.module.css'
 
-/** What the counters count. They have Hadoop's names and numbers, but for `SHUFFLED_BYTES`, which Hadoop has not. */
+/**
+ * The counters have the same names and values as in Hadoop, except for `SHUFFLED_BYTES`, which Hadoop does not have.
+ */
 const MEANINGS: Readonly<Record<string, string>> = {
   MAP_INPUT_RECORDS: 'Lines read by map tasks',
   MAP_OUTPUT_RECORDS: 'Pairs emitted by map tasks',
@@ -23,7 +25,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
   NUM_KILLED_REDUCES: 'Reduce task attempts that the master stopped or whose worker crashed',
 }
 
-/** The counters of the job, each with what it counts. */
+/** A popup that lists the job's counters with their values and descriptions. */
 export function Counters({ job }: { job: Job | null }) {
   const values = counters(job)
   return (

@@ -1,13 +1,13 @@
 import { useView } from '../../../store/view.ts'
 import { Checks } from '../../../ui/Checks.tsx'
 
-/** What is about HDFS alone. */
+/** The invariants that concern only HDFS. */
 const OF_HDFS = ['BlocksReplicated', 'NoDataThroughNamenode', 'ReadsReturnWhatWasWritten', 'AppendedAtLeastOnce']
 
-/** What a job does not do. */
+/** These invariants never apply to a job, because a job does not append records. */
 const OF_HDFS_ALONE = ['AppendedAtLeastOnce']
 
-/** While one follows a word, those about counts are left. */
+/** Lists the invariants of a job. While a word is followed, only the invariants about counts are shown. */
 export function JobChecks() {
   const following = useView((view) => view.followed !== undefined)
   return <Checks hidden={following ? OF_HDFS : OF_HDFS_ALONE} />

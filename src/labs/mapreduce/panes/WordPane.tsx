@@ -15,11 +15,11 @@ import { keysOf } from '../picture/keys.ts'
 import { useTrail } from '../useTrail.ts'
 import styles from './WordPane.module.css'
 
-/** So many words are offered before one asks for more. */
+/** The number of words shown before the user asks for more. */
 const OFFERED = 9
 const MOST_OFFERED = 60
 
-/** The word that the user follows: what became of it in each phase, and the steps that touch it. */
+/** Shows what happened to the followed word in each phase, with buttons that jump to the steps that affect it. */
 export function WordPane() {
   const opened = useSession((session) => session.opened)
   const word = useView((view) => view.followed)
@@ -72,7 +72,7 @@ export function WordPane() {
   )
 }
 
-/** Where no word is followed yet: the field and the words. */
+/** The search field and the suggested words, for choosing a word to follow. */
 export function WordSearch() {
   return (
     <div className={styles.search}>
@@ -82,7 +82,7 @@ export function WordSearch() {
   )
 }
 
-/** The field that names the word, and finds another one. */
+/** A field that shows the followed word and searches for another word. */
 function Finder() {
   const word = useView((view) => view.followed)
   const follow = useView((view) => view.follow)
@@ -124,7 +124,7 @@ function Finder() {
 
 const startsWith = (key: string, text: string) => key.toLowerCase().startsWith(text.toLowerCase())
 
-/** Words to follow, the most frequent first. */
+/** Lists words to follow, most frequent first. */
 function Others() {
   const word = useView((view) => view.followed)
   const follow = useView((view) => view.follow)
@@ -159,7 +159,7 @@ function Others() {
   )
 }
 
-/** The words of the job's output at the end of the run, as far as it is recorded. */
+/** Returns the words in the job's output at the last recorded step. */
 function useWords() {
   const opened = useSession((session) => session.opened)
   const { recording, length = 0, scenario } = opened ?? {}

@@ -9,7 +9,7 @@ import { beatLine, heartbeatsOf } from '../timeline/heartbeats.ts'
 import { seconds, workerWords } from '../words.ts'
 import styles from './Workers.module.css'
 
-/** So many heartbeats fit into a line. */
+/** The number of heartbeats that fit on the line. */
 const BEATS = 5
 const LINE_WIDTH = 84
 
@@ -22,7 +22,7 @@ export function Workers({ opened }: { opened: Opened }) {
   const workers = useMemo(() => workersIn(world), [world])
   const window_us = BEATS * heartbeat_s * 1e6
   return (
-    // Many workers scroll; the box takes the focus so that the keyboard scrolls it, too.
+    // A long list scrolls. The box is focusable so that it can be scrolled with the keyboard.
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
     <div className={styles.workers} tabIndex={0} role="region" aria-label="Workers">
       <table>

@@ -8,14 +8,14 @@ import type {
   TaskKind,
 } from '../../../protocols/mapreduce/state.ts'
 
-/** Which attempt an id names: `m2.1` is the second attempt at map 2. */
+/** The parts of an attempt ID. For example, `m2.1` is the second attempt of map task 2. */
 export interface AttemptName {
   readonly kind: TaskKind
   readonly task: number
   readonly attempt: number
 }
 
-/** Reads an attempt's id; undefined where a text is none, such as the name of another writer. */
+/** Parses an attempt ID. Returns undefined for any other text, such as the name of another writer. */
 export function parseAttempt(id: string): AttemptName | undefined {
   const match = /^([mr])(\d+)\.(\d+)$/.exec(id)
   if (match === null) return undefined
@@ -25,19 +25,19 @@ export function parseAttempt(id: string): AttemptName | undefined {
 export const hasEnded = ({ phase }: MapAttempt | ReduceAttempt): boolean =>
   phase === 'done' || phase === 'failed' || phase === 'killed'
 
-/** Where a task stands, as far as one can see from outside. */
+/** The status of a task, derived from the master's records of its attempts. */
 export interface TaskStanding {
-  /** The attempt that counts or, before there is one, the first that runs; undefined while none does. */
+  /** The attempt whose output was accepted, or else the first running attempt. Undefined if there is neither. */
   readonly main: AttemptRecord | undefined
-  /** The attempt that runs beside a slow one. */
+  /** The backup attempt that runs in addition to a slow attempt. */
   readonly backup: AttemptRecord | undefined
-  /** Workers on which attempts at it, or their output, were lost, in order. */
+  /** The workers on which an attempt or its output was lost, in order. */
   readonly lost: readonly string[]
-  /** Whether `main` is a second try after a failure. */
+  /** Whether `main` is a retry after a failure. */
   readonly again: boolean
 }
 
-/** @param counting the number of the attempt that counts, if there is one. */
+/** @param acceptedAttempt the number of the attempt whose output was accepted, if any. */
 export function standingOf(attempts: readonly AttemptRecord[], counting: number | undefined): TaskStanding {
   const running = attempts.filter((attempt) => attempt.state === 'running')
   const main =
@@ -51,13 +51,15 @@ export function standingOf(attempts: readonly AttemptRecord[], counting: number 
   }
 }
 
-/** A map attempt as its worker knows it; undefined where it has not begun, or is forgotten. */
+/**
+ * Returns a worker's state for a map attempt. Undefined if the attempt has not started or the worker no longer has it.
+ */
 export function mapAttempt(world: World<MapReduceState>, worker: string, id: AttemptId): MapAttempt | undefined {
   const state = world.state(worker)
   return state?.role === 'worker' ? state.maps[id] : undefined
 }
 
-/** A reduce attempt as its worker knows it. */
+/** Returns a worker's state for a reduce attempt. */
 export function reduceAttempt(world: World<MapReduceState>, worker: string, id: AttemptId): ReduceAttempt | undefined {
   const state = world.state(worker)
   return state?.role === 'worker' ? state.reduces[id] : undefined

@@ -23,7 +23,7 @@ export interface Details {
 const MAX_ROWS = 5
 const MAX_LISTED_PAIRS = 3
 
-/** The input splits before the job starts, then the task that the last step is about. */
+/** Describes the input splits before the job starts, and afterward the task that the last step concerns. */
 export function detailsOf(picture: JobPicture, phase: Phase, last: Step<unknown> | undefined): Details {
   const { splits, maps, reduces } = picture
   const isMapping = phase === 'map' || phase === 'combine'
@@ -41,7 +41,7 @@ export function detailsOf(picture: JobPicture, phase: Phase, last: Step<unknown>
   }
 }
 
-/** The task on the worker that received or sent the step's message, preferring an unfinished one. */
+/** Returns the task on the worker that received or sent the step's message. Unfinished tasks are preferred. */
 function taskOfStep<T extends MapPicture | ReducePicture>(
   tasks: readonly T[],
   last: Step<unknown> | undefined,

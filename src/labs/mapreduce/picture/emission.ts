@@ -6,11 +6,11 @@ import type { Bytes, MapAttempt, MapFunction, Pair, Value } from '../../../proto
 import { shownValue, toText } from '../../../protocols/mapreduce/text.ts'
 import { emittedOf, type JobShape, map } from '../../../protocols/mapreduce/wordCount.ts'
 
-/** What map emits, as far as a drawing could show it. */
+/** The pairs that map emits, limited to the lines that the figure can show. */
 export interface Emission {
-  /** The pairs of each line, keys as text. */
+  /** The pairs for each input line, with the keys decoded to text. */
   readonly lines: readonly (readonly Pair[])[]
-  /** How many there are of all lines; undefined where there are more lines than are shown. */
+  /** The total number of pairs. Undefined if the split has more lines than are shown. */
   readonly count: number | undefined
 }
 
@@ -18,7 +18,10 @@ type Functions = Pick<JobShape, 'own' | 'map'>
 
 const known = new WeakMap<FileRead, Emission>()
 
-/** The pairs that an attempt has emitted; undefined before it has. No state keeps them: they follow from what it read. */
+/**
+ * Returns the pairs that an attempt has emitted, or undefined if it has not emitted yet. No node stores them, so they
+ * are recomputed from the attempt's input.
+ */
 export function emissionOf(attempt: MapAttempt | undefined, functions: Functions): Emission | undefined {
   if (attempt?.phase !== 'writing' && attempt?.phase !== 'done') return undefined
   let emission = known.get(attempt.read)
@@ -34,10 +37,10 @@ export function emissionOf(attempt: MapAttempt | undefined, functions: Functions
   return emission
 }
 
-/** The values of the pairs with a key that an attempt has emitted. */
+/** Returns the values that an attempt has emitted for a key. */
 export function valuesEmitted({ split, read }: MapAttempt, key: Bytes, functions: Functions): Value[] {
   const records = recordsIn(split, read.data, functions.map)
-  // What the user's own functions make of a line cannot be told.
+  // A custom map function can emit any key for any line, so the lines cannot be filtered first.
   const wanted = functions.own === undefined ? records.flatMap(partsWith(key, functions.map)) : records
   return pairsOf(wanted, { split }, functions)
     .flat()
@@ -45,11 +48,14 @@ export function valuesEmitted({ split, read }: MapAttempt, key: Bytes, functions
     .map(([, value]) => shownValue(value))
 }
 
-/** What of a line can have a key: to map all of a large text again would take seconds. */
+/**
+ * Returns a filter for the parts of a line that may contain the key. Running map again on a whole large text would take
+ * seconds.
+ */
 function partsWith(key: Bytes, how: MapFunction): (record: Bytes) => Bytes[] {
   if (how !== 'plainWords') return (record) => (record.includes(key) ? [record] : [])
   const word = toText(key)
-  // How Σ is written small depends on what follows it.
+  // The lowercase form of Σ depends on the next character, so a substring test is unreliable for such words.
   const isAnywhere = /[σς]/.test(word)
   const mayHave = (part: Bytes) => isAnywhere || toText(part).toLowerCase().includes(word)
   return (record) =>
@@ -60,7 +66,7 @@ function partsWith(key: Bytes, how: MapFunction): (record: Bytes) => Bytes[] {
       : []
 }
 
-/** None where a function of the user's own fails: its task says why. */
+/** Runs map on the records. Returns no pairs if a custom function fails, because the task itself reports that error. */
 function pairsOf(
   records: readonly Bytes[],
   { split }: Pick<MapAttempt, 'split'>,

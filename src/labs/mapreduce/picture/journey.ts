@@ -2,18 +2,18 @@ import type { JobShape } from '../../../protocols/mapreduce/wordCount.ts'
 import { formatPair } from '../../../protocols/mapreduce/words.ts'
 import type { Touch, TouchKind } from './trail.ts'
 
-/** What became of a word in one phase of the job. */
+/** A summary of the followed word in one phase of the job. */
 export interface Stage {
   readonly kind: TouchKind | 'text'
-  /** How many places, pairs or lines; undefined before there are any. */
+  /** The number of occurrences, pairs or lines. Undefined while there are none. */
   readonly count: number | undefined
-  /** What is counted: "pairs from map". */
+  /** The noun for the count, such as "pairs emitted". */
   readonly words: string
-  /** Where they are, or how many from where. */
+  /** Where the counted items are, or how many came from each task. */
   readonly places: string
 }
 
-/** The word's way in numbers: from its places in the text to its line in the output. */
+/** Returns the counts for a word in each phase, from its occurrences in the text to its line in the output. */
 export function journeyOf(word: string, touches: readonly Touch[], { own, map, combiner }: JobShape): readonly Stage[] {
   const emitted = latest(touches, 'map')
   const left = latest(touches, 'combine')
@@ -37,7 +37,7 @@ export function journeyOf(word: string, touches: readonly Touch[], { own, map, c
     map === 'pairs'
       ? stage('text', times, 'pair in the input', splits(inSplits), 'pairs in the input')
       : stage('text', times, 'time in the text', splits(inSplits), 'times in the text')
-  // What the user's own map makes of a text need not be in it.
+  // A custom map function can emit keys that do not occur in the text, so the text phase is left out.
   const first = own === undefined ? [text] : []
   const uncombined = shuffled.length > 0 && shuffled.length === left.length ? uncombinedBytes(shuffled, times) : bytes
   return [
@@ -64,13 +64,13 @@ export function journeyOf(word: string, touches: readonly Touch[], { own, map, c
   ]
 }
 
-/** What the same word takes in as many pairs as map emitted. */
+/** Estimates the bytes that the shuffle would send for this word without a combiner. */
 function uncombinedBytes(shuffled: readonly Touch[], times: number): number {
   const [first] = shuffled
   return first === undefined ? 0 : (first.bytes / first.values.length) * times
 }
 
-/** Of each map the last step of a kind: a map that ran again counts once. */
+/** Returns the last event of a kind for each map task, so that a re-executed task counts only once. */
 function latest(touches: readonly Touch[], kind: TouchKind): readonly Touch[] {
   const found = new Map(touches.filter((touch) => touch.kind === kind).map((touch) => [touch.map, touch]))
   return [...found.values()].sort((a, b) => (a.map ?? 0) - (b.map ?? 0))
@@ -80,7 +80,7 @@ const valuesText = ({ values }: Touch) => values.join(' and ')
 
 const splits = (indexes: readonly string[]) => `split${indexes.length === 1 ? '' : 's'} ${listed(indexes)}`
 
-/** "3 and 1", "1, 2 and 4 more". */
+/** Formats a list such as "3 and 1" or "1, 2 and 4 more". */
 function listed(names: readonly string[], and = ' and '): string {
   if (names.length > 3) return `${names.slice(0, 2).join(', ')} and ${names.length - 2} more`
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')}${and}${names.at(-1)}`

@@ -4,7 +4,7 @@ import type { MapReduceState, Pair } from '../../../protocols/mapreduce/state.ts
 import { outputPictures } from './outputs.ts'
 import { shapeOf } from './picture.ts'
 
-/** The words of the output with their counts, the most frequent first; none before there is an output. */
+/** Returns the words in the output with their counts, most frequent first. Empty until there is output. */
 export function keysOf(world: World<MapReduceState>, config: MapReduceConfig): readonly Pair[] {
   const { reducers } = shapeOf(world, config)
   const outputs = outputPictures(world, Array(reducers).fill(false), true)

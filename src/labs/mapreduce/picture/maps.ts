@@ -15,52 +15,55 @@ import { mapAttempt, standingOf } from './attempts.ts'
 import { type Emission, emissionOf } from './emission.ts'
 import type { SplitPicture } from './splits.ts'
 
-/** A partition of a map's output, for one reducer. */
+/** The part of a map task's output that goes to one reducer. */
 export interface PartitionPicture {
   readonly records: number
   readonly bytes: number
-  /** Its first pairs, keys as text. */
+  /** The first pairs, with the keys decoded to text. */
   readonly pairs: readonly Pair[]
-  /** All of them. */
+  /** All pairs, serialized. */
   readonly data: Bytes
 }
 
 /** A map task as the figure shows it. */
 export interface MapPicture {
   readonly index: number
-  /** `planned`: there is no job yet. `done`: its output can be had. */
+  /** `planned` means that the job has not started yet. `done` means that the output can be fetched. */
   readonly standing: 'planned' | 'waiting' | 'running' | 'done'
-  /** Who runs it, or ran it. */
+  /** The worker that runs or ran the task. */
   readonly worker: string | undefined
-  /** That worker has crashed, whether the master knows or not. */
+  /** Whether that worker has crashed, even if the master has not noticed yet. */
   readonly down: boolean
-  /** Workers on which it, or its output, was lost. */
+  /** The workers on which an attempt or its output was lost. */
   readonly lost: readonly string[]
   readonly again: boolean
-  /** Who runs a backup beside a slow attempt. */
+  /** The worker that runs a backup attempt. */
   readonly backup: string | undefined
-  /** The attempt that counts was a backup. */
+  /** Whether the main attempt is a backup attempt. */
   readonly byBackup: boolean
   readonly doing: 'starting' | 'reading' | 'mapping' | 'writing' | undefined
-  /** Its pairs as map emits them; undefined where it has not, or where they are not drawn. */
+  /** The pairs that map emitted. Undefined if it has not emitted yet, or if pairs are not drawn. */
   readonly emission: Emission | undefined
-  /** Pairs that map emitted, before they were combined. */
+  /** The number of pairs that map emitted, before the combiner. */
   readonly pairs: number | undefined
-  /** The map that has read its split, which is a part of one line: this one has nothing to do. */
+  /**
+   * Set if this task's split lies entirely within one line. It is the index of the map task that reads that line, so
+   * this task has nothing to do.
+   */
   readonly lineOf: number | undefined
-  /** One for each reducer; undefined while there is no output. */
+  /** One partition per reducer. Undefined while there is no output. */
   readonly partitions: readonly PartitionPicture[] | undefined
 }
 
-/** More pairs of a partition than this fit no drawing. */
+/** The figure never has space for more pairs per partition. */
 const SHOWN_PAIRS = 12
 
-/** The map tasks of the job; before there is one, a planned one for each split. */
+/** Returns the job's map tasks. Before the job starts, returns one planned task per split. */
 export function mapPictures(
   world: World<MapReduceState>,
   job: Job | null,
   splits: readonly SplitPicture[],
-  /** The functions of the job, where its pairs are wanted. */
+  /** The job's functions. Pass undefined to skip computing the pairs. */
   functions: JobShape | undefined,
 ): MapPicture[] {
   if (job === null || job.maps.length === 0) return splits.map(({ index }) => planned(index))

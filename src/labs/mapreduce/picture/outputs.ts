@@ -7,12 +7,12 @@ import { contentOf } from './splits.ts'
 /** A file that a reducer writes to HDFS. */
 export interface OutputPicture {
   readonly index: number
-  /** `gone`: no live datanode has it. */
+  /** `gone` means that a block of the file has no replica on a live datanode. */
   readonly standing: 'none' | 'writing' | 'stored' | 'gone'
   readonly pairs: readonly Pair[]
 }
 
-/** The output files. `writing` says which reducers write theirs now. */
+/** Returns the output files. `writing` says for each reducer whether it is writing its file now. */
 export function outputPictures(
   world: World<MapReduceState>,
   writing: readonly boolean[],
@@ -32,7 +32,7 @@ export function outputPictures(
   })
 }
 
-/** The last few files that were read, because each frame shows the same ones. */
+/** Recently parsed files are cached, because every frame shows the same files. */
 const known = new Map<Bytes, readonly Pair[]>()
 const MOST_KNOWN = 64
 

@@ -5,7 +5,7 @@ import type { JobPicture } from './picture.ts'
 export const PHASES = ['input', 'map', 'combine', 'shuffle', 'reduce', 'output'] as const
 export type Phase = (typeof PHASES)[number]
 
-/** The phase that a job is in. Tasks overlap, so the last step decides between map and combine. */
+/** Returns the phase that a job is in. Tasks overlap, so the last step decides between map and combine. */
 export function phaseOf({ maps, reduces }: JobPicture, last: Step<unknown> | undefined): Phase {
   if (maps.every(({ standing }) => standing === 'planned')) return 'input'
   if (reduces.every(({ standing }) => standing === 'done')) return 'output'

@@ -11,13 +11,13 @@ import { type Pipeline, pipelinesOf } from './pipelines.ts'
 import { type ReducePicture, reducePictures } from './reduces.ts'
 import { plannedSplits, type SplitPicture, splitPictures } from './splits.ts'
 
-/** A job at one moment, column by column, read from the states of all nodes. */
+/** The state of a job for one frame, column by column, collected from the states of all nodes. */
 export interface JobPicture {
   readonly job: Job | null
-  /** How the job treats its pairs. */
+  /** The job's functions and partitioning settings. */
   readonly shape: JobShape
   readonly splits: readonly SplitPicture[]
-  /** While the input is written to HDFS: where each block goes. */
+  /** The write pipeline of each block, while the input is being written to HDFS. */
   readonly pipelines: readonly Pipeline[]
   readonly maps: readonly MapPicture[]
   readonly reduces: readonly ReducePicture[]
@@ -25,9 +25,9 @@ export interface JobPicture {
 }
 
 /**
- * Reads the picture of a frame.
+ * Builds the view model for a frame.
  *
- * @param detailed whether texts and pairs are wanted, or only how things stand.
+ * @param detailed whether to include texts and pairs, or only the status of each task.
  */
 export function pictureOf(frame: Frame<unknown>, focus: Focus, config: MapReduceConfig, detailed: boolean): JobPicture {
   const world = frame as World<MapReduceState>
@@ -53,7 +53,7 @@ export function pictureOf(frame: Frame<unknown>, focus: Focus, config: MapReduce
   }
 }
 
-/** The master's job; null before it is submitted. */
+/** Returns the master's job, or null before it is submitted. */
 export function jobOf(world: World<MapReduceState>): Job | null {
   const master = world.state(MASTER)
   return master?.role === 'master' ? master.job : null
@@ -64,12 +64,12 @@ export function clientOf(world: World<MapReduceState>): ClientState | undefined 
   return client?.role === 'client' ? client : undefined
 }
 
-/** The workers, in the order of the scenario. */
+/** Returns the workers in the order of the scenario. */
 export function workersIn(world: World<MapReduceState>): string[] {
   return world.addresses.filter((address) => world.state(address)?.role === 'worker').map(String)
 }
 
-/** How many maps and reduces the job has, or will have. */
+/** Returns how many map and reduce tasks the job has, or will have once it starts. */
 export function shapeOf(
   world: World<MapReduceState>,
   config: MapReduceConfig,

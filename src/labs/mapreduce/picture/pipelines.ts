@@ -3,17 +3,17 @@ import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { type ClientState, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { blockName, type SplitPicture } from './splits.ts'
 
-/** The datanodes that a block of the input goes through, beside the split that begins with it. */
+/** The datanodes that an input block passes through. They are drawn beside the first split in that block. */
 export interface Pipeline {
-  /** Index of the split. */
+  /** The index of the split. */
   readonly split: number
-  /** The block by its id in HDFS, and by its file and index (`blockName`). */
+  /** The block's ID in HDFS, and its key made of file and index (see `fileBlockKey`). */
   readonly id: string
   readonly name: string
   readonly replicas: readonly { readonly worker: string; readonly stored: boolean }[]
 }
 
-/** Where the blocks of the input go, as far as that is known: those that are stored, and the one on its way. */
+/** Returns the pipelines that are known so far: those of the stored input blocks and of the block being written. */
 export function pipelinesOf(
   world: World<MapReduceState>,
   client: ClientState,

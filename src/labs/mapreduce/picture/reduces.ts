@@ -22,23 +22,26 @@ import type { Focus } from '../../../scene/focus.ts'
 import { reduceAttempt, standingOf } from './attempts.ts'
 import type { MapPicture } from './maps.ts'
 
-/** A word at its reducer. */
+/** One key at its reducer, with its values. */
 export interface ReduceRow {
   readonly word: string
-  /** Values that are there; none where the word is still to come. */
+  /** The values that arrived in earlier steps. Empty if the word has not arrived yet. */
   readonly values: readonly Value[]
-  /** Values that the event brings. */
+  /** The values that arrived in the current step. */
   readonly fresh: readonly Value[]
-  /** What reduce made of them. */
+  /** The result of reduce. Undefined until reduce has run. */
   readonly sum: Value | undefined
 }
 
-/** The values of a row in the order in which reduce gets them. The simulator fixes that order to make runs repeatable. */
+/**
+ * Returns the values of a row in the order in which reduce gets them. The simulator fixes that order to make runs
+ * repeatable.
+ */
 export function valuesOfRow({ values, fresh, sum }: ReduceRow): readonly Value[] {
   return sum === undefined ? [...values, ...fresh].sort(byValue) : values
 }
 
-/** How far a map's piece has come on its way to a reducer. */
+/** How far a reducer has got with fetching one map task's partition. */
 export type PieceStanding = 'here' | 'asked' | 'coming' | 'none'
 
 /** A reduce task as the figure shows it. */
@@ -46,23 +49,23 @@ export interface ReducePicture {
   readonly index: number
   readonly standing: 'planned' | 'waiting' | 'copying' | 'sorting' | 'writing' | 'done'
   readonly worker: string | undefined
-  /** That worker has crashed, whether the master knows or not. */
+  /** Whether that worker has crashed, even if the master has not noticed yet. */
   readonly down: boolean
   readonly lost: readonly string[]
   readonly again: boolean
-  /** The attempt that runs beside a slow one. */
+  /** The backup attempt that runs in addition to a slow attempt. */
   readonly backup: { readonly worker: string; readonly id: AttemptId } | undefined
   readonly byBackup: boolean
-  /** Which keys it gets: "a to i", "a–i, others", or "hash mod 3". */
+  /** A description of the reducer's keys: "a to i", "a–i, others", or "hash mod 3". */
   readonly keys: string
   readonly rows: readonly ReduceRow[]
-  /** One for each map. */
+  /** The fetch status for each map task. */
   readonly pieces: readonly PieceStanding[]
-  /** Values that the event brings, over all rows. */
+  /** Whether any data arrived in the current step. */
   readonly brought: boolean
 }
 
-/** The reduce tasks of the job, or those that are planned. */
+/** Returns the job's reduce tasks, or the planned tasks before the job starts. */
 export function reducePictures(
   world: World<MapReduceState>,
   job: Job | null,
@@ -94,7 +97,7 @@ const EMPTY = {
   brought: false,
 } as const
 
-/** Which keys a reducer gets, in a few words. `others`: there are keys that begin with no letter. */
+/** Describes briefly which keys a reducer gets. `others` says whether some keys do not start with a letter. */
 export function keysOf(
   reducer: number,
   { partitioner, reducers }: Pick<MapReduceConfig, 'reducers' | 'partitioner'>,
@@ -102,7 +105,7 @@ export function keysOf(
 ): string {
   if (partitioner === 'firstLetter') {
     const letters = lettersOf(reducer, reducers)
-    // They go to the first reducer; the short form has room beside its name.
+    // Such keys go to the first reducer. The short form fits beside the reducer's name.
     if (reducer === 0 && others) return letters === '' ? 'others' : `${lettersOf(reducer, reducers, '–')}, others`
     return letters || 'no keys'
   }
@@ -111,11 +114,11 @@ export function keysOf(
 
 const othersIn = new WeakMap<readonly InputFile[], boolean>()
 
-/** Whether the input has keys that begin with no letter. It is read once for each input. */
+/** Whether the input has keys that do not start with a letter. The result is cached for each input. */
 function hasOthers({ input, map }: ClientState): boolean {
   let found = othersIn.get(input)
   if (found === undefined) {
-    // A word begins after space, a key of a pair at the start of its line.
+    // A word starts after whitespace. The key of a pair starts at the beginning of its line.
     const starts = map === 'words' ? /[^ \t\n\r\f]+/g : /^[^\t\n]+/gm
     found = input.some(({ data }) => {
       for (const [key] of data.matchAll(starts)) if (letterOf(key) === undefined) return true
@@ -179,7 +182,7 @@ function piecesOf(attempt: ReduceAttempt | undefined, maps: readonly MapPicture[
   })
 }
 
-/** The pieces that the last step added to an attempt. */
+/** Returns the partitions that the last step added to an attempt. */
 function freshPieces(focus: Focus, id: AttemptId): readonly Piece[] {
   const step = focus.done
   const before = piecesIn(step?.before, id)
@@ -205,12 +208,14 @@ function pairsOf(piece: { readonly data: Bytes }): readonly Pair[] {
   return pairs
 }
 
-/** The words of the outputs that are there, for one reducer: shown ones only. */
+/** Returns the words for one reducer in the finished map outputs, limited to the pairs that the figure shows. */
 function wordsToCome(maps: readonly MapPicture[], reducer: number): string[] {
   return maps.flatMap(({ partitions }) => partitions?.[reducer]?.pairs.map(([word]) => word) ?? [])
 }
 
-/** Words with their values, in the order of their bytes. What is fresh comes last. */
+/**
+ * Returns the words with their values, sorted by the words' bytes. Values from the current step are kept separately.
+ */
 function rowsOf(attempt: ReduceAttempt | undefined, fresh: readonly Piece[], toCome: readonly string[]): ReduceRow[] {
   if (attempt?.grouped != null) return sortedRows(attempt.grouped, attempt.output)
   const values = new Map<Bytes, Value[]>()

@@ -3,14 +3,14 @@ import { bytesOfPair, pairsIn } from '../../../protocols/mapreduce/pairs.ts'
 import { attemptId, type Job, type MapReduceState, type Partition } from '../../../protocols/mapreduce/state.ts'
 import { mapAttempt } from './attempts.ts'
 
-/** What the combiner makes of the pairs that the finished maps have to hand on. */
+/** The size of the finished map tasks' output, with and without the combiner. */
 export interface ShuffledBytes {
-  /** Bytes and pairs where maps combine them, and where they do not. */
+  /** The bytes and pairs with the combiner, and without it. */
   readonly with: Amount
   readonly without: Amount
-  /** Which of both is counted; the other is worked out from what the maps reported or left. */
+  /** Whether the combiner is on. The amount for the other setting is derived from the map tasks' reports or output. */
   readonly combiner: boolean
-  /** Bytes that the reducers have already. */
+  /** The bytes that the reducers have fetched so far. */
   readonly fetched: number
 }
 
@@ -19,7 +19,7 @@ export interface Amount {
   readonly pairs: number
 }
 
-/** Adds up what the maps that are done have reported. */
+/** Adds up the output sizes that the finished map tasks have reported. */
 export function shuffledBytes(world: World<MapReduceState>, job: Job | null, combiner: boolean): ShuffledBytes {
   let combined: Amount = { bytes: 0, pairs: 0 }
   let emitted: Amount = { bytes: 0, pairs: 0 }
@@ -43,7 +43,7 @@ function sum(a: Amount, b: Amount): Amount {
 
 const known = new WeakMap<Partition, Amount>()
 
-/** What a combiner would leave of a partition: one pair for each key. */
+/** Estimates the size of a partition after a combiner, which would leave one pair per key. */
 function distinctKeys(partition: Partition): Amount {
   let amount = known.get(partition)
   if (amount === undefined) {
@@ -54,7 +54,9 @@ function distinctKeys(partition: Partition): Amount {
   return amount
 }
 
-/** Bytes at the attempts that count or run; what a lost attempt had fetched is gone with it. */
+/**
+ * Returns the bytes fetched by the accepted or running attempts. Data that a lost attempt had fetched does not count.
+ */
 function fetchedBytes(world: World<MapReduceState>, job: Job | null): number {
   let bytes = 0
   job?.reduces.forEach(({ attempts, winner }, task) => {

@@ -7,29 +7,34 @@ import type { InputFile, Job, MapReduceState, Split, WorkerState } from '../../.
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { toText } from '../../../protocols/mapreduce/text.ts'
 
-/** The part of a file that a map reads, wherever it is by now. */
+/** The part of a file that one map task reads, and where it is currently stored. */
 export interface SplitPicture {
   readonly index: number
   readonly file: string
   readonly offset: number
   readonly length: number
-  /** Datanodes that store the block in which it begins, in the order in which they come to mind: by name. */
+  /** The live datanodes that store the block in which the split starts, in the order of their addresses. */
   readonly hosts: readonly string[]
-  /** Those that stored it and are down now. */
+  /** The datanodes that stored that block and are down now. */
   readonly lostHosts: readonly string[]
-  /** The split whose map reads its text, where that is all of one line that begins there. */
+  /**
+   * Set if no line starts in this split. It is the index of the earlier split whose map task reads this split's text.
+   */
   readonly lineOf: number | undefined
-  /** The text that its map reads, as far as a drawing could show it. */
+  /** The text that the map task reads, limited to what the figure can show. */
   readonly text: string
 }
 
-/** More of a split's text than this fits no drawing, in bytes. */
+/** The figure never has space for more of a split's text. */
 const SHOWN_BYTES = 600
 
-/** A split without what the namenode adds to it. */
+/** A split without the block locations that the namenode adds. */
 export type Range = Pick<Split, 'file' | 'offset' | 'length'>
 
-/** The splits that a job will make of its input: each file in parts of `split_bytes`, else of a block. */
+/**
+ * Returns the splits that a job will create. Each file is divided into parts of `split_bytes`, which defaults to the
+ * block size.
+ */
 export function plannedSplits(
   input: readonly InputFile[],
   config: Pick<MapReduceConfig, 'split_bytes' | 'block_bytes'>,
@@ -38,7 +43,7 @@ export function plannedSplits(
   return input.flatMap(({ name, data }) => splitRanges(data.length, size).map((range) => ({ file: name, ...range })))
 }
 
-/** The splits of the job; before there is one, those that it will have. */
+/** Returns the job's splits, or the planned splits before the job starts. */
 export function splitPictures(
   world: World<MapReduceState>,
   input: readonly InputFile[],
@@ -66,18 +71,21 @@ export function splitPictures(
   })
 }
 
-/** Where a split stands, in words: it may have been lost with those that stored it. */
+/** Returns a phrase such as "on w1, w2", or says that the split is lost or not stored yet. */
 export function whereText(split: Pick<SplitPicture, 'hosts' | 'lostHosts'>): string {
   return split.hosts.length > 0 ? `on ${formatHosts(split)}` : formatHosts(split)
 }
 
-/** The workers that store a split, as a table cell. */
+/** Formats the workers that store a split, for a table cell. */
 export function formatHosts({ hosts, lostHosts }: Pick<SplitPicture, 'hosts' | 'lostHosts'>): string {
   if (hosts.length > 0) return hosts.join(', ')
   return lostHosts.length > 0 ? `lost: ${lostHosts.join(', ')}` : 'not stored'
 }
 
-/** A line is read with the split in which it begins, or at whose end: see `recordsIn`. */
+/**
+ * Returns the earlier split that reads this split's text, if no line starts here. A line belongs to the split in which
+ * it starts, or at whose end it starts (see `recordsIn`).
+ */
 function lineOf(data: string, ranges: readonly Range[], index: number): number | undefined {
   const { file, offset, length } = ranges[index] as Range
   if (offset === 0 || data === '') return undefined
@@ -88,12 +96,15 @@ function lineOf(data: string, ranges: readonly Range[], index: number): number |
   return owner < index ? owner : undefined
 }
 
-/** Which block of a file, as a key. */
+/** Returns a string key for block number `index` of a file. */
 export function blockName(file: string, index: number): string {
   return `${file} ${index}`
 }
 
-/** Which workers that are up, or that are down, store each block, by `blockName`. */
+/**
+ * Returns the workers that store each block, keyed by `fileBlockKey`. `areUp` selects either the live or the crashed
+ * workers.
+ */
 function hostsOfBlocks(world: World<MapReduceState>, areUp: boolean): Map<string, string[]> {
   const hosts = new Map<string, string[]>()
   for (const address of world.addresses) {
@@ -109,23 +120,26 @@ function hostsOfBlocks(world: World<MapReduceState>, areUp: boolean): Map<string
   return hosts
 }
 
-/** The text of a part of a file, as far as it could be shown. Lines begin with a letter; the end may be within one. */
+/**
+ * Returns the text of a byte range, limited to what the figure can show. The range starts at a character boundary, but
+ * its end may need to be moved to one.
+ */
 function textOf(data: string, { offset, length }: Pick<Range, 'offset' | 'length'>): string {
   const end = letterFrom(data, offset + Math.min(length, SHOWN_BYTES))
-  // A tab parts the key of a pair from its value; on the drawing a space does.
+  // A tab separates the key of a pair from its value. The figure shows a space instead.
   return splitLines(toText(data.slice(offset, end)))
     .join('\n')
     .replaceAll('\t', ' ')
 }
 
-/** Where the first letter begins that begins at `place` or later: after the bytes 10xxxxxx, which go on with one. */
+/** Returns the first UTF-8 character boundary at or after `offset`, by skipping continuation bytes (10xxxxxx). */
 function letterFrom(data: string, place: number): number {
   let at = place
   while ((data.charCodeAt(at) & 0xc0) === 0x80) at++
   return at
 }
 
-/** The content of a complete file in HDFS, from live datanodes; undefined where a block has none. */
+/** Returns the content of a complete HDFS file, read from live datanodes. Undefined if a block has no live replica. */
 export function contentOf(world: World<MapReduceState>, file: string): string | undefined {
   const namenode = world.state(NAMENODE)
   const blocks = namenode?.role === 'namenode' ? namenode.files[file] : undefined

@@ -4,7 +4,10 @@ import { formatPair, listed } from '../../../protocols/mapreduce/words.ts'
 import { inWords } from './journey.ts'
 import type { Touch } from './trail.ts'
 
-/** What a step does to the followed word: `Reducer 2 on w3 receives ("rose", 3) from map task 0 on w1`. */
+/**
+ * Returns the narration for a step that affects the followed word, such as "Map task 0 on worker w1 emits ("rose", 1)
+ * twice."
+ */
 export function sentenceOf(touch: Touch, word: string, trail: readonly Touch[], combiner: boolean): Sentence {
   const { address, kind, map, reducer, values } = touch
   const own = pairsInWords(word, values)
@@ -37,7 +40,7 @@ const SHOWN = 6
 const few = (values: readonly Value[]) =>
   `${values.slice(0, SHOWN).join(', ')}${values.length > SHOWN ? `, … (${values.length} values)` : ''}`
 
-/** `("rose", 1) three times`, `("c", 3) and ("c", 6)`. */
+/** Returns a text such as `("rose", 1) three times` or `("c", 3) and ("c", 6)`. */
 function pairsInWords(word: string, values: readonly Value[]): string {
   const counts = new Map<Value, number>()
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1)

@@ -14,21 +14,21 @@ import { shownValue, toBytes } from '../../../protocols/mapreduce/text.ts'
 import type { JobShape } from '../../../protocols/mapreduce/wordCount.ts'
 import { valuesEmitted } from './emission.ts'
 
-/** What a step does to a word. */
+/** The phase in which a step processes a word. */
 export type TouchKind = 'map' | 'combine' | 'shuffle' | 'reduce' | 'output'
 
-/** A step that does something to the word that one follows. */
+/** A step that affects the followed word. */
 export interface Touch {
   readonly step: number
   readonly kind: TouchKind
-  /** The lane on which it is marked: a file is written where its reducer runs. */
+  /** The timeline lane on which the event is marked. An output event is marked on the reducer's worker. */
   readonly address: Address
-  /** The map that its pairs are of. */
+  /** The map task that produced the pairs. */
   readonly map?: number
   readonly reducer?: number
-  /** The values that its pairs have. */
+  /** The values of the pairs. */
   readonly values: readonly Value[]
-  /** Bytes of the pairs. */
+  /** The size of the pairs in bytes. */
   readonly bytes: number
 }
 
@@ -39,7 +39,10 @@ interface Reading {
 
 const readings = new WeakMap<Recording<unknown>, Map<string, Reading>>()
 
-/** The steps that touch a word, in order, among the first `length` of a run, which grows while one looks at it. */
+/**
+ * Returns the steps that affect a word, in order, among the first `length` steps of a run. The run can still grow, so
+ * each call scans only the new steps.
+ */
 export function trailOf(
   recording: Recording<unknown>,
   length: number,
@@ -58,7 +61,7 @@ export function trailOf(
   return reading.touches
 }
 
-/** What a step changes of a word, told by the states before and after it. */
+/** Finds the events for a word in one step by comparing the node's state before and after the step. */
 function touchesIn(
   { index: step, node, before, after }: Step<MapReduceState>,
   key: Bytes,
@@ -124,7 +127,7 @@ function sized(key: Bytes, values: readonly Value[]): Pick<Touch, 'values' | 'by
   return { values: values.map(shownValue), bytes }
 }
 
-/** The values of a key in sorted pairs, `key\tvalue\n` each. */
+/** Returns the values of a key in sorted pairs, each serialized as `key\tvalue\n`. */
 export function valuesIn(data: Bytes, key: Bytes): Value[] {
   const head = `${key}\t`
   const start = data.startsWith(head) ? 0 : data.indexOf(`\n${head}`) + 1

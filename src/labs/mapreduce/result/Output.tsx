@@ -10,10 +10,10 @@ import styles from './Result.module.css'
 import { csvOf, pairsHaving, pairsInOrder } from './tally.ts'
 
 const ORDERS = { written: 'Output order', key: 'A to Z', value: 'By value' } as const
-/** The height of a row in pixels, as the styles have it. */
+/** Must match the row height in the style sheet. */
 const ROW = 31
 
-/** What the reducers of a job wrote, whatever its functions are. */
+/** Lists the pairs that a job's reducers wrote. It works for any map and reduce functions. */
 export function Output({ name, pairs }: { name: string; pairs: readonly WrittenPair[] }) {
   const [search, setSearch] = useState('')
   const [order, setOrder] = useState<keyof typeof ORDERS>('written')
@@ -50,12 +50,12 @@ export function Output({ name, pairs }: { name: string; pairs: readonly WrittenP
   )
 }
 
-/** Only the rows in sight are drawn. */
+/** Renders only the visible rows. */
 function Rows({ pairs }: { pairs: readonly WrittenPair[] }) {
   const box = useRef<HTMLElement>(null)
   const height = useSize(box)?.height ?? 0
   const [top, setTop] = useState(0)
-  // Another order or another search begins at its beginning.
+  // Scroll to the top when the order or the search changes.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the list itself is what changes.
   useEffect(() => {
     if (box.current !== null) box.current.scrollTop = 0

@@ -4,10 +4,10 @@ import styles from './RankOverview.module.css'
 import type { CountedWord } from './tally.ts'
 
 const WIDTH = 92
-/** Points of the outline: more are not seen. */
+/** More points would make no visible difference. */
 const POINTS = 80
 
-/** All words by rank, on scales that have room for the most frequent and for the rarest: where the list stands. */
+/** Plots the counts of all words by rank on logarithmic scales, and marks the range that the list currently shows. */
 export function RankOverview({
   words,
   from,
@@ -16,7 +16,7 @@ export function RankOverview({
   onGo,
 }: {
   words: readonly CountedWord[]
-  /** The ranks that the list shows. */
+  /** The range of ranks that the list shows. */
   from: number
   to: number
   chosen: number | undefined
@@ -34,7 +34,7 @@ export function RankOverview({
     return `${(Math.log(1 + count) / most) * (WIDTH - 4)},${placeOf(rank)}`
   })
   const marks = [1, 10, 100, 1000, 10_000, 100_000, 1_000_000].filter((rank) => rank * 2 < total)
-  // The rank in words is beside each row.
+  // Hidden from screen readers, because each row of the list also gives its rank.
   return (
     <div className={styles.overview} data-aside ref={box} aria-hidden="true">
       <span className={styles.title}>Rank</span>

@@ -16,7 +16,7 @@ import { WordPane } from './WordPane.tsx'
 const MODES = { asTheyStand: 'Exact words', plain: 'Ignore case and punctuation' } as const
 const ORDERS = { count: 'By count', alphabet: 'A to Z' } as const
 
-/** All words of a text, and where the chosen one came from. */
+/** Lists all words of a text and shows where the selected word occurs. */
 export function Result({
   counted,
   mode,
@@ -26,9 +26,9 @@ export function Result({
 }: {
   counted: CountedText
   mode: WordMode
-  /** The chosen word; the most frequent one where there is none. */
+  /** The selected word. If undefined, the most frequent word is selected. */
   word: string | undefined
-  /** Asks for another text. */
+  /** The control for choosing another text. */
   picker: ReactNode
   onShow(change: { mode?: WordMode; word?: string }): void
 }) {

@@ -12,7 +12,7 @@ import { TextPicker } from './TextPicker.tsx'
 import type { WordMode } from './tally.ts'
 import { type CountedText, useCounting } from './useCounting.ts'
 
-/** What the address says: the text, and what is shown of it. */
+/** The state in the URL: the text, the word matching mode and the selected word. */
 interface Shown {
   readonly text: string
   readonly mode?: WordMode | undefined
@@ -36,9 +36,9 @@ function format({ text, mode, word }: Shown): string {
   return [...words, ...(word === undefined ? [] : [encodeURIComponent(word)])].join('/')
 }
 
-/** The words of a whole text with their counts, and where each came from. */
+/** The page that counts the words of a whole text and shows where each word occurs. */
 export function ResultPage({ lab, rest, keep }: PageProps) {
-  // The page by itself is that of the text that is open, and then has its address.
+  // If the URL names no text, use the text of the open scenario and write it into the URL.
   const [open] = useState(addressOfOpen)
   const place = rest || open
   useEffect(() => {
@@ -46,7 +46,7 @@ export function ResultPage({ lab, rest, keep }: PageProps) {
   })
   const [{ text, mode, word }, show] = useAddressState(place, keep, read, format)
   const brought = useMemo(() => broughtAt(text), [text])
-  // An entry of its own in the browser's history: Back returns to the text before.
+  // Adds an entry to the browser history, so that Back returns to the previous text.
   const goTo = (place: string) => {
     location.hash = `/${lab}/result/${place}`
   }
@@ -76,12 +76,12 @@ export function ResultPage({ lab, rest, keep }: PageProps) {
 
 interface Wanted {
   readonly brought: Brought
-  /** Asks for another text. */
+  /** The control for choosing another text. */
   readonly picker: ReactNode
   children(counted: CountedText): ReactNode
 }
 
-/** Counts a text, after a question where it could not be stepped through. */
+/** Counts the words of a text. If the file is too large to simulate, asks the user first. */
 function Asking({ brought, picker, children }: Wanted) {
   const file = brought.kind === 'file' ? brought.file : undefined
   const [state, setState] = useState<'asks' | 'counts' | 'cancelled'>(

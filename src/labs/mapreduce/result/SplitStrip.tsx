@@ -8,11 +8,11 @@ import styles from './SplitStrip.module.css'
 
 const [HEIGHT, CORNER, GAP, LEAST] = [48, 10, 4, 40]
 
-/** There is no room for more than five digits. */
+/** At most five digits fit, so larger counts are abbreviated. */
 const COMPACT = new Intl.NumberFormat('en', { notation: 'compact' })
 const short = (count: number) => (count < 100_000 ? count.toLocaleString('en') : COMPACT.format(count))
 
-/** The splits of the text with a tick for each place of the word, and how often each map counted it. */
+/** Draws the splits of the text with a tick mark for each occurrence of the word, and each map task's count. */
 export function SplitStrip({
   word,
   count,
@@ -27,11 +27,11 @@ export function SplitStrip({
 }: {
   word: string
   count: number
-  /** The reducer that adds it up. */
+  /** The reducer that sums the counts of this word. */
   reducer: number
   splits: readonly TextSplit[]
   found: Found | undefined
-  /** Bytes of the text. */
+  /** The size of the text in bytes. */
   size: number
   split: number
   hit: number
@@ -44,7 +44,7 @@ export function SplitStrip({
   const hits = found?.splits[split]?.hits ?? []
   const having = found?.splits.filter((one) => one.count > 0).length
   const { offset = 0, line } = hits[hit] ?? {}
-  // The ticks stand where the text does, each split from its own beginning.
+  // Converts a byte offset in the text into an x coordinate within its split.
   const placeIn = ({ offset: begin, length }: TextSplit, place: number) =>
     Math.max(2, Math.min(width - 2, ((place - begin) / Math.max(1, length)) * width))
   const step = stepOf(size)

@@ -4,13 +4,13 @@ import { Popup } from '../../../ui/Popup.tsx'
 import menus from '../Menus.module.css'
 import { BUILT_IN_TEXTS } from '../ownText.ts'
 
-/** Asks for another text to count: a file of the user's, or one that comes with the page. */
+/** A popup for choosing another text to count: a user's file or a built-in text. */
 export function TextPicker({
   onFile,
   onBuiltIn,
 }: {
   onFile(file: File): void
-  /** @param place its word in the address. */
+  /** @param place the text's name in the URL. */
   onBuiltIn(place: string): void
 }) {
   const [open, setOpen] = useState(false)

@@ -4,25 +4,25 @@ import { RankOverview } from './RankOverview.tsx'
 import { type CountedWord, scaleFor } from './tally.ts'
 import styles from './WordList.module.css'
 
-/** The height of a row in pixels, as the styles have it. */
+/** Must match the row height in the style sheet. */
 const ROW = 31
-/** Browsers draw nothing below some ten million pixels. */
+/** Browsers do not render content beyond roughly ten million pixels. */
 const MOST_ROWS = 300_000
-/** The height of what stands over the rows. */
+/** The height of the legend above the rows. */
 const HEAD = 22
-/** The chosen word has a place of its own while its row is out of sight. */
+/** The height of the area where the selected word is pinned while its row is scrolled out of view. */
 const PINNED = 66
 
-/** Words with their counts as bars, of which only the rows in sight are drawn. */
+/** Lists words with their counts as bars. Only the visible rows are rendered. */
 export function WordList({
   words,
   all,
   chosen,
   onChoose,
 }: {
-  /** Those that are listed, in their order. */
+  /** The words to list, filtered and sorted. */
   words: readonly CountedWord[]
-  /** All words, the most frequent first. */
+  /** All words, most frequent first. */
   all: readonly CountedWord[]
   chosen: CountedWord | undefined
   onChoose(word: string): void
@@ -35,7 +35,8 @@ export function WordList({
   const last = Math.min(words.length, MOST_ROWS, Math.ceil((top + height) / ROW))
   const shown = words.slice(first, last)
   const place = chosen === undefined ? -1 : words.indexOf(chosen)
-  // Where there is room for it, the list is as high as without its place: it must not come and go with it.
+  // Use the full height here, not the list's current height. Pinning shrinks the list, so the pinned row could
+  // otherwise flicker.
   const isPinned = place >= 0 && (place * ROW < top - ROW / 2 || (place + 1) * ROW > top + height - PINNED + ROW / 2)
   const scale = scaleFor(shown.reduce((most, { count }) => Math.max(most, count), 1))
   const goTo = (index: number) => {
@@ -44,7 +45,7 @@ export function WordList({
     const [above, below] = [index * ROW, (index + 1) * ROW - current.clientHeight]
     current.scrollTop = Math.max(below, Math.min(above, current.scrollTop))
   }
-  // Another order or another search begins at its beginning.
+  // Scroll to the top when the order or the search changes.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the list itself is what changes.
   useEffect(() => {
     if (box.current !== null) box.current.scrollTop = 0
@@ -131,7 +132,7 @@ function Row({
   isChosen: boolean
   onChoose(word: string): void
 }) {
-  // The chosen word may stand beside much rarer ones: its bar goes on out of sight.
+  // The pinned word may be far more frequent than the visible words, so its bar can exceed the scale.
   const isLonger = count > scale
   const share = (part: number) => `${(Math.min(part, scale) / scale) * 100}%`
   return (

@@ -6,12 +6,12 @@ import type { Found, Hit } from './find.ts'
 import { type CountedWord, MOST_FORMS, type WordMode, type Words } from './tally.ts'
 import styles from './WordPane.module.css'
 
-/** So many forms are named, the others added up. */
+/** This many spellings are listed individually. The rest are summed in one row. */
 const NAMED = MOST_FORMS - 3
-/** Characters before a word that a line has room for. */
+/** The number of characters that fit before the word in a line. */
 const BEFORE = 17
 
-/** What there is to know of a word: its forms, its lines, and whether the counts are right. */
+/** Shows the details of a word: its spellings, the lines that contain it, and checks of the counts. */
 export function WordPane({
   word,
   mode,
@@ -26,17 +26,17 @@ export function WordPane({
 }: {
   word: CountedWord
   mode: WordMode
-  /** All words. */
+  /** All words of the text. */
   words: Words
   /** The sum of all counts. */
   total: number
-  /** What the text itself says; undefined while it is read. */
+  /** The result of searching the text. Undefined while the search runs. */
   found: Found | undefined
-  /** How much of it has been read. */
+  /** The progress of the search, from 0 to 1. */
   share: number
   /** The split whose lines are shown. */
   split: number
-  /** Which of them is pointed at. */
+  /** The index of the selected line. */
   hit: number
   onHit(hit: number): void
   onStep(lines: readonly string[]): void
@@ -89,7 +89,7 @@ export function WordPane({
   )
 }
 
-/** The forms that count as one word, or those that would if the switch were the other way. */
+/** Lists the spellings that are counted as this word, or that would be if case and punctuation were ignored. */
 function Forms({
   word: { word, count },
   mode,
@@ -132,9 +132,9 @@ function Forms({
   )
 }
 
-/** A line with the word in the middle, so that words stand under each other. */
+/** Shows a line with the word in a fixed column, so that the occurrences are aligned vertically. */
 function Line({ hit: { line, text, at, length } }: { hit: Hit }) {
-  // Whole words only.
+  // Cut the preceding text at a word boundary.
   const before = text.slice(0, at).match(new RegExp(`(?:^|(?<=\\s)).{0,${BEFORE}}$`))?.[0] ?? ''
   return (
     <>

@@ -5,7 +5,7 @@ import { pack, unpack } from '../../../store/pack.ts'
 import { useSession } from '../../../store/session.ts'
 import { BUILT_IN_TEXTS } from '../ownText.ts'
 
-/** What of a job says whose words are counted, and who adds them up. */
+/** The job settings that decide which text is counted and which reducer sums each word. */
 export type CountedJob = Pick<
   MapReduceConfig,
   'input' | 'split_bytes' | 'block_bytes' | 'reducers' | 'partitioner' | 'words'
@@ -14,7 +14,7 @@ export type CountedJob = Pick<
 /** A pair that a reducer wrote. */
 export type WrittenPair = readonly [reducer: number, key: string, value: string | number]
 
-/** What a job wrote whose words cannot be counted. */
+/** The output of a job other than word count. */
 interface Written {
   readonly kind: 'written'
   readonly name: string
@@ -23,23 +23,26 @@ interface Written {
 
 const writtenPairs = v.array(v.strictTuple([v.number(), v.string(), v.union([v.string(), v.number()])]))
 
-/** A text whose words are counted: a file of the user's, or the input of a job. */
+/** A text to count: a user's file, or the input of a job. */
 export type Brought =
   | { readonly kind: 'file'; readonly name: string; readonly file: File }
   | {
       readonly kind: 'job'
       readonly name: string
       readonly job: CountedJob
-      /** The texts of files that it names. */
+      /** The contents of the files that the job refers to. */
       readonly files?: Readonly<Record<string, string>> | undefined
     }
 
-/** A longer address is not written: few programs pass it on. */
+/** Longer URLs are not generated, because few programs can pass them on. */
 const MOST_ADDRESS = 30_000
-/** A text of more characters is not tried to be packed. */
+/** A longer text is not even compressed, because it is unlikely to fit into a URL. */
 const MOST_PACKED = 1_000_000
 
-/** What is not in the address, by what stands there for it. It goes with the page. */
+/**
+ * Inputs that are not in the URL, keyed by their placeholder in the URL. They are lost when the page is closed or
+ * reloaded.
+ */
 const kept = new Map<string, Brought | Written>()
 
 function keep(brought: Brought | Written): string {
@@ -48,7 +51,7 @@ function keep(brought: Brought | Written): string {
   return place
 }
 
-/** What the address says of a file. */
+/** Keeps a file in memory and returns its placeholder for the URL. */
 export const addressOfFile = (file: File): string => keep({ kind: 'file', name: file.name, file })
 
 /** Whether a job counts the words of a text. */
@@ -56,7 +59,10 @@ export function countsWords({ input, job }: MapReduceConfig): boolean {
   return input !== undefined && !('pairs' in input) && job === 'wordcount'
 }
 
-/** What the address says of the job of a scenario that counts words. */
+/**
+ * Returns the URL segment for a word count scenario. It contains the compressed job, or a placeholder if the job is too
+ * large.
+ */
 export function addressOfJob({ title, config, files }: Scenario): string {
   const { input, split_bytes, block_bytes, reducers, partitioner, words } = config as MapReduceConfig
   const counted = { input, split_bytes, block_bytes, reducers, partitioner, words }
@@ -65,26 +71,26 @@ export function addressOfJob({ title, config, files }: Scenario): string {
   return packed || keep({ kind: 'job', name: title, job: counted, files })
 }
 
-/** What the address says of pairs that a job wrote. */
+/** Returns the URL segment for a job's output pairs. */
 export function addressOfWritten(name: string, pairs: readonly WrittenPair[]): string {
   const packed = pairs.length > MOST_ADDRESS ? '' : packedOrNot({ v: 1, name, pairs })
   return packed || keep({ kind: 'written', name, pairs })
 }
 
-/** Nothing where it is too long for an address. */
+/** Compresses the content for a URL. Returns an empty string if the result is too long. */
 function packedOrNot(content: object): string {
   const packed = `~${pack(content)}`
   return packed.length <= MOST_ADDRESS ? packed : ''
 }
 
-/** What the address says of the text that is open; nothing where none is. */
+/** Returns the URL segment for the open word count scenario, or an empty string if none is open. */
 export function addressOfOpen(): string {
   const scenario = useSession.getState().opened?.scenario
   const isCounted = scenario?.lab === 'mapreduce' && countsWords(scenario.config as MapReduceConfig)
   return isCounted ? addressOfJob(scenario) : ''
 }
 
-/** The text or the pairs that an address names, or why it cannot be had. Addresses come from anywhere. */
+/** Returns the text or the pairs that a URL segment refers to, or an error message. The segment is untrusted input. */
 export function broughtAt(place: string): Brought | Written | string {
   const builtIn = BUILT_IN_TEXTS.find(({ path }) => path === `texts/${place || 'declaration'}.txt`)
   if (builtIn !== undefined) return { kind: 'job', name: builtIn.title, job: jobOf({ file: builtIn.path }) }
@@ -104,7 +110,7 @@ export function broughtAt(place: string): Brought | Written | string {
     : 'The link is incomplete or damaged. Copy it again, or ask the sender for the text file.'
 }
 
-/** One reducer adds up; the page picks the splits. */
+/** Returns a job with one reducer. A block size of 0 lets the page choose the splits. */
 export function jobOf(input: CountedJob['input']): CountedJob {
   return { input, block_bytes: 0, reducers: 1, partitioner: 'hash', words: 'plain' }
 }

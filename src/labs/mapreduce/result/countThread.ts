@@ -2,7 +2,10 @@ import { type CountTask, type How, PieceCounter, type Task } from '../../../prot
 import { finder, type Wanted } from './find.ts'
 import { type Standing, tally } from './tally.ts'
 
-/** What a thread of the page does: it counts the words of a piece, finds one there, or puts forms of words together. */
+/**
+ * A task for the page's web worker: count the words in a chunk, search a chunk for a word, or merge the spellings of
+ * words.
+ */
 export type PageTask =
   | (CountTask & { readonly how: How })
   | (Task & { readonly wanted: Wanted })

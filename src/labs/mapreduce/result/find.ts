@@ -4,63 +4,63 @@ import { plainWords } from '../../../protocols/mapreduce/plainWords.ts'
 import { isBetweenWords, type Piece } from '../../../protocols/mapreduce/wordTable.ts'
 import type { WordMode } from './tally.ts'
 
-/** A word that is looked for in the text itself. */
+/** A search for a word in the original text. */
 export interface Wanted {
   readonly word: string
   readonly mode: WordMode
-  /** Of each split, where the first line can begin that its map reads, in the order of the text. */
+  /** For each split, in order, the first byte offset at which one of its lines can start. */
   readonly borders: readonly number[]
-  /** Bytes of the whole text. */
+  /** The size of the whole text in bytes. */
   readonly size: number
-  /** Whether all words are counted, too, and not only lines looked at that have the word. */
+  /** Whether to count all words as well. Otherwise only lines that contain the word are examined. */
   readonly countsAll: boolean
 }
 
-/** A place where the word stands. */
+/** One occurrence of the word. */
 export interface Hit {
-  /** The number of its line, from 1. */
+  /** The line number, starting at 1. */
   readonly line: number
-  /** The line around it. */
+  /** The surrounding text of the line. */
   readonly text: string
   readonly at: number
   readonly length: number
-  /** Where in the text, in bytes. */
+  /** The byte offset in the whole text. */
   readonly offset: number
 }
 
-/** What one split has of the word. */
+/** The occurrences of the word in one split. */
 export interface SplitHits {
   readonly count: number
-  /** The first ones. */
+  /** The first occurrences, up to `MAX_LISTED_OCCURRENCES`. */
   readonly hits: readonly Hit[]
-  /** Where it stands, in steps from the beginning of the text, ascending. */
+  /** The positions of the occurrences in ascending order, in units of `bytesPerTickMark` from the start of the text. */
   readonly places: readonly number[]
 }
 
-/** What a thread finds in a piece. */
+/** A worker's search result for one chunk of the text. */
 export interface FoundPiece {
-  /** All words of the piece, where they are counted. */
+  /** The number of words in the chunk. It is complete only if `countsAll` is set. */
   readonly words: number
   readonly lineBreaks: number
   readonly splits: ReadonlyMap<number, SplitHits>
 }
 
-/** What the whole text says of a word: a direct count, by other code than the table of words. */
+/** The search result for the whole text. It is a direct count, computed independently of the table of word counts. */
 export interface Found {
   readonly words: number
   readonly count: number
   readonly splits: readonly SplitHits[]
 }
 
-/** More lines of a split are counted and not listed. */
+/** Further occurrences in a split are counted but not listed. */
 export const MOST_HITS = 100
-/** Characters of a line that are kept on each side of the word. */
+/** The number of characters that are kept on each side of the word. */
 const AROUND = 160
 
-/** So many bytes are one place on a drawing, which tells some thousand apart. */
+/** Returns how many bytes one tick mark covers. The figure can distinguish about a thousand positions. */
 export const stepOf = (size: number): number => Math.max(1, size / 1200)
 
-/** Which split's map reads the line that begins at `start`. */
+/** Returns the index of the split whose map task reads the line that starts at `start`. */
 export function splitAt(start: number, borders: readonly number[]): number {
   let [low, high] = [0, borders.length]
   while (high - low > 1) {
@@ -71,11 +71,11 @@ export function splitAt(start: number, borders: readonly number[]): number {
   return low
 }
 
-/** Finds a word in pieces of a text. */
+/** Returns a function that searches one chunk of a text for the word. */
 export function finder({ word, mode, borders, size, countsAll }: Wanted): (piece: Piece) => FoundPiece {
   const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
   const step = stepOf(size)
-  /** Of what stands between two spaces: how many words it is, and how many of them are the one. */
+  /** Caches, for each whitespace-separated token, how many words it contains and how many of them match. */
   const known = new Map<string, readonly [words: number, hits: number]>()
   const look = (text: string) => {
     if (mode === 'asTheyStand') return [1, text === word ? 1 : 0] as const
@@ -87,7 +87,7 @@ export function finder({ word, mode, borders, size, countsAll }: Wanted): (piece
     }
     return found
   }
-  // How Σ is written small depends on what follows it.
+  // The lowercase form of Σ depends on the next character, so a substring test is unreliable for such words.
   const isAnywhere = countsAll || /[σς]/.test(word)
   const mayHave = (text: string) => isAnywhere || (mode === 'plain' ? text.toLowerCase() : text).includes(word)
   return ({ bytes, offset, line }) => {
@@ -124,7 +124,7 @@ export function finder({ word, mode, borders, size, countsAll }: Wanted): (piece
   }
 }
 
-/** The line around a word; of a longer form only the word itself is meant. */
+/** Returns the text around an occurrence. If the token is longer than the word, only the word itself is marked. */
 function around(line: string, start: number, form: string, word: string) {
   const within = form.toLowerCase().indexOf(word.toLowerCase())
   const at = start + Math.max(0, within)
@@ -133,7 +133,7 @@ function around(line: string, start: number, form: string, word: string) {
   return { text: line.slice(first, at + length + AROUND), at: at - first, length }
 }
 
-/** Reads the text again for a word; undefined when `isWanted` says that nobody waits for it any more. */
+/** Reads the whole text again to search for a word. Returns undefined if `isWanted` cancels the search. */
 export async function findWord(
   source: Source,
   threads: readonly Thread<FoundPiece>[],

@@ -7,11 +7,11 @@ import { loadText } from '../../../store/scenarioFiles.ts'
 import { splitBytesFor } from '../sizes.ts'
 import { type Brought, type CountedJob, jobOf } from './brought.ts'
 
-/** A part of the text that one map reads. */
+/** The part of the text that one map task reads. */
 export interface TextSplit {
   readonly offset: number
   readonly length: number
-  /** Where the first line can begin that its map reads. */
+  /** The first byte offset at which a line of this split can start. */
   readonly border: number
 }
 
@@ -19,7 +19,7 @@ export interface TextSplit {
 export interface OpenedText {
   readonly name: string
   readonly encoding: string
-  /** What the reader should know of how it was read. */
+  /** A note for the user about how the file was decoded. */
   readonly note?: string | undefined
   readonly blob: Blob
   readonly source: Source
@@ -27,19 +27,20 @@ export interface OpenedText {
   readonly job: CountedJob
 }
 
-/** Where nothing says how a text is split, so many maps read it: as many as stand in a row. */
+/** The number of splits if the job does not specify a size. This many fit in one row on the page. */
 const SPLITS = 15
-/** Of a larger text every split has a line. */
+/** For a larger text, every split is assumed to contain a line, without checking. */
 const MOST_LOOKED_AT = 1_000_000
-/** The count of a word stays within 32 bits. */
+/** This limit keeps the count of any word within 32 bits. */
 const MOST = 4_000_000_000
-/** The largest text that is held in memory, because it is in another encoding than UTF-8. */
+/** The size limit for a file that is not UTF-8, because such a file must be converted in memory. */
 const MOST_HELD = 512_000_000
 
 /**
- * Opens a text. Throws, with words for the user, when it cannot be had.
+ * Opens a text. Throws an error with a message for the user if the text cannot be read.
  *
- * @param asWhole whether a file is to be looked at as a whole: its head was UTF-8, the rest is not.
+ * @param asWhole whether to detect the encoding from the whole file. Use this if the start was valid UTF-8 but the rest
+ * was not.
  */
 export async function openText(brought: Brought, asWhole = false): Promise<OpenedText> {
   return brought.kind === 'file' ? openFile(brought.file, asWhole) : openJob(brought)
@@ -85,7 +86,7 @@ async function splitBytesOf(blob: Blob): Promise<number> {
 
 const splitBytesIn = (data: Bytes) => splitBytesFor([data], SPLITS, 'fewer') ?? data.length
 
-/** The files of a job one after the other, each with splits of its own. */
+/** Concatenates the input files of a job. Each file gets its own splits. */
 async function openJob({ name, job, files }: Extract<Brought, { kind: 'job' }>): Promise<OpenedText> {
   const { input, split_bytes, block_bytes } = job
   const path = input !== undefined && 'file' in input ? input.file : undefined
@@ -99,11 +100,11 @@ async function openJob({ name, job, files }: Extract<Brought, { kind: 'job' }>):
       ...splitRanges(data.length, size).map(({ offset, length }, i) => ({
         offset: begin + offset,
         length,
-        // A line that begins at a border is read with the split before it, but not across files.
+        // A line that starts exactly at a split boundary belongs to the previous split, except at the start of a file.
         border: begin + offset + (i === 0 ? 0 : 1),
       })),
     )
-    // A mark is no part of a word.
+    // Replace a byte order mark with spaces, because it is not part of a word.
     all += data.replace(/^\xef\xbb\xbf/, '   ')
     if (!all.endsWith('\n')) all += '\n'
   }

@@ -3,14 +3,17 @@ import { decode, HEAD_BYTES } from '../../../engine/text/decode.ts'
 import { LIMITS } from '../../../protocols/mapreduce/config.ts'
 import { addressOfFile } from './brought.ts'
 
-/** What the address says of a text that is too long to be stepped through, or is dropped where words are counted. */
+/**
+ * Returns the URL segment for a text file that is too large to simulate or was dropped on the word counts page. Returns
+ * undefined for any other file.
+ */
 export async function addressOfOwn(file: File, isHere: boolean): Promise<string | undefined> {
   if (/\.json$/i.test(file.name) || (!isHere && file.size <= LIMITS.bytes)) return undefined
   const read = await file
     .slice(0, HEAD_BYTES)
     .arrayBuffer()
     .catch(() => undefined)
-  // A folder: who reads it next says so.
+  // The read fails for a folder. The next handler that tries to read it reports the error.
   if (read === undefined) return undefined
   const head = new Uint8Array(read)
   const decoded = decode(head.subarray(0, head.lastIndexOf(10) + 1 || head.length))

@@ -5,7 +5,7 @@ import { useNotices } from '../../../store/notices.ts'
 import { firstPart, scenarioOfText } from '../ownText.ts'
 import type { WordMode } from './tally.ts'
 
-/** Opens a job that counts the words of some lines, as many as the figure shows. */
+/** Opens a simulated word count job on as many lines of the text as the figure can show. */
 export function stepLines(title: string, text: string, words: WordMode): void {
   const scenario = scenarioOfText(title, firstPart(text), undefined)
   const path = formatLink({
@@ -18,10 +18,10 @@ export function stepLines(title: string, text: string, words: WordMode): void {
   if (path !== undefined) location.hash = path
 }
 
-/** More of a file need not be read: two bytes for a letter, and a line's end. */
+/** Enough bytes for the text that the figure shows, even at two bytes per character, plus the end of a line. */
 const HEAD_BYTES = 8192
 
-/** Steps through the first lines of a file. */
+/** Opens a simulated word count job on the first lines of a file. */
 export async function stepFirstPart(file: File): Promise<void> {
   const refuse = (why: string) =>
     useNotices.getState().show({
@@ -33,7 +33,7 @@ export async function stepFirstPart(file: File): Promise<void> {
   try {
     const decoded = decode(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()))
     if (!decoded.ok) return refuse(`The file ${decoded.why}.`)
-    // The last letter may have been cut.
+    // The slice may end in the middle of a character.
     stepLines(`The beginning of ${file.name}`, decoded.text.replace(/\ufffd$/, ''), 'asTheyStand')
   } catch {
     refuse('The file cannot be read. It may have been moved or changed.')

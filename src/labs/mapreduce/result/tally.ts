@@ -2,42 +2,45 @@ import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { plainWords } from '../../../protocols/mapreduce/plainWords.ts'
 import type { WrittenPair } from './brought.ts'
 
-/** What is a word, as the switch has it. */
+/** Whether words are compared exactly, or ignoring case and punctuation. */
 export type WordMode = NonNullable<MapReduceConfig['words']>
 
-/** Words as they stand in the text, with their counts, the most frequent first. */
+/** Words exactly as they are spelled in the text, with their counts, most frequent first. */
 export type Standing = readonly (readonly [word: string, count: number])[]
 
 export interface CountedWord {
   readonly word: string
   readonly count: number
-  /** How many of them stand in the text just as this word. */
+  /** The number of occurrences that have exactly this spelling. */
   readonly standing: number
-  /** Its place among the most frequent ones, from 1. */
+  /** The rank by frequency, starting at 1. */
   readonly rank: number
 }
 
-/** A word without case and punctuation. */
+/** A word with case and punctuation removed. */
 export interface PlainWord extends CountedWord {
-  /** The first forms that count as it, the most frequent first: their places among the words as they stand, and how often. */
+  /** The most frequent spellings of this word. Each has its index in the list of exact words, and its count. */
   readonly forms: readonly (readonly [place: number, count: number])[]
 }
 
-/** All words of a text, each way. */
+/** All words of a text, in both matching modes. */
 export interface Words {
   readonly asTheyStand: readonly CountedWord[]
   readonly plain: readonly PlainWord[]
 }
 
-/** More forms of a word are counted and not listed. */
+/** Further spellings of a word are counted but not listed. */
 export const MOST_FORMS = 8
 
-/** Words as they stand, each with its rank. */
+/** Adds a rank to each exact word. */
 export function ranked(standing: Standing): CountedWord[] {
   return standing.map(([word, count], i) => ({ word, count, standing: count, rank: i + 1 }))
 }
 
-/** Words without case and punctuation, the most frequent first; equal ones in the order of the alphabet. */
+/**
+ * Merges words that differ only in case and punctuation. The result is sorted by count, and alphabetically for equal
+ * counts.
+ */
 export function tally(standing: Standing): PlainWord[] {
   const counts = new Map<string, { count: number; standing: number; forms: [number, number][] }>()
   standing.forEach(([form, count], place) => {
@@ -56,23 +59,25 @@ export function tally(standing: Standing): PlainWord[] {
     .map(([word, counted], i) => ({ word, ...counted, rank: i + 1 }))
 }
 
-/** The words in the order that the user wants. */
 export function inOrder(words: readonly CountedWord[], order: 'count' | 'alphabet'): readonly CountedWord[] {
   if (order === 'count') return words
   const { compare } = new Intl.Collator('en')
   return [...words].sort((a, b) => compare(a.word, b.word))
 }
 
-/** The words of which a text is a part. */
+/** Returns the words that contain the search text. */
 export function having(words: readonly CountedWord[], search: string): readonly CountedWord[] {
   const wanted = search.trim().toLowerCase()
   return wanted === '' ? words : words.filter(({ word }) => word.toLowerCase().includes(wanted))
 }
 
-/** A spreadsheet takes what begins like this for a formula; behind an apostrophe it is text. */
+/**
+ * A spreadsheet treats a cell that starts with one of these characters as a formula. A leading apostrophe makes it
+ * text.
+ */
 const FORMULA = /^[=+\-@\t\r]/
 
-/** A table for a spreadsheet. The mark at its beginning says that it is UTF-8. */
+/** Formats a table as CSV. The byte order mark at the start tells spreadsheets that the file is UTF-8. */
 export function csvOf(columns: readonly string[], rows: readonly (readonly (string | number)[])[]): string {
   const cell = (value: string | number) => {
     const text = String(value)
@@ -82,7 +87,7 @@ export function csvOf(columns: readonly string[], rows: readonly (readonly (stri
   return `\ufeff${[columns, ...rows].map((row) => `${row.map(cell).join(',')}\r\n`).join('')}`
 }
 
-/** The pairs that a job wrote, in the order that the user wants: the greatest values first, texts behind numbers. */
+/** Sorts a job's output pairs. When sorting by value, the largest numbers come first and strings come after numbers. */
 export function pairsInOrder(
   pairs: readonly WrittenPair[],
   order: 'written' | 'key' | 'value',
@@ -96,14 +101,14 @@ export function pairsInOrder(
   })
 }
 
-/** The pairs of whose key or value a text is a part. */
+/** Returns the pairs whose key or value contains the search text. */
 export function pairsHaving(pairs: readonly WrittenPair[], search: string): readonly WrittenPair[] {
   const wanted = search.trim().toLowerCase()
   if (wanted === '') return pairs
   return pairs.filter(([, key, value]) => `${key}\n${value}`.toLowerCase().includes(wanted))
 }
 
-/** How long the longest bar is: a round number, not much more than the largest count in sight. */
+/** Returns the end of the bar chart's scale: a round number at or slightly above the largest visible count. */
 export function scaleFor(count: number): number {
   const power = 10 ** Math.floor(Math.log10(Math.max(1, count)))
   return ([1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10].find((step) => step * power >= count) ?? 10) * power

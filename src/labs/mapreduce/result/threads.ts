@@ -12,16 +12,16 @@ import { type Found, type FoundPiece, findWord, type Wanted } from './find.ts'
 import type { OpenedText } from './openText.ts'
 import { type PlainWord, ranked, type WordMode, type Words } from './tally.ts'
 
-/** More threads wait for the one that reads. */
+/** Additional workers would only wait for the file to be read. */
 const MOST_THREADS = 8
 
-/** Threads that work on one text as long as its page is shown. */
+/** The web workers that process one text while its page is open. */
 export class TextThreads {
   readonly #text: OpenedText
   readonly #workers: readonly Worker[]
   readonly #threads: readonly FarThread<PageTask, unknown>[]
   #turn = 0
-  /** How many words the text has by a direct count. */
+  /** The total number of words from a direct count, for each matching mode. */
   readonly #words = new Map<WordMode, number>()
 
   constructor(text: OpenedText) {
@@ -44,7 +44,7 @@ export class TextThreads {
     })
   }
 
-  /** Counts all words; undefined where the text turns out to be no UTF-8. */
+  /** Counts all words. Returns undefined if the text turns out not to be UTF-8. */
   async count(progress: (share: number) => void): Promise<Words | undefined> {
     const { source } = this.#text
     const how = { splitBytes: Math.max(1, source.size), splits: 1 }
@@ -57,7 +57,7 @@ export class TextThreads {
     return { asTheyStand: ranked(standing), plain }
   }
 
-  /** Looks a word up in the text; undefined when another one was asked for since. */
+  /** Searches the text for a word. Returns undefined if a newer search has started in the meantime. */
   async find(word: string, mode: WordMode, progress: (share: number) => void): Promise<Found | undefined> {
     const { source, splits } = this.#text
     const known = this.#words.get(mode)

@@ -5,14 +5,13 @@ import { type OpenedText, openText } from './openText.ts'
 import type { WordMode, Words } from './tally.ts'
 import { TextThreads } from './threads.ts'
 
-/** A text whose words are counted, with the threads that look one up. */
+/** A text with its word counts, and the workers that can search it. */
 export interface CountedText {
   readonly text: OpenedText
   readonly words: Words
   readonly threads: TextThreads
 }
 
-/** How far the counting of a text is. */
 export type Counting =
   | { readonly kind: 'working'; readonly share: number }
   | { readonly kind: 'failed'; readonly why: string }
@@ -20,7 +19,7 @@ export type Counting =
 
 const BEGUN: Counting = { kind: 'working', share: 0 }
 
-/** Counts all words of a text, in threads of their own, for as long as its component is there. */
+/** Counts all words of a text in web workers. The workers are terminated when the component unmounts. */
 export function useCounting(brought: Brought): Counting {
   const [counting, setCounting] = useState(BEGUN)
   useEffect(() => {
@@ -45,7 +44,7 @@ export function useCounting(brought: Brought): Counting {
   return counting
 }
 
-/** A word as the text itself has it; undefined while the text is read for it, with how far that is. */
+/** Searches the text for a word. `found` is undefined during the search, and `share` is the progress from 0 to 1. */
 export function useFound({ threads }: CountedText, word: string | undefined, mode: WordMode) {
   const [{ found, share }, setState] = useState<{
     found?: Found & { word: string; mode: WordMode }
@@ -58,7 +57,7 @@ export function useFound({ threads }: CountedText, word: string | undefined, mod
     threads
       .find(word, mode, (done) => setState((old) => ({ ...old, share: done })))
       .then((result) => result && setState({ found: { ...result, word, mode }, share: 1 }))
-      // A file that was moved since: what was found before stays, and the checks say that nothing is known.
+      // The file may have been moved since it was counted. The counts stay, and the checks show no verdict.
       .catch(() => setState({ share: 0 }))
   }, [threads, word, mode])
   return { found: found?.word === word && found?.mode === mode ? found : undefined, share }

@@ -11,7 +11,9 @@ import styles from './ScanPage.module.css'
 import { SEEKS, scanning_s, seeking_s, type Update, updated } from './times.ts'
 import { comparison } from './words.ts'
 
-/** Sequential over random access (R7): updating some records where they lie, against reading and writing everything. */
+/**
+ * Compares sequential with random access (R7): updating some records in place, or reading and rewriting all of them.
+ */
 export function ScanPage({ rest, keep }: PageProps) {
   const [update, change] = useAddressState(rest, keep, readUpdate, formatUpdate)
   const picture = useMemo(() => pictureOf(update), [update])
@@ -65,7 +67,7 @@ export function ScanPage({ rest, keep }: PageProps) {
   )
 }
 
-/** A number that the user types. What does not fit changes nothing and says what would. */
+/** An input for a number. An invalid value changes nothing and shows the allowed range. */
 function Field({ value, now, onChange }: { value: (typeof VALUES)[number]; now: number; onChange(to: number): void }) {
   const id = useId()
   const [typed, setTyped] = useState<string>()

@@ -1,9 +1,9 @@
 import type { Update } from './times.ts'
 
-/** Doug Cutting's example: a terabyte, of which one percent changes. */
+/** Doug Cutting's example: one terabyte, of which one percent changes. */
 export const START: Update = { records: 1e10, bytes: 100, percent: 1, seek_ms: 10, rate_mb_s: 100 }
 
-/** The least part of the records that the chart shows, in percent. */
+/** The smallest percentage of updated records that the chart shows. */
 export const LEAST_PERCENT = 0.0001
 
 interface Value {
@@ -13,7 +13,7 @@ interface Value {
   readonly max: number
 }
 
-/** The values of the page, in their order. */
+/** The input fields of the page, in display order. */
 export const VALUES: readonly Value[] = [
   { name: 'records', title: 'Number of records', min: 1, max: 1e15 },
   { name: 'bytes', title: 'Record size (bytes)', min: 1, max: 1e9 },
@@ -22,20 +22,20 @@ export const VALUES: readonly Value[] = [
   { name: 'rate_mb_s', title: 'Transfer rate (MB/s)', min: 0.1, max: 1e6 },
 ]
 
-/** A number as somebody types it, such as 1e10 or 10,000,000,000; undefined where it does not fit. */
+/** Parses a typed number, such as 1e10 or 10,000,000,000. Returns undefined if it is invalid or out of range. */
 export function readValue({ min, max }: Value, text: string): number | undefined {
   const value = text.trim() === '' ? Number.NaN : Number(text.replace(/[\s,]/g, ''))
   return value >= min && value <= max ? value : undefined
 }
 
-/** What an address says; untrusted. What does not fit gives way to what the page opens with. */
+/** Parses the untrusted URL state. Missing or invalid values fall back to the defaults. */
 export function readUpdate(rest: string): Update {
   const query = new URLSearchParams(rest)
   const read = VALUES.map((value) => [value.name, readValue(value, query.get(value.name) ?? '')] as const)
   return { ...START, ...Object.fromEntries(read.filter(([, number]) => number !== undefined)) }
 }
 
-/** `records=10000000000&bytes=100&percent=1&seek_ms=10&rate_mb_s=100`. */
+/** Returns a query such as `records=10000000000&bytes=100&percent=1&seek_ms=10&rate_mb_s=100`. */
 export function formatUpdate(update: Update): string {
   return VALUES.map(({ name }) => `${name}=${update[name]}`).join('&')
 }

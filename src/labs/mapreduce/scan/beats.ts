@@ -5,7 +5,7 @@ import { scanning_s, seeking_s, turningPoint, type Update } from './times.ts'
 
 const at = (update: Partial<Update>) => formatUpdate({ ...START, ...update })
 
-/** Why MapReduce reads everything, one after the other. */
+/** The key steps that explain why MapReduce reads all its input sequentially. */
 export const scanBeats: PageBeats = {
   beats: [
     {

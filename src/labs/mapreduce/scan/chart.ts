@@ -2,13 +2,16 @@ import type { Picture, Point } from '../../../ui/chart/picture.ts'
 import { LEAST_PERCENT } from './address.ts'
 import { scanning_s, seeking_s, turningPoint, type Update } from './times.ts'
 
-/** Six steps to ten times as much. */
+/** Six sample points per power of ten. */
 const STEPS = [1, 1.5, 2, 3, 5, 7]
 const PERCENTS = [0, 1, 2, 3, 4, 5]
   .flatMap((power) => STEPS.map((step) => Number((step * LEAST_PERCENT * 10 ** power).toPrecision(2))))
   .concat(100)
 
-/** The times of both ways over the part that is updated, with the chosen part and the point where they cross. */
+/**
+ * Charts the time of both access methods against the percentage of updated records. Vertical lines mark the user's
+ * setting and the break-even point.
+ */
 export function pictureOf(update: Update): Picture {
   const percents = [...new Set([...PERCENTS, update.percent])].sort((a, b) => a - b)
   const hours = (of: (update: Update) => number): readonly Point[] =>

@@ -2,7 +2,7 @@ import { roundedText, timeText } from '../../../ui/amounts.ts'
 import { numberText } from '../../../ui/chart/picture.ts'
 import { scanning_s, seeking_s, turningPoint, type Update } from './times.ts'
 
-/** How the two ways compare, in a few sentences. */
+/** Returns a few sentences that compare random access with a sequential scan. */
 export function comparison(update: Update): readonly string[] {
   const [seeking, scanning] = [seeking_s(update), scanning_s(update)]
   const factor = roundedText(Math.max(seeking / scanning, scanning / seeking))

@@ -16,19 +16,20 @@ import { hasEnded, parseAttempt } from '../picture/attempts.ts'
 type Attempt = MapAttempt | ReduceAttempt
 type Writable = { -readonly [K in keyof TaskBar]: TaskBar[K] }
 
-/** What has been read of a recording so far: it grows while one looks at it. */
+/** The results of scanning a recording so far. A recording can still grow, so the scan is incremental. */
 interface Reading {
   read: number
   readonly bars: Writable[]
-  /** Bars of attempts that still run, by worker and attempt. */
+  /** The bars of attempts that are still running, keyed by worker and attempt. */
   readonly open: Map<string, Writable>
 }
 
 const readings = new WeakMap<Recording<unknown>, Reading>()
 
 /**
- * The attempts as stretches of work: from the step in which a worker begins one to the step in which it ends,
- * is killed, or is lost with its worker. Without a job there are none, and the timeline shows messages.
+ * Returns one timeline bar per task attempt. A bar runs from the step in which the worker starts the attempt to the
+ * step in which the attempt ends, is killed, or is lost in a crash. Returns undefined if there is no job, and the
+ * timeline then shows messages.
  */
 export function bars(recording: Recording<unknown>, length: number): readonly TaskBar[] | undefined {
   if (!hasJob(recording)) return undefined
@@ -55,7 +56,7 @@ function read(step: Step<MapReduceState>, recording: Recording<unknown>, reading
   }
 }
 
-/** A worker's attempts before and after a step. */
+/** Starts and ends bars by comparing a worker's attempts before and after a step. */
 function compare(
   node: Address,
   before: Readonly<Record<AttemptId, Attempt>>,
@@ -98,7 +99,7 @@ function begin(
   reading.open.set(`${node} ${id}`, bar)
 }
 
-/** Whether the master started an attempt beside a slow one. */
+/** Whether the master started the attempt as a backup for a slow attempt. */
 function isBackup(
   recording: Recording<unknown>,
   step: number,
@@ -118,7 +119,7 @@ function end(reading: Reading, node: Address, id: AttemptId, index: number, fail
   reading.open.delete(`${node} ${id}`)
 }
 
-/** What a worker was doing when it crashed is lost. */
+/** Ends the open bars of a crashed worker and marks them as failed. */
 function lose(node: Address, index: number, reading: Reading): void {
   for (const [name, bar] of reading.open) {
     if (bar.address !== node) continue
@@ -133,7 +134,10 @@ function hasJob(recording: Recording<unknown>): boolean {
   return client?.role === 'client' && client.input.length > 0
 }
 
-/** The workers, in the order of the scenario. Without a job, the client and the namenode come first. */
+/**
+ * Returns the timeline lanes: the workers in the order of the scenario. Without a job, the client and the namenode come
+ * first.
+ */
 export function lanes(recording: Recording<unknown>): readonly Address[] {
   const workers = recording
     .addressesAt(0)

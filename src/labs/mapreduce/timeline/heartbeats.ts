@@ -4,7 +4,7 @@ import type { Recording } from '../../../engine/record/recording.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { MASTER } from '../../../protocols/mapreduce/state.ts'
 
-/** When the master heard a worker: the steps and their times, in order. */
+/** The steps and times at which the master received a worker's heartbeats, in order. */
 interface Heard {
   readonly steps: number[]
   readonly times: Microseconds[]
@@ -17,18 +17,18 @@ interface Reading {
 
 const readings = new WeakMap<Recording<unknown>, Reading>()
 
-/** A worker's heartbeats as the master has heard them. */
+/** The recent heartbeats that the master has received from one worker. */
 export interface Heartbeats {
-  /** Times of those in the window that ends now, oldest first. */
+  /** The arrival times within the time window that ends now, oldest first. */
   readonly beats: readonly Microseconds[]
-  /** How long ago the last one came; undefined before the first. */
+  /** The time since the last heartbeat. Undefined before the first heartbeat. */
   readonly ago_us: Microseconds | undefined
 }
 
 /**
- * The heartbeats that the master has heard of a worker until `cursor`.
+ * Returns the heartbeats that the master has received from a worker up to step `cursor`.
  *
- * @param window_us how far back `beats` reach.
+ * @param window_us how far back in time to include heartbeats.
  */
 export function heartbeatsOf(
   recording: Recording<unknown>,
@@ -50,7 +50,7 @@ export function heartbeatsOf(
   return { beats, ago_us: at === undefined ? undefined : now_us - at }
 }
 
-/** Reads what is recorded further than it was read before. */
+/** Continues the cached scan of the recording up to step `cursor`. */
 function readUpTo(recording: Recording<unknown>, cursor: number): ReadonlyMap<Address, Heard> {
   let reading = readings.get(recording)
   if (reading === undefined) {
@@ -73,7 +73,7 @@ function readUpTo(recording: Recording<unknown>, cursor: number): ReadonlyMap<Ad
   return reading.heard
 }
 
-/** Index of the last number that is at most `limit`; -1 where there is none. */
+/** Returns the index of the last number that is at most `limit`, or -1 if there is none. */
 function lastAtMost(numbers: readonly number[], limit: number): number {
   let [low, high] = [0, numbers.length]
   while (low < high) {
@@ -84,14 +84,17 @@ function lastAtMost(numbers: readonly number[], limit: number): number {
   return low - 1
 }
 
-/** A line with a beat at each time, as the `d` of a path `width` wide and 22 high, from `now - window` to `now`. */
+/**
+ * Returns the `d` attribute of a line with a spike for each heartbeat. The line is `width` by 22 pixels and covers the
+ * time window that ends now.
+ */
 export function beatLine(
   beats: readonly Microseconds[],
   now_us: Microseconds,
   window_us: Microseconds,
   width: number,
 ): string {
-  // A beat is 16 wide, and the line ends with now.
+  // A spike is 16 px wide, and the right end of the line is the current time.
   const x = (time: Microseconds) => Math.round((1 - (now_us - time) / window_us) * (width - 16) * 10) / 10
   let path = 'M0 12'
   let end = 0

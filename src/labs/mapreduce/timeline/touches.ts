@@ -5,10 +5,10 @@ import type { LaneTouch } from '../../../scene/spaceTime.ts'
 import { countOf } from '../picture/counts.ts'
 import { trailOf } from '../picture/trail.ts'
 
-/** The widest way between two lanes, in pixels. */
+/** The maximum stroke width of a line between two lanes. */
 const WIDEST = 5
 
-/** The steps that touch a word, and its way from the maps to the reducer. */
+/** Returns timeline markers for the steps that affect a word, with lines from the map tasks to the reducer. */
 export function touches(
   recording: Recording<unknown>,
   length: number,

@@ -7,7 +7,7 @@ import type { AgentCell } from './cells.ts'
 import type { AgentGrid } from './grid.ts'
 import { MAP_COLOURS, paintAgents } from './paintAgents.ts'
 
-/** The squares of many agents, on a canvas of this size. */
+/** Paints the agents of a large cluster as squares on a canvas. */
 export const AgentCanvas = memo(function AgentCanvas({
   cells,
   grid,

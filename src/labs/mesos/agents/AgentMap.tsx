@@ -9,8 +9,8 @@ import { cellAt, gridOf } from './grid.ts'
 import { cellWords, mapWords } from './words.ts'
 
 /**
- * Many agents at one moment, each a square filled by what its frameworks hold of it. It is one tab stop, in which up and
- * down choose an agent; a click chooses one, too, and a click beside all lets go.
+ * Shows many agents as squares, each filled according to the frameworks' allocations. The map is a single tab stop. The
+ * up and down arrows or a click select an agent, and a click on the background clears the selection.
  */
 export function AgentMap({
   cells,

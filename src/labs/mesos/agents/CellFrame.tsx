@@ -1,7 +1,10 @@
 import styles from './agents.module.css'
 import { type AgentGrid, cellBox } from './grid.ts'
 
-/** The outline of one agent's square, above the canvas: it is chosen, or the step is about it. */
+/**
+ * Outlines the square of an agent that is selected or involved in the current step. It is drawn in SVG above the
+ * canvas.
+ */
 export function CellFrame({
   grid,
   index,

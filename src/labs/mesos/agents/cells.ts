@@ -3,19 +3,19 @@ import { bookOf } from '../../../protocols/mesos/leader.ts'
 import { amountOf, fits, type Kind, kindsOf, usable } from '../../../protocols/mesos/resources.ts'
 import type { AgentEntry, MasterState, MesosState } from '../../../protocols/mesos/state.ts'
 
-/** What the map shows of an agent. Shares are parts of the whole agent, 0..1, of the resource that is most in use. */
+/** The view model of one agent in the map. Shares are fractions (0 to 1) of the agent's most heavily used resource. */
 export interface AgentCell {
   readonly name: string
   readonly standing: 'member' | 'joining' | 'down'
-  /** What the tasks of each framework hold, who has most first. */
+  /** The share that each framework's tasks use, largest first. */
   readonly held: readonly { readonly framework: string; readonly share: number }[]
   readonly offered: number
   readonly offeredTo: readonly string[]
-  /** Frameworks that are not offered what is free, because they declined it. */
+  /** The frameworks that declined this agent's free resources and are therefore not offered them. */
   readonly declinedBy: readonly string[]
 }
 
-/** The agents as the master's book has them, in the order of `names`. */
+/** Returns the agents as the master's allocation state records them, in the order of `names`. */
 export function agentCells(world: World<MesosState>, names: readonly string[]): AgentCell[] {
   const master = bookOf(world)
   const offeredTo = openOffers(master)
@@ -51,7 +51,7 @@ function openOffers({ offers }: MasterState): Map<string, string[]> {
   return all
 }
 
-/** The resource of which least is free. */
+/** Returns the resource with the smallest free fraction. */
 function fullest({ free, total }: AgentEntry): Kind {
   const left = (kind: Kind) => amountOf(free, kind) / amountOf(total, kind)
   return kindsOf(total)

@@ -1,18 +1,18 @@
 import type { Box, Point } from '../../../scene/geometry.ts'
 
-/** Equal squares in rows, the first at the top left. */
+/** A grid of equal squares, filled row by row from the top left. */
 export interface AgentGrid {
   readonly area: Box
   readonly count: number
   readonly columns: number
-  /** From one square to the next, in pixels. */
+  /** The distance from one square to the next, in pixels. */
   readonly pitch: number
 }
 
-/** Larger squares than this would not say more. */
+/** Larger squares would show no additional information. */
 const LARGEST = 40
 
-/** The largest squares of which so many fit into an area. */
+/** Returns the grid with the largest squares that fits `count` squares into an area. */
 export function gridOf(count: number, area: Box, zoom = 1): AgentGrid {
   const [width, height] = [Math.max(1, area.width), Math.max(1, area.height)]
   // Either the rows or the columns fill the area exactly.
@@ -21,11 +21,11 @@ export function gridOf(count: number, area: Box, zoom = 1): AgentGrid {
   const byColumns = Math.min(width / across, height / Math.ceil(count / across))
   const byRows = Math.min(height / down, width / Math.ceil(count / down))
   const pitch = Math.max(1, Math.min(LARGEST * zoom, Math.max(byColumns, byRows)))
-  // The quotient of a width and its own part can be a hair too small.
+  // The epsilon is needed because rounding can make `width / pitch` slightly less than a whole number.
   return { area, count, columns: Math.max(1, Math.floor(width / pitch + 1e-6)), pitch }
 }
 
-/** The square of an agent, without the space to the next one. */
+/** Returns the square of an agent, without the gap to the next square. */
 export function cellBox({ area, columns, pitch }: AgentGrid, index: number): Box {
   const size = pitch - gapOf(pitch)
   return {
@@ -38,7 +38,7 @@ export function cellBox({ area, columns, pitch }: AgentGrid, index: number): Box
 
 const gapOf = (pitch: number) => (pitch >= 20 ? 3 : pitch >= 8 ? 1.5 : pitch >= 4 ? 1 : 0)
 
-/** Which agent's square a point is in, or next to. */
+/** Returns the index of the agent whose square, including its gap, contains the point. */
 export function cellAt({ area, count, columns, pitch }: AgentGrid, { x, y }: Point): number | undefined {
   const column = Math.floor((x - area.x) / pitch)
   const row = Math.floor((y - area.y) / pitch)

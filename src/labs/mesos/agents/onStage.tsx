@@ -13,9 +13,9 @@ import { agentCells } from './cells.ts'
 import { cellAt } from './grid.ts'
 import { cellWords, mapWords } from './words.ts'
 
-// The map of the agents as a part of the lab's stage, whose figure hears clicks and keys.
+// The parts of the agent map as used on the lab's stage, where the stage figure handles clicks and keys.
 
-/** The squares, under everything else. */
+/** The canvas with the squares, behind all other layers. */
 export function AgentGround({
   world,
   squares: { grid, names },
@@ -30,7 +30,7 @@ export function AgentGround({
   return <AgentCanvas cells={cells} grid={grid} identities={identities} size={size} />
 }
 
-/** How many agents are in which state, above the squares. A phone has no room for it. */
+/** Shows the number of agents in each state above the squares. Hidden on a phone, where it does not fit. */
 export function AgentCount({
   world,
   squares: { grid, names },
@@ -56,7 +56,7 @@ export function AgentCount({
 /** More outlines than these would hide the allocation. */
 const MAX_OUTLINES = 12
 
-/** The outlines of the agents that take part in the step, and of the chosen one. */
+/** Outlines the agents involved in the current step and the selected agent. */
 export function AgentFrames({
   world,
   squares: { grid, indexOf },
@@ -86,7 +86,7 @@ export function AgentFrames({
 const holds = (box: Box, { x, y }: Point) =>
   x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height
 
-/** Who is at a point of a stage on which agents are squares. */
+/** Returns the node at a point of a stage on which agents are drawn as squares. */
 export function nodeUnder(
   { frameworks, master }: StageLayout,
   { grid, names }: AgentSquares,

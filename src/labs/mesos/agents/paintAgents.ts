@@ -3,7 +3,7 @@ import { lookOf } from '../identity.ts'
 import type { AgentCell } from './cells.ts'
 import { type AgentGrid, cellBox } from './grid.ts'
 
-/** The tokens that the map uses, by their names in the style sheet. */
+/** The CSS color tokens that the map uses. */
 export const MAP_COLOURS = [
   '--paper',
   '--ink',
@@ -29,13 +29,13 @@ export const MAP_COLOURS = [
 type Token = (typeof MAP_COLOURS)[number]
 type Colours = Readonly<Record<Token, string>>
 
-/** Squares of this size have letters in them, and dashes around what is offered. */
+/** The minimum square sizes, in pixels, for showing letters and for a dashed outline around offered resources. */
 const [LETTERED, DASHED] = [22, 12]
 const MIN_LETTERED_SHARE = 0.75
 
 /**
- * Paints every agent as a square that is filled from the bottom: what tasks hold in the look of their framework, then
- * what is on offer. The rest is free: empty, or crossed out by fine lines where an idle agent was declined.
+ * Paints each agent as a square that is filled from the bottom: first the tasks in their frameworks' styles, then the
+ * offered resources. The free part is empty, or hatched if the agent is idle and was declined.
  */
 export function paintAgents(
   context: CanvasRenderingContext2D,
@@ -75,7 +75,7 @@ export function paintAgents(
   context.lineWidth = grid.pitch < DASHED ? 1 : 1.5
   stroke(context, outlines.offered, colours['--msg'])
   context.setLineDash([])
-  // In a hall letters so small are not read.
+  // When zoomed for a projector, require larger squares, because small letters are unreadable in a lecture hall.
   if (grid.pitch >= LETTERED * Math.max(1, zoom ** 2)) letters(context, cells, grid, identities, colours)
 }
 
@@ -84,7 +84,9 @@ function stroke(context: CanvasRenderingContext2D, path: Path2D, colour: string)
   context.stroke(path)
 }
 
-/** Who holds most of an agent, else who is offered it. */
+/**
+ * Labels each square with the framework that uses most of the agent, or else with the framework that it is offered to.
+ */
 function letters(
   context: CanvasRenderingContext2D,
   cells: readonly AgentCell[],
@@ -115,7 +117,7 @@ function letters(
 
 type Fill = Identity['look'] | 'unknown' | 'offered' | 'declined' | 'down'
 
-/** Rectangles by what they are filled with: a style is set once, however many there are. */
+/** Groups rectangles by fill, so that each canvas style is set only once. */
 class Fills {
   readonly #context: CanvasRenderingContext2D
   readonly #colours: Colours
@@ -153,7 +155,7 @@ class Fills {
     return pattern === 'solid' ? mark : this.#pattern(pattern, mark, ground, 0.5)
   }
 
-  /** The same stripes and dots as the patterns of the drawings: tiles of 6 pixels. */
+  /** Creates the same stripes and dots as the SVG patterns, with tiles of 6 pixels. */
   #pattern(kind: 'stripes' | 'dots', mark: string, ground: string, part: number): string | CanvasPattern {
     const fine = 8
     const tile = document.createElement('canvas')

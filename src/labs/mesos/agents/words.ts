@@ -2,11 +2,11 @@ import { shortList } from '../../../protocols/mesos/messages.ts'
 import { percent } from '../../../protocols/mesos/resources.ts'
 import type { AgentCell } from './cells.ts'
 
-/** How agents are counted: by what is most telling of each. */
+/** The categories in which agents are counted. Each agent is in exactly one. */
 export const STATES = ['allocated', 'offered', 'declined', 'idle', 'joining', 'down'] as const
 export type CellState = (typeof STATES)[number]
 
-/** An agent with tasks counts as allocated, whatever else is so; one without, by what becomes of its resources. */
+/** A registered agent with tasks always counts as allocated. An agent without tasks is offered, declined or idle. */
 export function stateOf({ standing, held, offered, declinedBy }: AgentCell): CellState {
   if (standing !== 'member') return standing
   if (held.length > 0) return 'allocated'
@@ -20,7 +20,7 @@ export function countStates(cells: readonly AgentCell[]): Readonly<Record<CellSt
   return counts
 }
 
-/** An agent in a line: "S17: 50% used by Hadoop, 25% used by MPI, offered to Spark". */
+/** Describes an agent in one line: "S17: 50% used by Hadoop, 25% used by MPI, offered to Spark". */
 export function cellWords(cell: AgentCell): string {
   const { name, standing, held, offeredTo, declinedBy } = cell
   if (standing !== 'member') return `${name}: ${standing === 'down' ? 'down' : 'not registered'}`
@@ -32,7 +32,7 @@ export function cellWords(cell: AgentCell): string {
   return `${name}: ${parts.length === 0 ? 'idle' : parts.join(', ')}`
 }
 
-/** All agents in a line: "100 agents: 52 allocated, 40 offered, 8 idle". */
+/** Summarizes all agents in one line: "100 agents: 52 allocated, 40 offered, 8 idle". */
 export function mapWords(cells: readonly AgentCell[]): string {
   const counts = countStates(cells)
   const parts = STATES.flatMap((state) =>

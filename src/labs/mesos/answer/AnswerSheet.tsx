@@ -18,12 +18,12 @@ import { TaskList } from './TaskList.tsx'
 import { TaskPicture, TaskTray } from './TaskTray.tsx'
 import { useCarry } from './useCarry.ts'
 
-/** With less room the tasks are a list, and the offer is not drawn. */
+/** In a smaller space, the tasks are shown as a list and the offer is not drawn. */
 const LEAST = { width: 700, height: 370 } as const
 
 /**
- * The user is the framework: the offer is laid out with room for tasks, which are dragged or clicked onto agents. It
- * takes the place of the figure, so that nothing covers what one chooses from.
+ * Lets the user act as the framework's scheduler by dragging or clicking tasks onto the offered agents. The sheet
+ * replaces the figure, so that nothing covers the choices.
  */
 export function AnswerSheet({ world, answer, draft }: { world: World<MesosState>; answer: OpenAnswer; draft: Draft }) {
   const { framework, waiting } = answer
@@ -35,7 +35,7 @@ export function AnswerSheet({ world, answer, draft }: { world: World<MesosState>
   const [scale, setScale] = useState<Scale>({})
   useSentence(answer, draft, identity, formatFeedback(checkGoal(world, framework, draft.places)))
   const isLaidOut = size !== undefined
-  // What opened the sheet is gone, and the focus with it.
+  // The button that opened the sheet was unmounted, so move the focus into the sheet.
   useEffect(() => {
     if (!isLaidOut || document.activeElement !== document.body) return
     const first = sheet.current?.querySelector<HTMLElement>('li button:enabled')
@@ -49,7 +49,7 @@ export function AnswerSheet({ world, answer, draft }: { world: World<MesosState>
       return
     }
     changeDraft({ places: { ...draft.places, [task]: agent }, held: undefined, over: undefined })
-    // On to the next one: by keyboard it would be a long way.
+    // Focus the next unplaced task, which saves keyboard users many key presses.
     const next = waiting.find(([name]) => name !== task && draft.places[name] === undefined)?.[0]
     const goal = next === undefined ? '[data-send]' : buttonOf(next)
     focusOn(goal)
@@ -120,7 +120,7 @@ const buttonOf = (task: string) => `[data-task="${CSS.escape(task)}"]`
 const labelIn = ({ waiting }: OpenAnswer, identity: Identity, task: string) =>
   taskLabel(identity, task, waiting.find(([name]) => name === task)?.[1].job)
 
-/** The narration speaks of the answer for as long as the sheet is open. */
+/** Makes the narration describe the draft while the sheet is open. */
 function useSentence(answer: OpenAnswer, draft: Draft, identity: Identity, feedback: string | undefined): void {
   const say = useView((view) => view.say)
   useEffect(() => {

@@ -13,14 +13,14 @@ import styles from './AnswerSheet.module.css'
 import { agentPictures, type Scale, scaleOf } from './agentPictures.ts'
 import { changeDraft, type Draft, effectOf, leaveAnswer, leftOf } from './draft.ts'
 
-/** Less room than this for an agent and one scrolls to the others. */
+/** The minimum width per agent, in pixels. If the agents do not fit, the row scrolls. */
 const LEAST_COLUMN = 78
-/** Around the bars of an agent, within its frame. */
+/** The space between an agent's bars and its frame, in pixels. */
 const EDGE = 8
-/** From this height on the units stand under the bars. */
+/** Above this height, the unit captions below the bars get their full spacing. */
 const ROOMY = 190
 
-/** The agents of the offer as bars, each a place to put a task. */
+/** Draws the offered agents as bars. Each agent is a drop target for tasks. */
 export function OfferedAgents({
   world,
   answer,
@@ -34,7 +34,7 @@ export function OfferedAgents({
   draft: Draft
   zoom: number
   onPut(task: string, agent: string): void
-  /** How high a unit of each kind is drawn: tasks are drawn to the same scale. */
+  /** Reports the scale of the bars, so that tasks can be drawn to the same scale. */
   onScale(scale: Scale): void
 }) {
   const box = useRef<HTMLDivElement>(null)
@@ -85,7 +85,7 @@ export function OfferedAgents({
                   style={{ left: EDGE + i * column, width: column - EDGE }}
                   data-agent={name}
                   data-fits={held === undefined ? undefined : isPossible}
-                  // The first one is a stop at all times: from there the keys scroll to the others.
+                  // The first agent is always a tab stop, so that keyboard users can scroll to the others.
                   tabIndex={isPossible || i === 0 ? 0 : -1}
                   aria-disabled={!isPossible}
                   aria-label={`${held === undefined ? 'Agent ' : `Place ${held} on agent `}${name}: ${words(left.get(name) ?? NOTHING)} available`}

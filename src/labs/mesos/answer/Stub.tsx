@@ -5,10 +5,13 @@ import type { OpenAnswer } from '../picture/answers.ts'
 import styles from './AnswerSheet.module.css'
 import { actionOf, changeDraft, type Draft, effectOf, leaveAnswer, leftOf } from './draft.ts'
 
-/** More agents than these are summed up. */
+/** With more agents, the table shows only their total. */
 const MOST_ROWS = 4
 
-/** The part of the ticket that goes back: what runs where, what is left, and for how long it is refused. */
+/**
+ * Summarizes the answer to the master: the launched tasks, the declined resources and the filter time. Contains the
+ * send button.
+ */
 export function Stub({ answer, draft, labelOf }: { answer: OpenAnswer; draft: Draft; labelOf(task: string): string }) {
   const { places, held, over, refuse_s } = draft
   const launches = Object.entries(places)

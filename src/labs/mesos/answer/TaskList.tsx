@@ -4,10 +4,10 @@ import type { OpenAnswer } from '../picture/answers.ts'
 import { changeDraft, type Draft, effectOf, leaveAnswer } from './draft.ts'
 import styles from './TaskList.module.css'
 
-/** More agents than these are not offered as buttons of a task: those with room come first. */
+/** The maximum number of agent buttons per task. Agents on which the task fits come first. */
 const MOST_AGENTS = 12
 
-/** The tasks as lines with a button for each agent: where there is no room to draw the offer, as on a phone. */
+/** Lists the tasks with a button for each agent. Used when there is no space to draw the offer, as on a phone. */
 export function TaskList({
   answer,
   draft,

@@ -11,12 +11,12 @@ import { type Scale, taskSegments } from './agentPictures.ts'
 import { agentsFor, changeDraft, type Draft, effectOf, leftOf } from './draft.ts'
 import type { useCarry } from './useCarry.ts'
 
-/** More tasks than these are not laid out; the next ones come when these are placed. */
+/** The maximum number of unplaced tasks to show. More appear as these are placed. */
 const MOST_TASKS = 24
-/** How wide a bar of a task is, and how high at most. */
+/** The width and the maximum height of a task's bar, in pixels. */
 const BAR = { width: 30, most: 66 } as const
 
-/** The tasks that wait: one takes them up here, and puts them onto an agent. */
+/** Shows the waiting tasks. The user picks a task here and places it on an agent. */
 export function TaskTray({
   answer,
   draft,
@@ -55,7 +55,8 @@ export function TaskTray({
             <button
               type="button"
               className={styles.task}
-              // Whatever is in it: the agents above get the rest, and tasks are drawn to their scale.
+              // The height is fixed, because the agents above get the remaining space and the tasks are drawn to the
+              // agents' scale.
               style={{ height: BAR.most * zoom + 14 }}
               data-task={name}
               data-placed={places[name]}
@@ -66,7 +67,7 @@ export function TaskTray({
                 flushSync(() =>
                   changeDraft({ places: others, held: held === name ? undefined : name, over: undefined }),
                 )
-                // By keyboard it would be a long way to the agents that it fits on.
+                // After a keyboard click, move the focus to the first agent on which the task fits.
                 if (detail === 0)
                   currentTarget.closest('section')?.querySelector<HTMLElement>('[data-fits="true"]')?.focus()
               }}
@@ -89,7 +90,7 @@ export function TaskTray({
   )
 }
 
-/** Where the task goes, or could. */
+/** Returns a hint about where a task is placed or could be placed. */
 function standingOf(
   answer: OpenAnswer,
   { places, held, over }: Draft,
@@ -115,7 +116,7 @@ function standingOf(
   return task.prefers.length > 0 ? `input on ${task.prefers.join(', ')}` : ''
 }
 
-/** A task as it would stand in the agents' bars. */
+/** Draws a task as it would appear in the agents' bars. */
 export function TaskPicture({
   name,
   task,

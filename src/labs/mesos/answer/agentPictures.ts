@@ -16,7 +16,10 @@ import { fillOf, type Identity, taskLabel } from '../identity.ts'
 import type { OpenAnswer } from '../picture/answers.ts'
 import { type Draft, effectOf, leftOf, taskOf } from './draft.ts'
 
-/** The offered agents as the master's book would have them if it got the answer now, with the task that is held over one. */
+/**
+ * Returns the offered agents as the master would record them if the draft were sent now. Includes the task that the
+ * user is dragging over an agent.
+ */
 export function agentPictures(
   world: World<MesosState>,
   answer: OpenAnswer,
@@ -66,7 +69,7 @@ function booked(answer: OpenAnswer, name: string): BookedTask {
   return { ...taskOf(answer, name), framework, task: name, attempt: 0, state: 'staging', missing: 0 }
 }
 
-/** How high a unit of each kind is drawn in the agents' bars. */
+/** The height in pixels of one unit of each resource in the agents' bars. */
 export type Scale = Readonly<Partial<Record<Kind, number>>>
 
 export function scaleOf(places: readonly AgentPlace[], offeredBy: (agent: string) => Resources): Scale {
@@ -74,17 +77,17 @@ export function scaleOf(places: readonly AgentPlace[], offeredBy: (agent: string
   for (const { name, bars } of places) {
     for (const { kind, box } of bars) {
       const unit = box.height / amountOf(offeredBy(name), kind)
-      // Bars of next to nothing are drawn higher than they are.
+      // Use the smallest unit, because very small bars are drawn taller than their true size.
       scale[kind] = Math.min(scale[kind] ?? unit, unit)
     }
   }
   return scale
 }
 
-/** Between the bars of a task. */
+/** The gap between the bars of a task, in pixels. */
 const GAP = 6
 
-/** A task as it would stand in an agent's bars, standing on a floor of its own. */
+/** Lays out a task on its own, with one bar per resource at the same scale as the agents' bars. */
 export function taskSegments(
   task: Task,
   name: string,

@@ -14,24 +14,24 @@ import {
 import type { FrameworkState, MesosState, Task } from '../../../protocols/mesos/state.ts'
 import { type OpenAnswer, openAnswers, refusalOf } from '../picture/answers.ts'
 
-/** An answer that the user is putting together. Nothing of it is in the run before it is sent. */
+/** The answer to an offer that the user is composing. It does not affect the run until it is sent. */
 export interface Draft {
   readonly framework: string
-  /** The offers that it is the answer to. */
+  /** The ids of the offers that this draft answers. */
   readonly offers: string
-  /** By task, in the order in which they were placed: the agent that it is to run on. */
+  /** Maps each placed task to its agent, in the order in which the tasks were placed. */
   readonly places: Readonly<Record<string, string>>
-  /** The task that the user has taken up, and the agent that it is held over. */
+  /** The task that the user has picked up. `over` is the agent that the task is currently over. */
   readonly held: string | undefined
   readonly over: string | undefined
-  /** For how long what is left is not to be offered again. */
+  /** How long the unused resources must not be offered to this framework again, in seconds. */
   readonly refuse_s: number
 }
 
-/** The answer that is being put together. It outlasts a look at another step. */
+/** The store for the current draft. The draft is kept while the user views another step. */
 export const useDraft = create<{ readonly draft: Draft | undefined }>(() => ({ draft: undefined }))
 
-/** Opens the offers of a framework, to answer them. */
+/** Starts an empty draft for a framework's open offers. */
 export function beginAnswer({ framework, offers, refuse_s }: OpenAnswer): void {
   const draft = { framework, offers, places: {}, held: undefined, over: undefined, refuse_s }
   useDraft.setState({ draft })
@@ -45,13 +45,13 @@ export function leaveAnswer(): void {
   useDraft.setState({ draft: undefined })
 }
 
-/** The offers that a draft answers, where they are open. */
+/** Returns the offers that a draft answers, or undefined if they are not open in this world. */
 export function answeredBy(draft: Draft | undefined, world: World<MesosState>): OpenAnswer | undefined {
   if (draft === undefined) return undefined
   return openAnswers(world).find(({ framework, offers }) => framework === draft.framework && offers === draft.offers)
 }
 
-/** What the placed tasks leave of each agent: it goes back to the master. */
+/** Returns each agent's offered resources minus the placed tasks. These resources go back to the master. */
 export function leftOf({ offered, waiting }: OpenAnswer, places: Draft['places']): Map<string, Resources> {
   const left = new Map(offered)
   for (const [name, task] of waiting) {
@@ -61,16 +61,16 @@ export function leftOf({ offered, waiting }: OpenAnswer, places: Draft['places']
   return left
 }
 
-/** What comes of putting a task onto an agent, beside what is placed already. */
+/** The effect of placing a task on an agent, given the tasks that are already placed. */
 export interface Effect {
   readonly isPossible: boolean
-  /** What is left there then; where it is not possible, what is left now. */
+  /** The agent's remaining resources after the placement, or before it if the task does not fit. */
   readonly left: Resources
-  /** What it takes the last of. */
+  /** The resources that the task uses up on the agent. */
   readonly spent: readonly Kind[]
-  /** Tasks that have a place now and would have none. */
+  /** The unplaced tasks that fit on some agent now but would fit on none afterward. */
   readonly stranded: readonly string[]
-  /** Other agents that have room for it. */
+  /** The other agents on which the task fits. */
   readonly others: readonly string[]
 }
 
@@ -97,12 +97,11 @@ export function effectOf(answer: OpenAnswer, places: Draft['places'], name: stri
 export const taskOf = ({ waiting }: OpenAnswer, name: string): Task =>
   (waiting.find(([one]) => one === name) as (typeof waiting)[number])[1]
 
-/** The agents with room for a task. */
 export function agentsFor(task: Resources, left: ReadonlyMap<string, Resources>): string[] {
   return [...left].flatMap(([agent, room]) => (fits(task, room) ? [agent] : []))
 }
 
-/** Places what fits beside what the user has placed, as a greedy scheduler does. */
+/** Places the remaining tasks greedily, keeping the user's placements. */
 export function placeTheRest(answer: OpenAnswer, places: Draft['places'], state: FrameworkState): Draft['places'] {
   const parts = [...leftOf(answer, places)].map(([agent, room]) => ({ agent, ...room }))
   const queue = state.queue.filter((name) => places[name] === undefined)
@@ -110,7 +109,7 @@ export function placeTheRest(answer: OpenAnswer, places: Draft['places'], state:
   return { ...places, ...Object.fromEntries(launches.map(({ task, agent }) => [task, agent])) }
 }
 
-/** The draft as an action of the scenario: launches, or a refusal where there are none. */
+/** Converts the draft to a scenario action: `accept` with its launches, or `decline` if no task is placed. */
 export function actionOf(answer: OpenAnswer, { places, refuse_s }: Draft): Action {
   const launches = Object.entries(places).map(([task, agent]) => ({ task, agent }))
   return launches.length === 0

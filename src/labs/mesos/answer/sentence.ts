@@ -4,7 +4,7 @@ import { KIND_WORDS, words } from '../../../protocols/mesos/resources.ts'
 import type { OpenAnswer } from '../picture/answers.ts'
 import { agentsFor, type Draft, effectOf, leftOf, taskOf } from './draft.ts'
 
-/** What the narration says while the user puts an answer together: what would come of the next move. */
+/** Returns the narration while the user composes an answer. It previews the effect of the next placement. */
 export function sentenceOf(
   answer: OpenAnswer,
   draft: Draft,

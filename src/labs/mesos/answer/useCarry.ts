@@ -1,14 +1,14 @@
 import { type PointerEvent, type RefObject, useRef, useState } from 'react'
 import { changeDraft } from './draft.ts'
 
-/** So far the pointer moves before a press is a drag, in pixels. */
+/** The distance in pixels that the pointer must move before a press becomes a drag. */
 const SLACK = 6
 
 /**
- * Carries tasks to agents by mouse, pen or finger. What is carried hangs at the pointer; an element with `data-agent`
- * under it is what the task is held over.
+ * Handles dragging tasks onto agents with mouse, pen or touch. The drop target is the element with `data-agent` under
+ * the pointer.
  *
- * @param hand what is moved with the pointer, within the sheet.
+ * @param dragImage The element inside the sheet that follows the pointer.
  */
 export function useCarry(hand: RefObject<HTMLElement | null>, put: (task: string, agent: string) => void) {
   const start = useRef<{ x: number; y: number }>(undefined)
@@ -28,7 +28,7 @@ export function useCarry(hand: RefObject<HTMLElement | null>, put: (task: string
       moved.current = false
       if (event.button !== 0) return
       start.current = { x: event.clientX, y: event.clientY }
-      // At once: a quick hand is elsewhere when it is first heard of again.
+      // Capture immediately, because a fast drag may have left the button by its first move event.
       event.currentTarget.setPointerCapture(event.pointerId)
     },
     onPointerMove(event: PointerEvent<HTMLElement>) {
@@ -52,7 +52,7 @@ export function useCarry(hand: RefObject<HTMLElement | null>, put: (task: string
       if (carried !== undefined) changeDraft({ held: undefined, over: undefined })
       stop()
     },
-    // The click that ends a drag is none.
+    // Ignore the click event that ends a drag.
     onClickCapture(event: { stopPropagation(): void }) {
       if (moved.current) event.stopPropagation()
       moved.current = false

@@ -19,17 +19,17 @@ import { allIdentities, fillOf, type Identity, taskLabel } from '../identity.ts'
 import { type ExecutorMark, executorMarks } from './executors.ts'
 import type { AgentPlace, StageLayout } from './layout.ts'
 
-/** A part of an agent's bar, from the bottom. */
+/** One segment of an agent's resource bar. Segments are stacked from the bottom. */
 export interface Segment {
   readonly id: string
   readonly kind: 'task' | 'offered'
   readonly box: Box
   readonly fill: string
-  /** A task's label, or the amount that is offered; empty where there is no room. */
+  /** The task's label or the offered amount. Empty if it does not fit. */
   readonly label: string
-  /** It was launched; its executor has not said that it runs. */
+  /** Whether the task was launched but its executor has not yet reported that it is running. */
   readonly staging: boolean
-  /** The last step put it there. */
+  /** Whether the last step added or changed this segment. */
   readonly fresh: boolean
 }
 
@@ -37,7 +37,7 @@ export interface BarMark {
   readonly kind: Kind
   readonly box: Box
   readonly segments: readonly Segment[]
-  /** What is free, where there is room for the number. */
+  /** The label for the free amount. Undefined if it does not fit. */
   readonly free: { readonly text: string; readonly y: number } | undefined
 }
 
@@ -45,20 +45,23 @@ export interface AgentMark {
   readonly name: string
   readonly place: AgentPlace
   readonly bars: readonly BarMark[]
-  /** `unknown` to the master yet, `down` or given `up` by it. */
+  /** `joining` if the agent is not active at the master, and `down` if it has crashed. */
   readonly standing: 'member' | 'joining' | 'down'
   readonly active: boolean
   readonly selected: boolean
   /** Its capacity and status, shown if they fit. */
   readonly lines: readonly string[]
   readonly executors: readonly ExecutorMark[]
-  /** What it stores: the input of the tasks that prefer it, before, while and after they run. */
+  /**
+   * The name of the input that the agent stores for the tasks that prefer it. Shown before, while and after those tasks
+   * run.
+   */
   readonly file: string | undefined
 }
 
 /**
- * The agents as the master's book has them: what its tasks hold and what is on offer. An agent that has crashed
- * keeps them until the master learns of it.
+ * Returns the agents as the master's allocation state records them, with their tasks and offered resources. A crashed
+ * agent keeps these until the master detects the crash.
  */
 export function agentMarks(
   frame: Frame<unknown>,
@@ -98,7 +101,7 @@ export function agentMarks(
   })
 }
 
-/** A bar of an agent as the master's book has it. */
+/** Builds the bar of one resource from the master's entry for an agent. */
 export function barOf(
   kind: Kind,
   box: Box,
@@ -135,7 +138,7 @@ export function barOf(
   const offered = amountOf(entry.offered, kind)
   if (offered > 0) {
     const place = stack(offered)
-    // Within its dashed outline.
+    // The label must fit inside the dashed outline.
     const label = roomy(place.height - 5 * layout.zoom) ? String(offered) : ''
     segments.push({
       id: 'offered',
@@ -163,7 +166,10 @@ function formatStatus(entry: AgentEntry | undefined, isUp: boolean): string {
   return entry === undefined ? 'not registered' : 'no tasks running'
 }
 
-/** By agent: the files on its disk, named by the jobs that read them; they outlast tasks and frameworks. */
+/**
+ * Maps each agent to the input files on its disk, named after the jobs that read them. Files remain after their tasks
+ * and frameworks are gone.
+ */
 export function filesOf(world: World<MesosState>): Map<string, string> {
   const jobs = new Map<string, Set<string>>()
   for (const framework of allIdentities(world).keys()) {

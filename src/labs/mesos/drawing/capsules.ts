@@ -11,14 +11,14 @@ import { cellBox } from '../agents/grid.ts'
 import { cut, shortLabel } from '../words.ts'
 import type { StageLayout } from './layout.ts'
 
-/** Sizes in pixels before zoom: a character and the padding of a capsule, its height, a dot. */
+/** Sizes in pixels before zoom: a capsule's character width, padding and height, and a dot's diameter. */
 const CAPSULE = { character: 9.05, padding: 22, height: 28, dot: 12 } as const
-/** Where on its way a capsule or a dot may rest; the first that is free. */
+/** The positions along its path, from 0 to 1, at which a capsule or a dot may wait. The first free position is used. */
 const RESTS = { capsule: [0.5, 0.7, 0.3, 0.8, 0.2], dot: [0.5, 0.86, 0.14, 0.72, 0.28] } as const
-/** How far beside its way a dot may go, in steps of so many pixels, where a capsule stands on the way itself. */
+/** A dot can move sideways when a capsule blocks its path: by `step` pixels at a time, at most `most` times. */
 const ASIDE = { step: 16, most: 8 } as const
 
-/** Messages that end in a step without news. */
+/** Messages whose arrival is a background event. */
 const QUIET = new Set<MesosMessage['kind']>([
   'report',
   'agentRegistered',
@@ -38,7 +38,7 @@ interface OnLeg {
   readonly width: number
 }
 
-/** Letters of a capsule; the list beside the figure has all words. */
+/** The maximum number of characters in a capsule. The message list next to the figure shows the full label. */
 const LONGEST = { wide: 20, narrow: 14 } as const
 
 /** More arrows than these would hide the agents of a large cluster. */
@@ -55,10 +55,10 @@ export function countBurst(frame: Frame<unknown>, layout: StageLayout): number {
 }
 
 /**
- * What is on its way besides the tickets. Routine messages, those of large clusters, and those that there is no
- * room for are dots; dots stand beside the capsules.
+ * Lays out the messages in flight, except offer cards. A message is drawn as a dot if it is routine, the cluster is
+ * large, or its capsule does not fit. Dots are placed next to the capsules.
  *
- * @param tickets the messages that are drawn as tickets.
+ * @param offerCards The messages that are drawn as offer cards.
  */
 export function capsules(
   frame: Frame<unknown>,
@@ -71,7 +71,7 @@ export function capsules(
     shown.filter(({ record, look }) => look.tone !== 'waiting' && involvesAgent(record, frame)).length >
       MAX_AGENT_MESSAGES
   const all = shown.flatMap(({ record, look }): OnLeg[] => {
-    // Of thousands of agents there are thousands of messages: only those that the step is about can be told apart.
+    // Thousands of agents send thousands of messages, so the agent map shows only the messages of the current step.
     const isHidden =
       tickets.has(record.id) ||
       (layout.map !== undefined && look.tone === 'waiting') ||
@@ -108,7 +108,7 @@ export function capsules(
     places.set(record.id, place)
     taken.push(place.box)
   }
-  // Capsules stand over the lines of dots, and the one that the sentence speaks of over all.
+  // Draw capsules above the paths of dots, and the narrated message on top.
   const isLarge = ({ record }: OnLeg) => Number(!small.has(record.id))
   const ordered = all.toSorted((a, b) => isLarge(a) - isLarge(b) || byImportance(b.look, a.look))
   return ordered.map(({ record, look, label, width }) => ({
@@ -127,7 +127,7 @@ function isQuiet(record: MessageRecord): boolean {
   return QUIET.has(message.kind) || (message.kind === 'statusUpdate' && message.update.state === 'running')
 }
 
-/** Where a message rests: on which way, where on it, and what it covers there. */
+/** Where a message waits between steps: its path, its position along that path, and the box that it covers. */
 interface Place {
   readonly curve: Curve
   readonly rest: number
@@ -140,7 +140,7 @@ function placeAt(curve: Curve, { width, height }: Pick<Box, 'width' | 'height'>,
   return { curve, rest, box }
 }
 
-/** The first place on the first of the ways that covers nothing. Undefined when there is none. */
+/** Returns the first position, trying the paths in order, that overlaps nothing. Returns undefined if there is none. */
 function freePlace(
   ways: readonly Curve[],
   size: Pick<Box, 'width' | 'height'>,
@@ -156,7 +156,7 @@ function freePlace(
   return undefined
 }
 
-/** The way of a message, then others beside it that end at the same two nodes. */
+/** Returns a message's own path, followed by offset paths between the same two nodes. */
 function waysAside({ from, to }: MessageRecord, leg: Curve, layout: StageLayout): Curve[] {
   const ways = [leg]
   for (let i = 1; i <= ASIDE.most; i++) {
@@ -171,7 +171,7 @@ function waysAside({ from, to }: MessageRecord, leg: Curve, layout: StageLayout)
 const overlaps = (a: Box, b: Box) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 
-/** The straight way between the master and a framework above it or an agent below it, so far `aside`. */
+/** Returns the straight path between the master and a framework or an agent, shifted sideways by `offset` pixels. */
 function legOf(from: Address, to: Address, layout: StageLayout, aside = 0): Curve | undefined {
   const toMaster = endsOf(String(from), layout, aside)
   const ends = toMaster ?? endsOf(String(to), layout, aside)
@@ -189,7 +189,7 @@ function endsOf(
   const box = frameworks.get(name)
   const inside = (x: number) => Math.max(master.x + 36 * zoom, Math.min(master.x + master.width - 36 * zoom, x))
   if (box !== undefined) {
-    // On the side of the master, beside the way of the tickets.
+    // Attach on the side that is closest to the master, away from the path of the offer cards.
     const middle = box.x + box.width / 2
     const above = (x: number) => Math.max(box.x + 24 * zoom, Math.min(box.x + box.width - 24 * zoom, x))
     const x = above(inside(middle))

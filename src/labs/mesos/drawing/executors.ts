@@ -9,7 +9,7 @@ export interface ExecutorMark {
   readonly fill: string
   /** The tasks that it runs, or the resources of its only task. */
   readonly tasks: string
-  /** The last step started it. */
+  /** Whether the last step started this executor. */
   readonly isNew: boolean
 }
 

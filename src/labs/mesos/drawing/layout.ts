@@ -3,63 +3,63 @@ import type { Box } from '../../../scene/geometry.ts'
 import type { Size } from '../../../ui/useSize.ts'
 import { type AgentGrid, gridOf } from '../agents/grid.ts'
 
-/** Where an agent stands: its container bars, and the words beside or under them. */
+/** The position of an agent's resource bars and of the text next to or below them. */
 export interface AgentPlace {
   readonly name: string
-  /** One for each kind of resource that it has. */
+  /** One bar for each resource that the agent has. */
   readonly bars: readonly { readonly kind: Kind; readonly box: Box }[]
-  /** All bars with the space between them. */
+  /** The bounding box of all bars. */
   readonly frame: Box
-  /** The middle of the top, where messages arrive. */
+  /** The point at the top center where messages arrive. */
   readonly door: { readonly x: number; readonly y: number }
-  /** Where its words begin; undefined: there is no room for more than its name. */
+  /** The area for the text next to the bars. Undefined if there is space only for the name. */
   readonly words: Omit<Box, 'width'> | undefined
-  /** How wide they, or its name, may be. */
+  /** The maximum width of the text or the name. */
   readonly wordsWidth: number
-  /** Where its name stands in the middle, when it has no words; undefined: nowhere. */
+  /** The center of the name below the bars. Undefined if the name is in `textArea` or is not shown. */
   readonly nameAt: { readonly x: number; readonly y: number } | undefined
-  /** The middle of the top of the row of executors under its name, if there is space for one. */
+  /** The top center of the row of executors below the name. Undefined if the row does not fit. */
   readonly tagsAt?: { readonly x: number; readonly y: number } | undefined
 }
 
 export interface StageLayout {
   readonly frameworks: ReadonlyMap<string, Box>
   readonly master: Box
-  /** How many frameworks the master's box lists. */
+  /** The number of frameworks that the master's box lists. */
   readonly rows: number
-  /** Where the ticket of an offer rests; further ones stand over it. */
+  /** The box of the first offer card. Further cards are stacked on top of it with an offset. */
   readonly ticket: Box
-  /** How many lines it has. */
+  /** The number of rows on an offer card. */
   readonly ticketRows: number
   readonly agents: readonly AgentPlace[]
-  /** Where there are more agents than bars with names fit: a square for each, and no places of their own. */
+  /** The grid of squares that replaces `agents` when there are too many agents to draw as named bars. */
   readonly map: AgentSquares | undefined
-  /** The place of the table of dominant shares, which fits beside a single agent. */
+  /** The box of the dominant share table, which fits only next to a single agent. */
   readonly shareTable: Box | undefined
-  /** Large bars with labels, or small ones. */
+  /** Whether the agents' bars are large and labeled. */
   readonly large: boolean
-  /** There is room for a line of words in the frameworks' boxes. */
+  /** Whether the frameworks' boxes have space for a line of status text. */
   readonly wordy: boolean
   readonly narrow: boolean
-  /** Factor of lengths and text. */
+  /** The scale factor for lengths and text. */
   readonly zoom: number
 }
 
-/** The squares of many agents, and which is whose. */
+/** The grid of the agent map, with the agent that each square represents. */
 export interface AgentSquares {
   readonly grid: AgentGrid
   readonly names: readonly string[]
   readonly indexOf: ReadonlyMap<string, number>
 }
 
-/** Up to so many agents are drawn large. */
+/** The maximum number of agents that are drawn with large bars. */
 export const LARGE = 6
-/** More frameworks than these stand in small boxes, in so many rows. */
+/** With more frameworks, their boxes are small and wrap into `MAX_FRAMEWORK_ROWS` rows. */
 const FEW_FRAMEWORKS = 8
 const MOST_ROWS = 2
-/** Below this width the stage is a phone's. */
+/** A stage narrower than this uses the phone layout. */
 const NARROW = 560
-/** Rows of a ticket, large or small: so many agents, or one less and a count. */
+/** The number of rows on a large and a small offer card. If an offer has more agents, the last row shows a count. */
 const TICKET_ROWS = { large: 4, small: 3 } as const
 
 export interface Cast {
@@ -67,7 +67,7 @@ export interface Cast {
   readonly agents: readonly { readonly name: string; readonly total: Resources }[]
 }
 
-/** Places everything for a drawing of this size: frameworks above, the master below them, agents at the bottom. */
+/** Lays out the stage: the frameworks at the top, the master below them, and the agents at the bottom. */
 export function layOut(cast: Cast, size: Size, zoom: number, below: number): StageLayout {
   const narrow = size.width < NARROW
   const side = narrow ? 14 : 32
@@ -81,7 +81,7 @@ export function layOut(cast: Cast, size: Size, zoom: number, below: number): Sta
   const rows = Math.min(cast.frameworks.length, narrow || low ? 3 : 4)
   const ticketRows = TICKET_ROWS[low || narrow ? 'small' : 'large']
   const ticketHeight = (low || narrow ? 92 : 40 + 23 * ticketRows) * zoom
-  // Beside the master the ticket needs room for its three columns.
+  // The offer card next to the master needs space for its three columns.
   const share = narrow ? 0.52 : width < 700 * zoom ? 0.5 : 0.56
   const beside = (narrow ? 30 : width < 700 * zoom ? 40 : 70) * zoom
   const masterHeight = Math.max(ticketHeight * 0.8, (46 + rows * (narrow || low ? 24 : 30)) * zoom)
@@ -157,7 +157,7 @@ function frameworkBoxes(
   const fitting = Math.floor((width + gap) / (96 * zoom + gap))
   const perRow = Math.max(1, many ? Math.ceil(names.length / MOST_ROWS) : Math.min(names.length, fitting))
   const boxWidth = Math.min(354 * zoom, (width - gap * (perRow - 1)) / perRow)
-  // Few boxes stand at both ends, so that what belongs to one is not between the other and the master.
+  // Put two boxes at opposite ends, so that the messages of one framework do not pass between the other and the master.
   const step = names.length === 2 ? width - boxWidth : boxWidth + gap
   const wordy = !tight && boxWidth >= 190 * zoom && names.length <= perRow
   const height = (wordy ? 78 : many ? 26 : 40) * zoom
@@ -177,13 +177,13 @@ function frameworkBoxes(
   return { boxes, bottom: y + (lines - 1) * rowHeight + height, wordy }
 }
 
-/** From so much room for an agent, words stand beside its bars; with less than `roomy`, everything is closer. */
+/** The minimum column width for text next to an agent's bars. Below `roomy`, the spacing is tighter. */
 const BESIDE = { tight: 215, roomy: 250 } as const
 
-/** The name, the capacity and three executors beside an agent's bars. */
+/** The height needed for the name, the capacity and three executors next to an agent's bars. */
 const WORDS_HEIGHT = 156
 
-/** Container bars to scale: as high as the largest of their kind asks for. */
+/** Lays out agents with bars to scale. For each resource, the agent with the largest amount gets the full height. */
 export function largeAgents(
   agents: Cast['agents'],
   area: Box,
@@ -241,13 +241,13 @@ function squares(agents: Cast['agents'], area: Box, zoom: number): AgentSquares 
   }
 }
 
-/** The least room for a small agent with its name, in pixels that grow with the picture. */
+/** The minimum size of a small agent with its name, in pixels before zoom. */
 const NAMED = { width: 42, height: 52 } as const
 
-/** Between the bars of a small agent. */
+/** The gap between the bars of a small agent, in pixels. */
 const SMALL_GAP = 3
 
-/** Many agents: a grid of small bars side by side, each full when its agent is. Undefined: their names do not fit. */
+/** Lays out many agents as a grid of small, equally tall bars. Returns undefined if their names do not fit. */
 function smallAgents(agents: Cast['agents'], area: Box, zoom: number): AgentPlace[] | undefined {
   const count = agents.length
   const named = { width: NAMED.width * zoom, height: NAMED.height * zoom }

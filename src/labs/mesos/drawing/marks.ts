@@ -29,13 +29,13 @@ export interface FrameworkMark {
   readonly selected: boolean
 }
 
-/** A framework in the master's box. */
+/** A framework's row in the master's box. */
 export interface ShareRow {
   readonly identity: Identity
-  /** 0..1 of the bar. */
+  /** The filled fraction of the bar, from 0 to 1. */
   readonly share: number
   readonly words: string
-  /** The words before the last step, where that changed them. */
+  /** The text before the last step. Undefined if the step did not change it. */
   readonly before: string | undefined
   readonly picked: boolean
 }
@@ -44,14 +44,14 @@ export interface MesosMarks {
   readonly frameworks: readonly FrameworkMark[]
   readonly agents: readonly AgentMark[]
   readonly rows: readonly ShareRow[]
-  /** Frameworks that the master's box has no room for. */
+  /** The number of frameworks that do not fit in the master's box. */
   readonly moreRows: number
   readonly shareTable: ShareTable | undefined
-  /** Who decides where tasks run. */
+  /** The caption that names the allocation module or the scheduler architecture. */
   readonly scheduling: string
-  /** The same without its prefix, for a narrow box. */
+  /** The caption without its prefix, for a narrow box. */
   readonly shortScheduling: string
-  /** The one that leads. */
+  /** The leading master. */
   readonly master: {
     readonly name: string
     readonly active: boolean
@@ -64,7 +64,7 @@ export interface MesosMarks {
   readonly undrawnMessages: number
 }
 
-/** Everything that the stage shows of a frame. */
+/** Returns everything that the stage draws for a frame. */
 export function mesosMarks(
   frame: Frame<unknown>,
   focus: Focus,
@@ -113,19 +113,22 @@ export function mesosMarks(
   }
 }
 
-/** The first rows; the picked one is among them. */
+/** Returns the first `maxRows` rows, making sure that the picked framework is among them. */
 function withPicked(rows: readonly ShareRow[], most: number): readonly ShareRow[] {
   const picked = rows.findIndex((row) => row.picked)
   return picked < most ? rows.slice(0, most) : [...rows.slice(0, most - 1), rows[picked] as ShareRow]
 }
 
-/** How the frameworks stand with the allocation module now; the one with the last open offer is outlined. */
+/**
+ * Returns each framework's current share according to the allocation module. The framework with the latest open offer
+ * is marked as picked.
+ */
 function shareRows(master: MasterState, focus: Focus, identities: ReadonlyMap<string, Identity>): ShareRow[] {
   const module = allocators[master.allocator]
   const picked = master.offers.at(-1)?.framework
   const turn = new Map(turnOf(master).map((standing) => [standing.framework, standing]))
   const old = new Map(standingsBefore(master, focus).map((standing) => [standing.framework, standing]))
-  // In the order of registration: rows keep their places while shares change.
+  // Use registration order, so that rows keep their positions when shares change.
   return Object.keys(master.frameworks).flatMap((name) => {
     const standing = turn.get(name)
     const identity = identities.get(name)

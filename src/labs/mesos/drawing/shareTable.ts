@@ -19,7 +19,7 @@ export interface ShareTable {
     readonly shares: readonly ResourceShare[]
     readonly dominant: number
   }[]
-  /** Several frameworks hold resources, and all have the same dominant share. */
+  /** Whether there are several frameworks and all have the same nonzero dominant share. */
   readonly isEqual: boolean
 }
 

@@ -1,9 +1,9 @@
 import { type Cast, largeAgents, type StageLayout } from './layout.ts'
 
-/** As many agents as a small picture has room for. */
+/** The number of agents that fit in a thumbnail. */
 const MOST_AGENTS = 4
 
-/** Agents on the left; on the right the master with an offer over it, on its way up. */
+/** Places the agents on the left, and the master on the right with an offer card above it. */
 export function thumbnailLayout(cast: Cast, width: number, height: number, zoom: number): StageLayout {
   const side = Math.min(104, width * 0.26)
   const x = width - side - 2

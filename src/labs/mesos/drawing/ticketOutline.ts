@@ -1,6 +1,9 @@
 import type { Box } from '../../../scene/geometry.ts'
 
-/** The outline of a ticket, as the `d` of a path: a rounded rectangle with a round notch at each end of its fold. */
+/**
+ * Returns the SVG path of an offer card, which is shaped like a ticket: a rounded rectangle with a round notch at each
+ * end of its fold.
+ */
 export function ticketOutline({ x, y, width, height }: Box, fold: number, notch: number, radius: number): string {
   const side = fold - radius - notch
   const rest = height - fold - radius - notch

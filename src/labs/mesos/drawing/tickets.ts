@@ -9,36 +9,39 @@ import { type MessageLook, type ShownMessage, shownMessages } from '../../../sce
 import { heldOffers } from '../picture/answers.ts'
 import type { StageLayout } from './layout.ts'
 
-/** An offer as a ticket: on its way from the master to the framework, or waiting there for an answer. */
+/**
+ * An offer drawn as a card. It is either in flight from the master to the framework, or waiting for the framework's
+ * answer.
+ */
 export interface TicketMark {
   readonly id: string
-  /** The message, while it is on its way. */
+  /** The offer message. Undefined once the offer has arrived. */
   readonly message: MessageId | undefined
   readonly framework: string
   readonly rows: readonly Part[]
-  /** Agents that there is no room for. */
+  /** The number of offered agents that do not fit on the card. */
   readonly more: number
   readonly box: Box
-  /** Where it comes out of the master, and where it ends at the framework. */
+  /** The point where the card leaves the master. `end` is where it reaches the framework. */
   readonly start: Point
   readonly end: Point
   readonly tone: MessageLook['tone'] | 'open'
   readonly arrives: boolean
   readonly sentNow: boolean
-  /** It does not go into the framework when it arrives: the user is going to answer it. */
+  /** Whether the card stays visible after it arrives, because the user will answer it. */
   readonly stays: boolean
-  /** The framework has it and thinks about its answer itself. */
+  /** Whether the framework has the offer and is deciding automatically. */
   readonly thinks?: boolean
 }
 
-/** More tickets than these would cover everything; the others are capsules. */
+/** More cards would cover the figure, so further offers are drawn as capsules. */
 const MOST_TICKETS = 2
 
 const isTicket = ({ record }: ShownMessage) => (record.message as MesosMessage).kind === 'offer'
 
 const isManual = (state: MesosState | undefined) => state?.role === 'framework' && state.policy === 'manual'
 
-/** The offers on their way, then those that wait for the user's answer. */
+/** Returns cards for the offers in flight, followed by the offers that are waiting for an answer. */
 export function ticketMarks(frame: Frame<unknown>, layout: StageLayout): TicketMark[] {
   const marks: Omit<TicketMark, 'box' | 'start' | 'end' | 'rows' | 'more'>[] = []
   const parts: (readonly Part[])[] = []

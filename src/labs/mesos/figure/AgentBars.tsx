@@ -8,10 +8,10 @@ import { ExecutorBoxes, ExecutorTags } from './Executors.tsx'
 import { Halo } from './Halo.tsx'
 import styles from './MesosFigure.module.css'
 
-/** What the drawing of an agent depends on besides its place. */
+/** The layout settings that affect how an agent is drawn. */
 type Look = Pick<StageLayout, 'large' | 'zoom'>
 
-/** An agent as containers, one for each kind of resource, filled from the bottom with what tasks hold and what is on offer. */
+/** Draws an agent as one bar per resource. Tasks fill each bar from the bottom, followed by the offered resources. */
 export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: AgentMark; layout: Look }) {
   const { name, place, bars, standing, active, selected } = mark
   const { zoom, large } = layout
@@ -53,12 +53,12 @@ export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: Agent
   )
 })
 
-/** Right of the name under the bars. */
+/** Returns the position to the right of the name below the bars. */
 function besideName(name: string, { x, y }: Point, zoom: number): Point {
   return { x: x + (name.length * 5 + 6) * zoom, y: y - 13 * zoom }
 }
 
-/** What a click may hit: the bars, the space between them and the words. */
+/** Returns the clickable area: the bars, the gaps between them and the text. */
 function targetOf({ frame, door, words, wordsWidth }: AgentMark['place']): Box {
   const bottom = frame.y + frame.height
   const right = words === undefined ? frame.x + frame.width : words.x + wordsWidth
@@ -88,7 +88,7 @@ function Bar({ bar: { box, segments, free, kind }, layout: { zoom, large } }: { 
   )
 }
 
-/** A part of a bar: a task, or what is on offer. */
+/** Draws one segment of a bar: a task or the offered resources. */
 export function Part({ segment, zoom, large }: { segment: Segment; zoom: number; large: boolean }) {
   const { box, kind, label, fill, staging, fresh } = segment
   const text = 15 * zoom
@@ -181,7 +181,7 @@ function Words({ mark, area, zoom }: { mark: AgentMark; area: Box; zoom: number 
   )
 }
 
-/** A sheet with a cut corner: the input of tasks. */
+/** A sheet with a clipped corner that represents the input of tasks. */
 function File({ at: { x, y }, zoom }: { at: { x: number; y: number }; zoom: number }) {
   const [width, height, corner] = [16 * zoom, 20 * zoom, 6 * zoom]
   return (

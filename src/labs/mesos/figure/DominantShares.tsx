@@ -8,7 +8,7 @@ import styles from './MesosFigure.module.css'
 /** Sizes before zoom. */
 const SIZE = { header: 22, maxRow: 56, name: 60, dominant: 112, gap: 12 } as const
 
-/** The table from which DRF is read: a bar for each resource, and the largest share at the end of the row. */
+/** The table that explains DRF. Each row has a bar for each resource and ends with the framework's dominant share. */
 export function DominantShares({ table, box, zoom }: { table: ShareTable; box: Box; zoom: number }) {
   const { kinds, rows, isEqual } = table
   const rowHeight = Math.min(SIZE.maxRow * zoom, (box.height - SIZE.header * zoom) / rows.length)

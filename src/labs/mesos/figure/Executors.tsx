@@ -4,11 +4,11 @@ import type { Box, Point } from '../../../scene/geometry.ts'
 import type { ExecutorMark } from '../drawing/executors.ts'
 import styles from './MesosFigure.module.css'
 
-/** The distance between executor boxes of two lines and of one line, before zoom. */
+/** The vertical distance between executor boxes with two lines and with one line, in pixels before zoom. */
 const PITCH = { twoLines: 38, oneLine: 22 } as const
 const MAX_WIDTH = 176
 
-/** An agent's executors as a stack of boxes. Where the area is too low, each box has only one line. */
+/** Draws an agent's executors as a stack of boxes. If the area is too short, each box has only one line. */
 export function ExecutorBoxes({
   executors,
   area,
@@ -52,7 +52,7 @@ export function ExecutorBoxes({
   )
 }
 
-/** The same as a centered row of small boxes with letters, for an agent with no space beside its bars. */
+/** Draws an agent's executors as a centered row of small boxes, for an agent with no space next to its bars. */
 export function ExecutorTags({
   executors,
   center,

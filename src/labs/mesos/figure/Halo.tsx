@@ -1,7 +1,7 @@
 import type { Box } from '../../../scene/geometry.ts'
 import styles from './MesosFigure.module.css'
 
-/** The second line around what is selected, as in every lab. */
+/** The second outline around the selected node, as in every lab. */
 export function Halo({ box: { x, y, width, height }, zoom }: { box: Box; zoom: number }) {
   const gap = 5 * zoom
   return (

@@ -7,7 +7,7 @@ import { frameClass } from './frameClass.ts'
 import { Halo } from './Halo.tsx'
 import styles from './MesosFigure.module.css'
 
-/** The master with its allocation module: how much each framework has, and whom it has made an offer to. */
+/** Draws the master with its allocation module: each framework's share, and which framework has the open offer. */
 export const MasterBox = memo(function MasterBox({ marks, layout }: { marks: MesosMarks; layout: StageLayout }) {
   const { master: box, zoom, narrow } = layout
   const { name, active, selected, down } = marks.master
@@ -55,12 +55,12 @@ export const MasterBox = memo(function MasterBox({ marks, layout }: { marks: Mes
   )
 })
 
-/** Room at the end of a row for a share that changes: the old one and the new one; or for the new one alone. */
+/** The width at the end of a row for the old and the new share, or for the new share alone. */
 const FIGURES = { both: 112, one: 52 } as const
-/** From this width on a row has room for both. */
+/** The minimum row width at which the old share is shown too. */
 const ROOMY = 300
 
-/** A framework's share: the one that has an open offer is outlined. */
+/** Draws one framework's share. The framework with the open offer is outlined. */
 function Share({
   row: { identity, share, words, before, picked },
   x,
@@ -119,7 +119,7 @@ function Share({
   )
 }
 
-/** The share at the end of its row. One that has changed stands after what it was, on the highlighter. */
+/** Draws the share at the end of a row. A changed share is highlighted and follows its old value. */
 function ShareFigure({
   x,
   y,

@@ -10,7 +10,7 @@ import { Halo } from './Halo.tsx'
 import { MasterBox } from './MasterBox.tsx'
 import styles from './MesosFigure.module.css'
 
-/** The cluster without what moves: frameworks, master, agents, and the lines between them. */
+/** Draws the static part of the cluster: the frameworks, the master, the agents and the lines between them. */
 export const MesosFigure = memo(function MesosFigure({ marks, layout }: { marks: MesosMarks; layout: StageLayout }) {
   return (
     <>
@@ -29,12 +29,12 @@ export const MesosFigure = memo(function MesosFigure({ marks, layout }: { marks:
   )
 })
 
-/** The master's connections to its agents: a trunk with a branch to each. */
+/** Draws the master's connections to its agents as one trunk with a branch to each agent. */
 function Lines({ layout: { master, ticket, agents, large, zoom } }: { layout: StageLayout }) {
   const top = Math.min(...agents.map(({ door }) => door.y))
   if (!large || agents.length === 0) return null
   const from = { x: master.x + master.width / 2, y: master.y + master.height }
-  // Below the ticket, too, which may be higher than the master's box.
+  // Stay below the offer card too, which may be taller than the master's box.
   const low = Math.max(from.y, ticket.y + ticket.height)
   const bend = low + Math.min(14 * zoom, (top - low) / 2)
   const branches = agents.map(({ door }) => `M${door.x} ${bend}V${door.y}`).join('')
@@ -49,7 +49,7 @@ function Lines({ layout: { master, ticket, agents, large, zoom } }: { layout: St
   )
 }
 
-/** Less room than this beside a name is left empty. */
+/** The status text next to a framework's name is omitted if less than this width is available. */
 const LEAST_WORDS = 90
 
 const Framework = memo(function Framework({ mark, layout }: { mark: FrameworkMark; layout: StageLayout }) {
@@ -62,7 +62,7 @@ const Framework = memo(function Framework({ mark, layout }: { mark: FrameworkMar
   const first = box.x + pad + swatch + 8 * zoom
   const last = box.x + box.width - pad
   const title = fitText(name, last - first, size)
-  // What the title leaves of its line.
+  // The width that remains next to the title.
   const beside = last - first - textWidth(title, size) - 16 * zoom
   return (
     <g className={styles.box} data-node={name} data-standing={standing}>

@@ -18,12 +18,12 @@ import { ticketOutline } from '../drawing/ticketOutline.ts'
 import type { TicketMark } from '../drawing/tickets.ts'
 import styles from './TicketLayer.module.css'
 
-/** How small a ticket is where it comes out of the master and where it is taken in. */
+/** The scale of a card at the moment when it leaves the master or enters the framework. */
 const SMALL = 0.25
 
 /**
- * The offers as tickets. Where one stands is a function of the motion's progress, as with the capsules: it grows
- * out of the master, rests beside it, and goes on to its framework.
+ * Draws the offers as cards. As with message capsules, a card's position is a function of the animation's progress. It
+ * grows out of the master, waits next to it, and then moves to its framework.
  */
 export function TicketLayer({
   tickets,
@@ -33,9 +33,9 @@ export function TicketLayer({
 }: {
   tickets: readonly TicketMark[]
   zoom: number
-  /** The user asks what can be done to the message. */
+  /** Called when the user opens the menu of an offer in flight. */
   onOpen(message: MessageId, at: { x: number; y: number }): void
-  /** The user answers the open offers of a framework. */
+  /** Called when the user clicks an open offer to answer it. */
   onAnswer(framework: string): void
 }) {
   return (
@@ -108,7 +108,10 @@ function titleOf({ framework, tone, thinks }: TicketMark): string {
   return thinks ? `${framework} is deciding` : `Answer for ${framework}`
 }
 
-/** From the master to the ticket, solid, and on to the framework, dotted with a head. An offer that waits has come all the way. */
+/**
+ * Draws a solid path from the master to the card and a dotted arrow on to the framework. An offer that has already
+ * arrived has no arrowhead.
+ */
 function Ways({ mark: { box, start, end, tone }, zoom }: { mark: TicketMark; zoom: number }) {
   const left = { x: box.x, y: box.y + box.height / 2 }
   const bend = (left.x - start.x) / 2
@@ -136,7 +139,7 @@ function Ways({ mark: { box, start, end, tone }, zoom }: { mark: TicketMark; zoo
   )
 }
 
-/** The sheet itself: notched at both sides of its dotted line. */
+/** Draws the card itself, with a notch at each end of its dotted line. */
 function Sheet({ mark, zoom, title, at: { x, y } }: { mark: TicketMark; zoom: number; title: string; at: Point }) {
   const { width, height } = mark.box
   const [notch, fold] = [8 * zoom, Math.min(34 * zoom, height * 0.32)]
@@ -189,7 +192,7 @@ function Sheet({ mark, zoom, title, at: { x, y } }: { mark: TicketMark; zoom: nu
   )
 }
 
-/** Where the columns of the amounts end, 0..1: each is as wide as its longest text asks for. */
+/** Returns the right edge of each amount column, from 0 to 1. Column widths are proportional to their longest text. */
 function columnEnds(kinds: readonly Kind[], rows: readonly Resources[]): number[] {
   const widths = kinds.map((kind) =>
     Math.max(...rows.map((part) => textWidth(kindWords(kind, amountOf(part, kind)), 15))),

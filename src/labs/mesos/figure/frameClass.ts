@@ -1,6 +1,6 @@
 import styles from './MesosFigure.module.css'
 
-/** A box that can be selected; its frame says how it stands. */
+/** Returns the CSS classes for the border of a selectable box, which shows the node's status. */
 export function frameClass(standing: 'member' | 'joining' | 'down', active: boolean, selected: boolean): string {
   return `${styles.frame} ${styles[standing]} ${active ? styles.active : ''} ${selected ? styles.selected : ''}`
 }

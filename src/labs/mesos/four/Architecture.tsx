@@ -7,14 +7,14 @@ import { Gantt, scaleOf } from './Gantt.tsx'
 import { momentOf } from './moment.ts'
 import { stepThroughLink } from './stepThrough.ts'
 
-/** One of the runs that are compared: how it stands now, over time, and what came of it. */
+/** One of the compared runs: its current status, its Gantt chart and its final metrics. */
 export function Architecture({
   outcome,
   outcomes,
   now_us,
 }: {
   outcome: Outcome
-  /** All of them: they share a scale. */
+  /** All compared runs, which share one scale. */
   outcomes: readonly Outcome[]
   now_us: number
 }) {

@@ -7,7 +7,7 @@ import { Legend } from './Legend.tsx'
 import { sentenceAt, whyOf } from './sentences.ts'
 import { TimeBar } from './TimeBar.tsx'
 
-/** Runs of the same work under each other, all cut by one playhead. */
+/** Shows several runs of the same workload, one below the other, with a shared playhead. */
 export function Comparison({
   title,
   outcomes,
@@ -17,14 +17,14 @@ export function Comparison({
   children,
 }: {
   title: string
-  /** Undefined until they are computed. */
+  /** Undefined until the runs have been computed. */
   outcomes: readonly Outcome[] | undefined
-  /** Where the playhead is to stand; at the end when nothing runs as long. */
+  /** The requested playhead time. It is clamped to the end of the longest run. */
   wanted_us: number
-  /** Whether these are the runs that the user asked for. */
+  /** Whether `outcomes` matches the user's current selection. */
   isReady: boolean
   onGo: (to_us: number) => void
-  /** What can be chosen. */
+  /** The page's controls. */
   children?: ReactNode
 }) {
   const last_us = Math.max(...(outcomes?.map(({ figures }) => figures.makespan_s * 1e6) ?? [0]))

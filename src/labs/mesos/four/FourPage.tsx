@@ -15,7 +15,7 @@ const LOAD_WORDS: Readonly<Record<LoadName, string>> = {
   slow: 'Bursty, MPI decides slowly',
 }
 
-/** One workload under four architectures (CS162 slides 48 to 57). */
+/** Compares four scheduler architectures on one workload (CS162 slides 48 to 57). */
 export function FourPage({ rest, keep }: PageProps) {
   const [{ load, now_us }, setPlace] = useAddressState(rest, keep, read, formatPlace)
   useAddressFaults(

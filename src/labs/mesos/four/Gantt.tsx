@@ -6,22 +6,22 @@ import { fillOf } from '../identity.ts'
 import styles from './Gantt.module.css'
 import { holesOf, momentOf, stopsOf } from './moment.ts'
 
-/** Where things stand in a drawing: machines above the line, waiting tasks hang below. */
+/** The scale of a Gantt chart. Machines are drawn above the baseline and queued tasks below it. */
 export interface Scale {
   readonly x: (at_us: number) => number
-  /** Height of a machine, and of a task that waits. */
+  /** The height of a machine's row, in pixels. `task` is the height of a queued task. */
   readonly machine: number
   readonly task: number
 }
 
 const TOP = 8
-/** Between two machines, and between two bars of one. */
+/** The gap between two machines, and between two bars of one machine, in pixels. */
 const GAP = 1.5
 
-/** The look of a framework; the same as in the lab. */
+/** Returns a framework's fill, which is the same as in the lab's main figure. */
 export const fillOfFramework = (name: string) => fillOf({ look: (FRAMEWORKS as readonly string[]).indexOf(name) })
 
-/** The same scale for all runs: what is longer or deeper is so. */
+/** Returns one scale for all runs, so that their durations and queue lengths can be compared visually. */
 export function scaleOf(outcomes: readonly Outcome[], { width, height }: Size): Scale {
   const last_us = Math.max(...outcomes.map(({ figures }) => figures.makespan_s * 1e6))
   const machines = outcomes[0]?.machines.length ?? 1
@@ -34,7 +34,7 @@ export function scaleOf(outcomes: readonly Outcome[], { width, height }: Size): 
   }
 }
 
-/** A run over time, cut by the playhead: what is to come is pale. */
+/** Draws a run over time. The part after the playhead is pale. */
 export function Gantt({
   outcome,
   scale,
@@ -106,7 +106,7 @@ const Bars = memo(({ outcome, scale }: { outcome: Outcome; scale: Scale }) => {
   )
 })
 
-/** The tasks that wait hang below the line, as many as there are. */
+/** Draws the queued tasks below the baseline. The depth shows the length of the queue. */
 function Waiting({ outcome, scale, top }: { outcome: Outcome; scale: Scale; top: number }) {
   const stops = stopsOf([outcome])
   return stops.flatMap((from_us, i) => {

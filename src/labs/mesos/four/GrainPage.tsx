@@ -7,7 +7,7 @@ import { GRAIN_RUNS, useOutcomes } from './useOutcomes.ts'
 const read = (rest: string) => readTime(rest) ?? 0
 const format = (now_us: number) => String(now_us / 1e6)
 
-/** The same work in few long tasks and in many short ones (CS162 slide 52). */
+/** Compares the same work as a few long tasks and as many short tasks (CS162 slide 52). */
 export function GrainPage({ rest, keep }: PageProps) {
   const [now_us, setNow] = useAddressState(rest, keep, read, format)
   const outcomes = useOutcomes(GRAIN_RUNS)

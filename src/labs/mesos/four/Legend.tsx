@@ -4,7 +4,7 @@ import styles from './Comparison.module.css'
 import marks from './Gantt.module.css'
 import { fillOfFramework } from './Gantt.tsx'
 
-/** What the bars mean, as far as there are such. */
+/** Explains the shapes in the charts. Locks and conflicts are listed only if they occur. */
 export function Legend({ outcomes }: { outcomes: readonly Outcome[] }) {
   const hasLocked = outcomes.some(({ locked }) => locked.length > 0)
   const hasConflicts = outcomes.some(({ conflicts }) => conflicts.length > 0)

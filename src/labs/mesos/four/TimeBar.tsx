@@ -7,10 +7,10 @@ import { usePlayback } from '../../../ui/usePlayback.ts'
 import { stopsOf } from './moment.ts'
 import styles from './TimeBar.module.css'
 
-/** How long a playing run rests at a stop. */
+/** How long playback pauses at each stop. */
 const REST_ms = 700
 
-/** One playhead for all runs: by buttons, by keys, by hand, or by itself. */
+/** Controls the playhead that all runs share, with buttons, keys, a slider and autoplay. */
 export function TimeBar({
   outcomes,
   now_us,
@@ -30,7 +30,7 @@ export function TimeBar({
     onGo,
   )
   const tasks = outcomes[0]?.tasks ?? []
-  /** The same work may be cut into another number of tasks. */
+  /** The runs may split the same work into different numbers of tasks, so list each distinct count. */
   const count = (which: (task: TaskRun) => boolean, or: string) =>
     [...new Set(outcomes.map((one) => one.tasks.filter(which).length))].join(or)
   const work_s = tasks.reduce((sum, { from_us, to_us }) => sum + to_us - from_us, 0) / 1e6

@@ -3,17 +3,17 @@ import type { Figures, Outcome } from '../../../experiments/mesos/utilizationRun
 
 interface Words {
   readonly name: string
-  /** The same within a sentence. */
+  /** The name as it is written inside a sentence. */
   readonly inText: string
-  /** What sets it apart. */
+  /** A short description of what distinguishes this run. */
   readonly character: string
   readonly decisions: (figures: Figures) => string
 }
 
-/** What the runs of a page are told apart by: the architecture, or how the work is cut. */
+/** Returns a run's labels: those of its task granularity if it has one, and otherwise those of its architecture. */
 export const wordsOf = ({ load, scheduler }: Outcome): Words => WORDS[load in GRAINS ? (load as Grain) : scheduler]
 
-/** What the architectures and the grains are called on their pages. */
+/** The display texts of the scheduler architectures and the task granularities. */
 export const WORDS: Readonly<Record<Outcome['scheduler'] | Grain, Words>> = {
   coarse: {
     name: 'Coarse-grained',

@@ -5,7 +5,7 @@ import { momentOf } from './moment.ts'
 import { readPlace, readTime } from './place.ts'
 import { GRAIN_RUNS, outcomeFor, RUNS } from './useOutcomes.ts'
 
-/** What becomes of a cluster that is split in two, then who should decide instead. */
+/** The key steps of the schedulers page: first the cost of static partitioning, then the alternatives. */
 export const fourBeats: PageBeats = {
   beats: [
     {
@@ -117,7 +117,7 @@ export const fourBeats: PageBeats = {
   },
 }
 
-/** The same work in few long tasks and in many short ones. */
+/** The key steps of the granularity page, which runs the same work as a few long tasks and as many short tasks. */
 export const grainBeats: PageBeats = {
   beats: [
     {
@@ -171,7 +171,7 @@ export const grainBeats: PageBeats = {
   facts: async (rest) => factsOf(GRAIN_RUNS.map(outcomeFor), readTime(rest) ?? 0, ({ load }) => load),
 }
 
-/** Each run by its name: how it stands at a time, and what came of it in the end. */
+/** Returns the values that key steps check, keyed by run: its status at `now_us` and its final metrics. */
 function factsOf(outcomes: readonly Outcome[], now_us: number, nameOf: (outcome: Outcome) => string) {
   return Object.fromEntries(
     outcomes.map((outcome) => {

@@ -7,7 +7,10 @@ import { GRAIN_RUNS, outcomeFor, RUNS } from './useOutcomes.ts'
 
 const MARGIN = 14
 
-/** The partition beside one scheduler for all; where MPI thinks for long, beside offers. */
+/**
+ * Draws static partitioning next to the global scheduler, or next to Mesos for the workload in which MPI decides
+ * slowly.
+ */
 export function drawFour(rest: string, size: Size): ReactNode {
   const { load, now_us } = readPlace(rest).place
   const other = load === 'slow' ? 'mesos' : 'global'

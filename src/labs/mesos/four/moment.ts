@@ -1,16 +1,16 @@
 import { FRAMEWORKS, type Framework } from '../../../experiments/mesos/utilizationLoads.ts'
 import type { Outcome, TaskRun } from '../../../experiments/mesos/utilizationRun.ts'
 
-/** How a cluster stands at one time. */
+/** The status of a cluster at one point in time. */
 export interface Moment {
   readonly running: number
-  /** Machines in an offer that nobody has answered. */
+  /** The number of machines that are locked by an unanswered offer. */
   readonly locked: number
   readonly idle: number
-  /** Tasks that have come and do not run. */
+  /** For each framework, the number of tasks that have arrived but not started. `waits` is their total. */
   readonly waiting: Readonly<Record<Framework, number>>
   readonly waits: number
-  /** Conflicts up to now. */
+  /** The number of conflicts so far. */
   readonly conflicts: number
 }
 
@@ -37,7 +37,7 @@ export function momentOf({ tasks, awaited, locked, machines, conflicts }: Outcom
   }
 }
 
-/** The times at which something changes in one of the runs, from the start on. */
+/** Returns time 0 and every time at which something changes in one of the runs, in ascending order. */
 export function stopsOf(outcomes: readonly Outcome[]): number[] {
   const times = outcomes.flatMap(({ tasks, locked, conflicts }) => [
     ...tasks.flatMap(({ came_us, from_us, to_us }) => [came_us, from_us, to_us]),
@@ -47,7 +47,7 @@ export function stopsOf(outcomes: readonly Outcome[]): number[] {
   return [...new Set([0, ...times])].sort((a, b) => a - b)
 }
 
-/** Machines beside each other that stand idle for the same time, though tasks wait: that is waste. */
+/** A period in which adjacent machines are idle even though tasks are waiting. */
 export interface Hole {
   readonly row: number
   readonly rows: number

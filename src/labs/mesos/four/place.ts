@@ -1,6 +1,6 @@
 import { LOAD_NAMES, type LoadName } from '../../../experiments/mesos/utilizationLoads.ts'
 
-/** What the page shows. */
+/** The workload and the playhead time that the page shows. */
 export interface Place {
   readonly load: LoadName
   readonly now_us: number
@@ -9,7 +9,10 @@ export interface Place {
 /** No run of these pages lasts longer than this, in seconds. */
 const LONGEST_s = 1000
 
-/** What an address says, `bursts/10`; untrusted. What does not fit gives way to the start of the bursts. */
+/**
+ * Parses an untrusted URL path such as `bursts/10`. An invalid workload becomes `bursts`, and an invalid time becomes
+ * 0.
+ */
 export function readPlace(rest: string): { readonly place: Place; readonly faults: readonly string[] } {
   const [word = '', time = ''] = rest.split('/')
   const load = LOAD_NAMES.find((name) => name === word)
@@ -23,7 +26,7 @@ export function readPlace(rest: string): { readonly place: Place; readonly fault
   }
 }
 
-/** Seconds, as microseconds; undefined where no run of these pages has such a time. */
+/** Parses a time in seconds and returns it in microseconds. Returns undefined if it is out of range. */
 export function readTime(text: string): number | undefined {
   const now_s = Number(text)
   return now_s >= 0 && now_s <= LONGEST_s ? Math.round(now_s * 1e6) : undefined

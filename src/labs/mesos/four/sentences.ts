@@ -8,7 +8,7 @@ type Scheduler = Outcome['scheduler']
 
 const many = (count: number, one: string, more = `${one}s`) => `${count} ${count === 1 ? one : more}`
 
-/** What there is to see at a time, in two sentences at most. */
+/** Describes the runs at a point in time, in at most two sentences. */
 export function sentenceAt(outcomes: readonly Outcome[], now_us: number): string {
   if (outcomes.every(({ figures }) => now_us >= figures.makespan_s * 1e6)) return ending(outcomes)
   const at = new Map(outcomes.map((outcome) => [outcome.scheduler, momentOf(outcome, now_us)]))
@@ -21,7 +21,10 @@ function ending(outcomes: readonly Outcome[]): string {
   return `All tasks have finished. Total time: ${said.join(', ')}.`
 }
 
-/** In the partition, one framework's tasks wait while the other's machines stand idle. */
+/**
+ * Describes a moment in which, with static partitioning, one framework's tasks wait while the other's machines are
+ * idle.
+ */
 function wasteOf(outcomes: readonly Outcome[], now_us: number, at: ReadonlyMap<Scheduler, Moment>): string | undefined {
   const partition = outcomes.find(({ scheduler }) => scheduler === 'static')
   if (partition === undefined) return undefined
@@ -53,7 +56,7 @@ function lockedWords(at: ReadonlyMap<Scheduler, Moment>): string | undefined {
   return `With Mesos, ${many(offers.locked, 'machine is', 'machines are')} locked by an offer while ${many(offers.waits, 'task waits', 'tasks wait')}. The global scheduler has ${many(at.get('global')?.running ?? 0, 'busy machine')}.`
 }
 
-/** Between long tasks nobody else gets a turn. */
+/** Describes how long tasks make other tasks wait or leave machines idle. */
 function grainWords(outcomes: readonly Outcome[], now_us: number): string | undefined {
   const coarse = outcomes.find(({ load }) => load === 'coarse')
   if (coarse === undefined) return undefined
@@ -73,7 +76,7 @@ function atWork(outcomes: readonly Outcome[], now_us: number): string {
 const shareOf = (outcomes: readonly Outcome[], wanted: Scheduler) =>
   `${Math.round((outcomes.find(({ scheduler }) => scheduler === wanted)?.figures.utilization ?? 0) * 100)}%`
 
-/** Why a load suits one of the runs and not the other. */
+/** Explains why the workload favors one run over another. */
 export function whyOf(outcomes: readonly Outcome[]): string {
   const load = outcomes[0]?.load ?? 'bursts'
   const [partition, offers] = [shareOf(outcomes, 'static'), shareOf(outcomes, 'mesos')]

@@ -8,7 +8,10 @@ import { identitiesOf } from '../identity.ts'
 import styles from './CodeOrLedger.module.css'
 import { Ledger } from './Ledger.tsx'
 
-/** The code of the step; while the user answers an offer, no code runs, and the ledger says why it came. */
+/**
+ * Shows the step's pseudocode. While the user answers an offer, no code runs, so the pane explains why the master made
+ * the offer instead.
+ */
 export function CodeOrLedger() {
   const frame = useSession((session) => session.opened?.frame)
   const draft = useDraft((answering) => answering.draft)

@@ -4,10 +4,10 @@ import { Stepper } from '../../../ui/Stepper.tsx'
 import { changeFramework, settingsOf } from '../frameworkSettings.ts'
 import styles from './FrameworkControls.module.css'
 
-/** Seconds for which what is declined is not offered again; others come from the scenario. */
+/** The choices for how long declined resources are not offered again. The scenario's own value is added to them. */
 const REFUSALS = [0, 1, 5, 30, 60, 300]
 
-/** How a framework answers offers, and its weight: each change runs the scenario again. */
+/** The controls for how a framework answers offers and for its weight. Each change runs the scenario again. */
 export function FrameworkControls({ name }: { name: string }) {
   const scenario = useSession((session) => session.opened?.scenario)
   const settings = scenario && settingsOf(scenario, name)

@@ -15,7 +15,10 @@ import styles from './GoalPane.module.css'
 
 const STATUS_LABELS = { holds: 'Met', violated: 'Missed', pending: 'Open' } as const
 
-/** The goal of a user who answers offers. It follows the draft, and afterward keeps the verdict on the answer. */
+/**
+ * Shows the goal for a user who answers offers. It checks the draft as it changes, and afterward shows the verdict on
+ * the answer.
+ */
 export function GoalPane() {
   const opened = useSession((session) => session.opened)
   const draft = useDraft((answering) => answering.draft)

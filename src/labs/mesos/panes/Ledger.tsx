@@ -8,7 +8,7 @@ import { withRoles } from '../picture/ledgerRows.ts'
 import { PASSED, reasonWords } from '../words.ts'
 import styles from './SharesPane.module.css'
 
-/** How all frameworks stood before an offer, the first in turn first, and what decided whom it went to. */
+/** Shows the ranking of all frameworks before an offer, best first, and explains why the master chose the receiver. */
 export function Ledger({
   decision,
   allocator,

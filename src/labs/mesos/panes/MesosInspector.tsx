@@ -9,7 +9,7 @@ import { identitiesOf } from '../identity.ts'
 import { nodeButtons } from '../nodeActions.ts'
 import { AgentFields, FrameworkFields, MasterFields } from './nodeFields.tsx'
 
-/** The state of the selected node, with what can be done to it. */
+/** Shows the state and the actions of the selected node. */
 export function MesosInspector() {
   const opened = useSession((session) => session.opened)
   const name = useSelectedNode()

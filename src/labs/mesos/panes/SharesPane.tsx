@@ -23,15 +23,15 @@ import { usageOf } from '../picture/usage.ts'
 import styles from './SharesPane.module.css'
 import { UsageChart } from './UsageChart.tsx'
 
-/** The shares of the frameworks written out, and how much of the cluster is in use over the steps. */
+/** Shows a table of the frameworks' shares, and charts of the cluster's usage over the steps. */
 export function SharesPane() {
   const opened = useSession((session) => session.opened)
   const [showsCharts, setShowsCharts] = useState(false)
   const recording = opened?.recording
   const length = opened?.length ?? 0
-  // Once a recording grows, not at every step.
+  // Recompute only when the recording grows, not on every cursor move.
   const points = useMemo(() => (recording === undefined ? [] : usageOf(recording, length)), [recording, length])
-  // Those of its end are all that there ever were.
+  // The last frame contains every framework that ever existed.
   const identities = useMemo(
     () => recording && allIdentities(recording.frame(length) as World<MesosState>),
     [recording, length],
@@ -88,7 +88,7 @@ function Shares({
   const names = Object.keys(master.frameworks).filter((name) => now.has(name) && identities.has(name))
   const isWeighed = master.allocator === 'drf' && names.some((name) => now.get(name)?.weight !== 1)
   return (
-    // Many frameworks scroll; the box takes the focus so that the keyboard scrolls it, too.
+    // The table scrolls if there are many frameworks. It is focusable so that the keyboard can scroll it too.
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
     <div className={styles.scroll} tabIndex={0} role="region" aria-label="Resource shares of each framework">
       <table className={styles.table}>
@@ -137,13 +137,13 @@ function ShareRow({
   standing: Standing
   before: Standing | undefined
   total: Resources
-  /** A framework has another weight than 1: shares are compared after they are divided by it. */
+  /** Whether any framework has a weight other than 1. Shares are then divided by weight before they are compared. */
   isWeighed: boolean
   identity: Identity
 }) {
   const old = before === undefined ? undefined : percent(before.dominant)
   const kinds = kindsOf(total)
-  /** Whether there is room for "4/32 =" before the percentage. */
+  /** Whether there is space for "4/32 =" before the percentage. */
   const isWritten = !isWeighed && kinds.length === 2 && kinds.every((kind) => amountOf(total, kind) < 1000)
   return (
     <tr data-shares={framework}>

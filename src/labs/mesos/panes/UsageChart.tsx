@@ -6,15 +6,15 @@ import { fillOf, type Identity } from '../identity.ts'
 import type { UsagePoint } from '../picture/usage.ts'
 import styles from './UsageChart.module.css'
 
-/** The drawing's own units; it is scaled to the width of the pane. */
+/** Sizes in SVG units. The chart is scaled to the width of the pane. */
 const SIZE = { width: 184, height: 68, left: 40, right: 4, top: 6, bottom: 18 } as const
 
-/** Where the steps of a recording stand: those that are worth a stop one unit apart. */
+/** Maps the steps of a recording to positions. Steps at which playback stops are one unit apart. */
 interface Places {
   placeOf(step: number): number
 }
 
-/** What the frameworks hold of one kind of resource, over the steps: vivid up to now, pale from there on. */
+/** Charts each framework's use of one resource over the steps. The part after the current step is pale. */
 export function UsageChart({
   title,
   kind,
@@ -83,7 +83,7 @@ function xScale(places: Places, length: number): (step: number) => number {
   return (step) => scale(places.placeOf(step))
 }
 
-/** One stacked area for each framework; it holds its height from a step to the next change. */
+/** Returns one stacked area for each framework. An area keeps its height until the next change. */
 function areasOf(
   points: readonly UsagePoint[],
   kind: Kind,
@@ -104,7 +104,7 @@ function areasOf(
   return series.map((one) => ({ name: one.key, path: shape(one) ?? '' }))
 }
 
-/** The last point of each pixel: a long run has more of them than can be told apart. */
+/** Keeps only the last point in each pixel column, because a long run has more points than pixels. */
 function onePerPixel(points: readonly UsagePoint[], x: (step: number) => number): UsagePoint[] {
   return points.filter((point, i) => {
     const next = points[i + 1]

@@ -12,7 +12,7 @@ import { FrameworkControls } from './FrameworkControls.tsx'
 import { Ledger } from './Ledger.tsx'
 import styles from './nodeFields.module.css'
 
-/** What an agent runs, and for which frameworks it keeps an executor. */
+/** The inspector fields for an agent's executors and running tasks. */
 export function AgentFields({ name, state, focus }: { name: Address; state: AgentState; focus: Focus }) {
   const change = changeOf(focus, name, 'tasks')
   const [before, after] = [change?.before ?? state.tasks, change?.after ?? state.tasks].map((tasks) =>
@@ -38,7 +38,7 @@ const POLICIES = {
   manual: 'you answer the offers',
 } as const
 
-/** How the tasks of a framework stand, and how it answers offers. */
+/** The inspector fields for a framework's tasks and its scheduling policy. */
 export function FrameworkFields({ name, state, focus }: { name: Address; state: FrameworkState; focus: Focus }) {
   const change = changeOf(focus, name, 'tasks')
   const words = (tasks: unknown) => taskCounts(tasks as FrameworkState['tasks'])
@@ -55,7 +55,7 @@ export function FrameworkFields({ name, state, focus }: { name: Address; state: 
   )
 }
 
-/** The master's ledger: why the last offer went where it went. */
+/** The inspector field for the master's offer log, which explains why each offer went to its framework. */
 export function MasterFields({ state, identities }: { state: MasterState; identities: ReadonlyMap<string, Identity> }) {
   const [open, setOpen] = useState(false)
   const [last, ...earlier] = state.ledger.toReversed()
@@ -95,10 +95,10 @@ export function MasterFields({ state, identities }: { state: MasterState; identi
   )
 }
 
-/** The rail scrolls to what has just opened, as far as there is room for it. */
+/** Scrolls the sidebar to show as much as possible of the section that has just opened. */
 const showWhole = (opened: HTMLElement | null) => opened?.scrollIntoView({ block: 'nearest' })
 
-/** One line, which opens the table as it was when the offer was made. */
+/** A one-line summary of an earlier offer. A click shows the ranking at the time of that offer. */
 function EarlierOffer(offer: {
   decision: Decision
   allocator: AllocatorName
@@ -115,10 +115,10 @@ function EarlierOffer(offer: {
   )
 }
 
-/** More characters than these are not shown twice, before and after. */
+/** The old and the new value are each truncated to this length when both are shown. */
 const MOST = 17
 
-/** A value that the step changes, or does not. */
+/** Shows a value, together with its old value if the step changed it. */
 function Changing({ before, after }: { before: string; after: string }) {
   if (before === after) return <Text>{after}</Text>
   return (

@@ -3,26 +3,26 @@ import type { Action } from '../../../engine/scenario/scenario.ts'
 import { plus, type Resources } from '../../../protocols/mesos/resources.ts'
 import type { MesosState, ReceivedOffer, Task } from '../../../protocols/mesos/state.ts'
 
-/** A framework with open offers that a user may answer. */
+/** The open offers of a manual framework, which the user can answer. */
 export interface OpenAnswer {
   readonly framework: string
-  /** Which offers these are. */
+  /** The ids of the offers, joined into one string. */
   readonly offers: string
-  /** What they hold together, by agent. */
+  /** The combined resources of the offers, by agent. */
   readonly offered: ReadonlyMap<string, Resources>
-  /** Tasks that wait, first come first. */
+  /** The waiting tasks, in queue order. */
   readonly waiting: readonly (readonly [name: string, task: Task])[]
-  /** For how long the framework refuses what it has no use for, unless the user says another time. */
+  /** The default time, in seconds, for which declined resources are not offered to the framework again. */
   readonly refuse_s: number
 }
 
-/** The offers that a framework holds. One that is down answers none, whatever it knew. */
+/** Returns a framework's unanswered offers. A framework that is down has none, regardless of its saved state. */
 export function heldOffers(world: World<MesosState>, framework: string): readonly ReceivedOffer[] {
   const state = world.state(framework)
   return state?.role === 'framework' && world.status(framework) === 'up' ? state.offers : []
 }
 
-/** The frameworks that leave the answer to the user, with what they are offered. */
+/** Returns the open offers of each manual framework. */
 export function openAnswers(world: World<MesosState>): OpenAnswer[] {
   return world.addresses.flatMap((address) => {
     const state = world.state(address)
@@ -46,7 +46,7 @@ export function openAnswers(world: World<MesosState>): OpenAnswer[] {
   })
 }
 
-/** Refuses everything that a framework is offered. */
+/** Returns the action that declines all offers to a framework. */
 export function refusalOf({ framework }: OpenAnswer): Action {
   return { do: 'decline', framework }
 }

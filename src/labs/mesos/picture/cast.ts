@@ -3,7 +3,7 @@ import type { MesosState } from '../../../protocols/mesos/state.ts'
 import type { Cast } from '../drawing/layout.ts'
 import { identitiesOf } from '../identity.ts'
 
-/** Who takes part in a frame: what layouts are made of. */
+/** Returns the frameworks and agents of a frame, which are the input of the layout. */
 export function castOf(world: World<MesosState>): Cast {
   const agents = world.addresses.flatMap((address) => {
     const state = world.state(address)

@@ -3,8 +3,8 @@ import type { Candidate, Standing } from '../../../protocols/mesos/allocator/mod
 export type LedgerRow = Candidate & { readonly isRole: boolean }
 
 /**
- * The frameworks in turn, under their roles, which are compared first. A role that all of them are in decides nothing
- * and is left out.
+ * Returns the frameworks in ranking order, each under its roles, because roles are compared first. If all frameworks
+ * share one role, that role decides nothing and is omitted.
  */
 export function withRoles(standings: readonly Standing[]): LedgerRow[] {
   const roles = new Set<string>()

@@ -3,7 +3,10 @@ import { turnOf } from '../../../protocols/mesos/master/allocation.ts'
 import type { MasterState } from '../../../protocols/mesos/state.ts'
 import { changeOf, type Focus } from '../../../scene/focus.ts'
 
-/** How the frameworks stood before the last step; as they stand now where that did not change the master's book. */
+/**
+ * Returns the frameworks' ranking before the last step. It equals the current ranking if that step did not change the
+ * master's allocation state.
+ */
 export function standingsBefore(master: MasterState, focus: Focus): Standing[] {
   const changes = (field: string) =>
     master.masters.map((name) => changeOf(focus, name, field)).find((found) => found !== undefined)

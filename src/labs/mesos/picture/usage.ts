@@ -3,13 +3,13 @@ import { clusterTotal } from '../../../protocols/mesos/master/book.ts'
 import { amountOf, KINDS, type Kind } from '../../../protocols/mesos/resources.ts'
 import type { MasterState, MesosState } from '../../../protocols/mesos/state.ts'
 
-/** How much of the cluster each framework holds from one step on, as shares of the whole, 0..1. */
+/** Each framework's share of the cluster, from 0 to 1, starting at one step. */
 export interface UsagePoint {
   readonly step: number
   readonly shares: Readonly<Record<Kind, Readonly<Record<string, number>>>>
 }
 
-/** What is known of a recording, so that one that grows is not read again from its beginning. */
+/** The points found so far, so that a growing recording is not scanned again from the start. */
 interface History {
   scanned: number
   points: readonly UsagePoint[]
@@ -17,7 +17,7 @@ interface History {
 
 const histories = new WeakMap<Recording<unknown>, History>()
 
-/** What the frameworks hold in the master's book after each step that changes it, up to step `length`. */
+/** Returns the frameworks' allocations after each step that changes them, up to step `length`. */
 export function usageOf(recording: Recording<unknown>, length: number): readonly UsagePoint[] {
   const history = histories.get(recording) ?? {
     scanned: 0,

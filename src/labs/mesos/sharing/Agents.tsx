@@ -7,7 +7,7 @@ import { AGENTS } from './load.ts'
 import { IDENTITIES } from './looks.ts'
 import styles from './SharingPage.module.css'
 
-/** The agents at the playhead, one by one. */
+/** Shows every agent at the playhead's time. */
 export function Agents({ moment, now_s }: { moment: Moment; now_s: number }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)

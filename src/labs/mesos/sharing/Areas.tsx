@@ -6,7 +6,10 @@ import { type History, USES, type Use } from './history.ts'
 import { AGENTS, END_s } from './load.ts'
 import { fillOfUse } from './looks.ts'
 
-/** Who has how many agents over time, one upon the other; from now on pale, with what a remedy would give Hadoop. */
+/**
+ * A stacked area chart of each framework's agents over time. The part after the playhead is pale and shows Hadoop's
+ * forecast for the selected remedy.
+ */
 export function Areas({
   history,
   future,
@@ -55,7 +58,10 @@ export function Areas({
 
 type Scale = (value: number) => number
 
-/** The agents of a use lie upon those of the uses before it. Numbers of agents change at once: upright steps. */
+/**
+ * Returns the SVG path of one category, stacked on the categories before it. Agent counts change instantly, so the
+ * edges are steps.
+ */
 export function areaOf(history: History, use: Use, x: Scale, y: Scale): string {
   const below = USES.slice(0, USES.indexOf(use))
   const floors = history.map(({ counts }) => below.reduce((sum, one) => sum + counts[one], 0))
@@ -64,7 +70,10 @@ export function areaOf(history: History, use: Use, x: Scale, y: Scale): string {
   return `M0 ${y(floors[0] as number)}${top.join('')}${back.join('')}Z`
 }
 
-/** The top of Hadoop's agents from now on: they lie on the axis. */
+/**
+ * Returns the path of Hadoop's agent count from `now_s` on. Hadoop is the bottom area, so the count is also its top
+ * edge.
+ */
 function lineOf(history: History, now_s: number, x: Scale, y: Scale): string {
   const tops = history.slice(now_s).map(({ counts }) => y(counts.Hadoop))
   return `M${x(now_s)} ${tops[0]}${tops.map((top, i) => `V${top}H${x(now_s + i + 1)}`).join('')}`

@@ -6,7 +6,10 @@ import styles from './Remedies.module.css'
 import type { Futures } from './useHistories.ts'
 import { REASONS, REMEDY_WORDS } from './words.ts'
 
-/** What would help Hadoop: each remedy with what it makes of the next minute. */
+/**
+ * Lists the remedies for Hadoop's starvation, each with the average number of agents that Hadoop would get in the next
+ * minute.
+ */
 export function Remedies({
   history,
   futures,
@@ -21,7 +24,7 @@ export function Remedies({
   history: History
   futures: Futures
   now_s: number
-  /** Before it nothing can be tried. */
+  /** The earliest time at which a remedy can be previewed or applied. */
   earliest_s: number
   tried: Remedy | undefined
   applied: readonly Applied[]

@@ -14,12 +14,12 @@ import { TimeBar } from './TimeBar.tsx'
 import { useFutures, useHistory } from './useHistories.ts'
 import { sentenceOf, USE_WORDS } from './words.ts'
 
-/** How long a playing run shows a second. */
+/** The real time for which playback shows each simulated second. */
 const SECOND_ms = 120
 
 /**
- * A hundred agents shared over time by three kinds of frameworks (CS162 slide 62). One of them starves; what is done for
- * it redraws what comes.
+ * Shows 100 agents that three kinds of frameworks share over time (CS162 slide 62). Hadoop starves, and applying a
+ * remedy recomputes the rest of the run.
  */
 export function SharingPage({ rest, keep }: PageProps) {
   const [{ now_s, tried, applied }, setPlace] = useAddressState(rest, keep, readPlace, formatPlace)
@@ -28,7 +28,7 @@ export function SharingPage({ rest, keep }: PageProps) {
     setPlace((old) => ({ ...old, now_s: Math.min(END_s, old.now_s + 1) }))
     return now_s + 1 < END_s
   })
-  // Remedies are applied in the order of their times.
+  // Remedies must be applied in chronological order.
   const earliest_s = Math.max(EARLIEST_s, applied.at(-1)?.at_s ?? 0)
   const canTry = !playing && now_s >= earliest_s && now_s < END_s
   const futures = useFutures(applied, now_s, tried, canTry && history !== undefined)

@@ -5,10 +5,10 @@ import { useStepKeys } from '../../../ui/useStepKeys.ts'
 import { END_s, EVENTS } from './load.ts'
 import styles from './TimeBar.module.css'
 
-/** Seconds of a step by hand. */
+/** The length of one manual step. */
 const STEP_s = 5
 
-/** The playhead: by buttons, by keys, by hand, or by itself. */
+/** Controls the playhead with buttons, keys, a slider and autoplay. */
 export function TimeBar({
   now_s,
   playing,
@@ -18,7 +18,7 @@ export function TimeBar({
 }: {
   now_s: number
   playing: boolean
-  /** When remedies were applied. */
+  /** The times at which remedies were applied. */
   applied_s: readonly number[]
   onGo: (to_s: number) => void
   onPlay: () => void

@@ -2,7 +2,7 @@ import type { PageBeats } from '../../lab.ts'
 import { readPlace } from './place.ts'
 import { recall } from './useHistories.ts'
 
-/** Who holds the 100 agents, until one of them starves, and what helps. */
+/** The key steps of the sharing page: how the 100 agents are shared, how Hadoop starves, and what helps. */
 export const sharingBeats: PageBeats = {
   beats: [
     {

@@ -7,7 +7,7 @@ import { fillOfUse } from './looks.ts'
 import { readPlace } from './place.ts'
 import { recall } from './useHistories.ts'
 
-/** Who has how many agents, from the start to the end. */
+/** Draws each framework's number of agents over the whole run. */
 export async function drawSmall(rest: string, { width, height }: Size): Promise<ReactNode> {
   const history = (await recall(readPlace(rest).applied, () => true)) ?? []
   const x = (at_s: number) => Math.round((Math.min(at_s, END_s) / END_s) * width)

@@ -4,26 +4,26 @@ import type { Description } from '../../../protocols/mesos/result.ts'
 import type { AgentCell } from '../agents/cells.ts'
 import { AGENTS, type Applied, END_s, HADOOP, HADOOP_COUNT, NOTEBOOKS, sharingScenario } from './load.ts'
 
-/** What an agent can be used for, from the bottom of the picture to its top. */
+/** The categories of agent use, from the bottom of the chart to the top. */
 export const USES = ['Hadoop', 'MPI', 'Spark', 'offered'] as const
 export type Use = (typeof USES)[number]
 
-/** The cluster in one second. */
+/** The state of the cluster during one second. */
 export interface Moment {
   readonly cells: readonly AgentCell[]
-  /** Agents by what they are used for; the rest is free. */
+  /** The number of agents in each category. The remaining agents are free. */
   readonly counts: Readonly<Record<Use, number>>
-  /** Tasks of Hadoop that have not started. */
+  /** The number of Hadoop tasks that have not started. */
   readonly waiting: number
 }
 
-/** A moment for every second from 0 to the end. */
+/** One snapshot for every second from 0 to the end. */
 export type History = readonly Moment[]
 
-/** Steps of a run between two rests. */
+/** The number of steps to simulate before yielding to the page. */
 const SLICE = 400
 
-/** Runs the cluster with these remedies. Undefined where `rest` says that nobody wants it any more. */
+/** Simulates the cluster with the given remedies. Returns undefined if `shouldContinue` cancels the simulation. */
 export async function historyOf(
   applied: readonly Applied[],
   rest: () => Promise<boolean>,
@@ -40,7 +40,7 @@ export async function historyOf(
       for (let at_s = first_s; at_s < end_s; at_s++) rows[at_s]?.tasks.set(told.agent, told.framework)
       if (told.framework === HADOOP) starts.push(first_s)
     } else if (told.of === 'offer' && NOTEBOOKS.includes(told.framework)) {
-      // The master leaves out a second now and then, when everything is refused: who refused last stays.
+      // The master sometimes skips a second when all frameworks have declined, so count each offer for two seconds.
       for (const agent of Object.keys(told.resources))
         for (const at_s of [first_s, first_s + 1]) rows[at_s]?.offers.set(agent, told.framework)
     }
@@ -49,9 +49,9 @@ export async function historyOf(
 }
 
 interface Row {
-  /** Who ran a task on an agent in that second. */
+  /** Maps each agent to the framework that ran a task on it in this second. */
   readonly tasks: Map<string, string>
-  /** Which notebook an agent was offered to. What it does not run a task on, it has refused. */
+  /** Maps each agent to the notebook that it was offered to. If no task ran there, the notebook declined it. */
   readonly offers: Map<string, string>
 }
 
@@ -81,7 +81,7 @@ function momentOf({ tasks, offers }: Row, waiting: number): Moment {
 const groupOf = (framework: string): Exclude<Use, 'offered'> =>
   NOTEBOOKS.includes(framework) ? 'Spark' : (framework as 'MPI' | 'Hadoop')
 
-/** Agents that Hadoop has on average in the minute after a time. */
+/** Returns Hadoop's average number of agents in the minute after `now_s`. */
 export function nextMinute(history: History, now_s: number): number {
   const minute = history.slice(now_s + 1, now_s + 61)
   return Math.round(minute.reduce((sum, { counts }) => sum + counts.Hadoop, 0) / Math.max(1, minute.length))

@@ -2,15 +2,15 @@ import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { type ActionInput, clusterScenario } from '../../../experiments/mesos/cluster.ts'
 
-/** Seconds that the page shows. */
+/** The length of the run that the page shows. */
 export const END_s = 300
 export const AGENTS = 100
 export const HADOOP = 'Hadoop'
-/** Each notebook of Spark is a framework of its own to the master. */
+/** The master treats each Spark notebook as a separate framework. */
 export const NOTEBOOKS = ['N1', 'N2', 'N3', 'N4', 'N5', 'N6', 'N7', 'N8']
 const FIRST_NOTEBOOKS = 2
 
-/** What happens when, in seconds. */
+/** The scripted events of the run and their times. */
 export const EVENTS = [
   { at_s: 30, words: 'MPI starts' },
   { at_s: 60, words: '2 notebooks open' },
@@ -18,33 +18,37 @@ export const EVENTS = [
 ] as const
 const [MPI, FIRST, MORE] = EVENTS
 
-/** Work for all agents until the end: so many tasks of each length, 12 to 28 s. */
+/** Enough work to keep all agents busy until the end: batches of 40 tasks that each take 12 to 28 s. */
 const HADOOP_TASKS = Array.from({ length: 38 }, (_, i) => ({ ...whole(12 + ((i * 7) % 17)), count: 40 }))
 export const HADOOP_COUNT = HADOOP_TASKS.reduce((sum, { count }) => sum + count, 0)
 
-/** A task takes a whole agent. */
+/** Returns a task that needs a whole agent. */
 function whole(duration_s: number) {
   return { cpus: 1, mem_gb: 1, duration_s }
 }
 
-/** What may be done for Hadoop: notebooks refuse for longer, or say that they want nothing; or it gets a quota. */
+/**
+ * The options for helping Hadoop: notebooks decline offers for longer, idle notebooks suppress offers, or Hadoop gets a
+ * quota.
+ */
 export const REMEDIES = ['refuse', 'suppress', 'quota'] as const
 export type Remedy = (typeof REMEDIES)[number]
 
-/** A remedy that the run goes on with from a time on. */
+/** A remedy that is in effect from `at_s` on. */
 export interface Applied {
   readonly remedy: Remedy
   readonly at_s: number
 }
 
-/** What remedies set. */
+/** The values that the `refuse` and `quota` remedies set. */
 export const LONGER_s = 60
 export const QUOTA = 50
 
 /**
- * Hadoop has short tasks without end, MPI takes its agents once and keeps them, notebooks want a few agents now and
- * then. A notebook that wants none does not say so: it refuses for 5 s. With eight of them there is always one with a
- * smaller share than Hadoop that has not refused lately.
+ * Returns the scenario in which Hadoop starves. Hadoop always has short tasks waiting, MPI takes its agents once and
+ * keeps them, and the notebooks occasionally need a few agents. An idle notebook does not suppress offers; it declines
+ * them for 5 s. With eight notebooks, there is always one that has a smaller share than Hadoop and has not declined
+ * recently.
  */
 export function sharingScenario(applied: readonly Applied[]): Scenario {
   const actions: ActionInput[] = [
@@ -72,7 +76,7 @@ export function sharingScenario(applied: readonly Applied[]): Scenario {
   return { ...scenario, until_ms: END_s * 1000 }
 }
 
-/** Every few seconds somebody runs a cell of a notebook. */
+/** Returns the actions that run a cell in a random notebook every few seconds. */
 function cellsOfNotebooks(): ActionInput[] {
   const dice = new RandomStream(1, 'workload')
   const every_s = 5

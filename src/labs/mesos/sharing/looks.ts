@@ -4,12 +4,12 @@ import { NOTEBOOKS } from './load.ts'
 
 const LOOKS = { Hadoop: 0, MPI: 1, Spark: 2 } as const
 
-/** The looks of the frameworks; all notebooks are Spark's. */
+/** The frameworks' styles. All notebooks share Spark's style. */
 export const IDENTITIES: ReadonlyMap<string, Identity> = new Map([
   ['Hadoop', { name: 'Hadoop', look: LOOKS.Hadoop, letters: 'H' }],
   ['MPI', { name: 'MPI', look: LOOKS.MPI, letters: 'M' }],
   ...NOTEBOOKS.map((name): [string, Identity] => [name, { name, look: LOOKS.Spark, letters: name }]),
 ])
 
-/** What a use is drawn with, in the areas and in the legend. */
+/** Returns the fill of a category in the area chart and in the legend. */
 export const fillOfUse = (use: Use): string => (use === 'offered' ? 'var(--msg-tint)' : fillOf({ look: LOOKS[use] }))

@@ -1,23 +1,23 @@
 import { type Applied, END_s, EVENTS, REMEDIES, type Remedy } from './load.ts'
 
-/** What the page shows. */
+/** The playhead time and the remedies that the page shows. */
 export interface Place {
   readonly now_s: number
-  /** What is tried from now on. */
+  /** The remedy that is previewed from the playhead on. */
   readonly tried: Remedy | undefined
-  /** In the order of their times. */
+  /** The applied remedies, in chronological order. */
   readonly applied: readonly Applied[]
 }
 
-/** Hadoop starves, and nothing is done yet. */
+/** The page opens at a time when Hadoop is starving and no remedy has been applied. */
 export const FIRST_PLACE: Place = { now_s: 180, tried: 'refuse', applied: [] }
-/** Remedies can only be had once all frameworks are there. */
+/** A remedy can be applied only after all frameworks have joined. */
 export const EARLIEST_s = Math.max(...EVENTS.map(({ at_s }) => at_s)) + 1
 
 const remedyOf = (word: string) => REMEDIES.find((one) => one === word)
 const isTime = (text: string) => /^\d{1,3}$/.test(text) && Number(text) <= END_s
 
-/** What an address says, `200/quota/refuse@180`; untrusted. What does not fit is left out. */
+/** Parses an untrusted URL path such as `200/quota/refuse@180`. Invalid parts are ignored. */
 export function readPlace(rest: string): Place {
   if (rest === '') return FIRST_PLACE
   const [time = '', tried = '', done = ''] = rest.split('/')

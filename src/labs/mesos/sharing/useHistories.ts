@@ -3,14 +3,14 @@ import { type History, historyOf } from './history.ts'
 import { type Applied, REMEDIES, type Remedy } from './load.ts'
 import { formatApplied } from './place.ts'
 
-/** Runs that are remembered, the latest last. */
+/** The size of the cache below, which keeps the most recently used run last. */
 const KEPT = 24
 const known = new Map<string, History>()
 
-/** A playhead that moves wants no futures: they are computed when it has stood still for so long. */
+/** Forecasts are computed only after the playhead has been still for this long. */
 const STANDS_ms = 350
 
-/** Runs that are being computed, each with those who wait for it. */
+/** The runs that are being computed. Each has callbacks that report whether its callers still need it. */
 const underWay = new Map<string, { readonly found: Promise<History | undefined>; readonly wanted: (() => boolean)[] }>()
 
 function compute(applied: readonly Applied[], isWanted: () => boolean): Promise<History | undefined> {
@@ -22,7 +22,7 @@ function compute(applied: readonly Applied[], isWanted: () => boolean): Promise<
   }
   const wanted = [isWanted]
   const rest = async () => {
-    // The page answers meanwhile.
+    // Yield to keep the page responsive.
     await new Promise((resume) => setTimeout(resume, 0))
     if (wanted.some((one) => one())) return true
     underWay.delete(key)
@@ -33,7 +33,9 @@ function compute(applied: readonly Applied[], isWanted: () => boolean): Promise<
   return found
 }
 
-/** The run with these remedies; undefined where nobody wants it any more. */
+/**
+ * Returns the run with the given remedies, from the cache if possible. Returns undefined if all callers canceled it.
+ */
 export async function recall(applied: readonly Applied[], isWanted: () => boolean): Promise<History | undefined> {
   const key = formatApplied(applied)
   const history = known.get(key) ?? (await compute(applied, isWanted))
@@ -44,7 +46,7 @@ export async function recall(applied: readonly Applied[], isWanted: () => boolea
   return history
 }
 
-/** The run with the remedies that are applied. The one before stays until it is there. */
+/** Returns the run with the applied remedies. The previous run stays until the new one has been computed. */
 export function useHistory(applied: readonly Applied[]): History | undefined {
   const [history, setHistory] = useState(known.get(formatApplied(applied)))
   useEffect(() => {
@@ -61,7 +63,10 @@ export function useHistory(applied: readonly Applied[]): History | undefined {
 
 export type Futures = Readonly<Partial<Record<Remedy, History>>>
 
-/** What each remedy would make of the run from now on, as far as it is computed: first the one that is tried. */
+/**
+ * Returns the run that would result from applying each remedy now. The forecasts are computed one at a time, starting
+ * with the selected remedy.
+ */
 export function useFutures(
   applied: readonly Applied[],
   now_s: number,

@@ -14,7 +14,7 @@ export const REMEDY_WORDS: Readonly<Record<Remedy, string>> = {
   quota: `Hadoop has a quota of ${QUOTA} agents`,
 }
 
-/** Why it helps, or does not. */
+/** Explains why each remedy helps, and why Hadoop starves without one. */
 export const REASONS: Readonly<Record<Remedy | 'nothing', string>> = {
   nothing:
     'Free agents go to the framework with the lowest share, usually an idle notebook. The notebook declines them, but after just 5 s it is offered them again.',
@@ -23,10 +23,10 @@ export const REASONS: Readonly<Record<Remedy | 'nothing', string>> = {
   quota: `Hadoop gets offers first until it has ${QUOTA} agents. The notebooks keep declining the other agents.`,
 }
 
-/** So many offers refused in a second mean that somebody starves. */
+/** Hadoop counts as starving if at least this many agents are declined in one second while it has waiting tasks. */
 const MANY = 20
 
-/** What is to be seen at a time, in a sentence or two. */
+/** Describes the cluster at a point in time, in one or two sentences. */
 export function sentenceOf({ counts, waiting }: Moment, applied: readonly Applied[], now_s: number): string {
   const { Hadoop, MPI, Spark, offered } = counts
   const starves = offered >= MANY && waiting > 0

@@ -12,7 +12,7 @@ import type { Trip } from './race.ts'
 import { READINGS } from './readings.ts'
 import { deedAt } from './words.ts'
 
-/** One overlay: its picture, how near it has come, and what the lookup costs it. */
+/** The column of one DHT: its diagram, the remaining distance to the key, and the cost of the lookup. */
 export const Column = memo(function Column({
   trip,
   step,

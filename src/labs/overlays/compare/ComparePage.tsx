@@ -16,7 +16,7 @@ import { sentenceAt } from './words.ts'
 
 const read = (rest: string): Place => readPlace(rest).place
 
-/** One lookup in Chord, CAN, Pastry, Tapestry and Kademlia, in step (CS162 slide 12). */
+/** Steps through the same lookup in Chord, CAN, Pastry, Tapestry and Kademlia side by side (CS162 slide 12). */
 export function ComparePage({ rest, keep }: PageProps) {
   const [place, setPlace] = useAddressState(rest, keep, read, formatPlace)
   useAddressFaults(rest, readPlace)
@@ -24,7 +24,7 @@ export function ComparePage({ rest, keep }: PageProps) {
   const { field, means, share } = useField(nodes, fail)
   const race = useMemo(() => field && raceOf(field, { key, from }), [field, key, from])
   const [asTable, setAsTable] = useState(false)
-  // Messages travel on a step forward only.
+  // Messages are animated only when the user moves one step forward.
   const [hasStepped, setStepped] = useState(false)
   const step = Math.min(place.step, race?.end ?? 0)
   const isBuilt = field?.workload.nodes === nodes && field.fail === fail

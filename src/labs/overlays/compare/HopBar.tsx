@@ -6,10 +6,10 @@ import styles from './HopBar.module.css'
 import { Lanes } from './Lanes.tsx'
 import type { Race } from './race.ts'
 
-/** How long a playing lookup rests at a step. */
+/** How long playback shows each step. */
 const REST_ms = 1100
 
-/** One playhead for the five lookups. */
+/** The playback controls and the slider, which move all five lookups together. */
 export function HopBar({
   race,
   step,

@@ -7,7 +7,7 @@ import { stopAt } from './words.ts'
 
 const LETTER = 8
 
-/** The five ways over the scrubber. A stop without room for its numbers is a mark. */
+/** Draws the paths of the five lookups above the slider. A step shows a symbol if its node IDs do not fit. */
 export function Lanes({ race, step }: { race: Race; step: number }) {
   const frame = useRef<HTMLDivElement>(null)
   const room = (useSize(frame)?.width ?? 0) / race.end

@@ -6,7 +6,7 @@ import { READINGS } from './readings.ts'
 
 const MANY_NODES = 1000
 
-/** After the last step: one thing to try, and the next lesson. */
+/** Appears after the last step, with a suggested experiment and a link to the next lesson. */
 export function NextStep({ place, onPlace }: { place: Place; onPlace(place: Place): void }) {
   return (
     <div className={styles.next} data-aside>

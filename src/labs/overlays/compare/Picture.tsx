@@ -17,7 +17,7 @@ const SKETCHERS: Readonly<Record<Name, Sketcher>> = {
   kademlia: treeSketch,
 }
 
-// Attributes, not classes: the lecture's path shows these pictures without the styles of this page.
+// Styles are SVG attributes instead of classes, because the guided tour shows these diagrams without this page's CSS.
 const SHAPES: Readonly<Record<Shape['kind'], SVGProps<SVGPathElement>>> = {
   band: { stroke: 'var(--band-a)', strokeWidth: 10 },
   line: { stroke: 'var(--line-2)' },
@@ -37,12 +37,14 @@ const WORDS: Readonly<Record<Word['kind'], SVGProps<SVGTextElement>>> = {
   digit: { fill: 'var(--ink-2)', fontFamily: 'var(--font-code)', fontSize: 14 },
   keyDigit: { fill: 'var(--key-ink)', fontFamily: 'var(--font-code)', fontSize: 14, fontWeight: 700 },
 }
-/** From the middle of a number to its baseline. */
+/** The distance in pixels from the vertical center of a label to its baseline. */
 const DROP = 4.7
-/** Up to so many nodes there is room for the number of each. */
+/** In networks up to this size, there is space to label every node. */
 const NAMED = 16
 
-/** The lookup of one overlay at a step: the past grey, this step vivid, the future pale. */
+/**
+ * Draws the lookup in one DHT at a step. Earlier hops are gray, the current hop is colored, and later hops are pale.
+ */
 export function Picture({
   trip,
   step,
@@ -95,7 +97,7 @@ function LegMark({ arrow: { leg, curves }, step }: { arrow: Arrow; step: number 
     <g stroke={leg.isSilent ? 'var(--fail)' : 'var(--msg)'} strokeWidth={2.25} strokeLinecap="round" data-to={leg.to}>
       <path d={d} strokeDasharray="1 5" markerEnd={head('message')} />
       <path d={behind} pathLength={1} strokeDasharray="1 2" data-travels="tail" />
-      {/* A dash without length is a dot, and can be moved along its path. */}
+      {/* A dash of length zero renders as a dot, which can be animated along the path. */}
       <path
         d={behind}
         pathLength={1}

@@ -6,7 +6,7 @@ import type { Race } from './race.ts'
 import { READINGS } from './readings.ts'
 import { deedAt, stopAt } from './words.ts'
 
-/** What the five pictures show, up to a step. */
+/** The table view of the five diagrams, up to the given step. */
 export function RaceTable({
   race: { trips },
   step,

@@ -16,7 +16,7 @@ import { FAILURES, SIZES, workloadFor } from './sizes.ts'
 
 const SIZE_WORDS = Object.fromEntries(SIZES.map((nodes) => [nodes, nodes.toLocaleString('en')]))
 
-/** Who looks up what, among how many, and how many of them have failed. */
+/** The controls for the start node, the key, the network size and the percentage of crashed nodes. */
 export function Settings({
   place,
   race,
@@ -76,7 +76,9 @@ export function Settings({
   )
 }
 
-/** A number or a name, with the identifier that it comes to. What does not fit stays in the field alone. */
+/**
+ * A text field for an ID or a name, followed by the resulting ID. Invalid text stays in the field and is not applied.
+ */
 function NameField({
   label,
   text,
@@ -93,7 +95,7 @@ function NameField({
   const [draft, setDraft] = useState<string>()
   const note = useId()
   const need = draft === undefined ? undefined : needOf(draft.trim(), nodes)
-  // The page itself suggests the names "node 2" and "key 1".
+  // The page itself suggests names such as "node 2" and "key 1", so they need no warning.
   const isClear = isNumeral(text) || /^(?:node|key) \d+$/.test(text)
   const lookalike = isClear ? undefined : identifierLookalike(text, { bits: workloadFor(nodes).bits })
   const intended = lookalike?.intended?.text

@@ -2,7 +2,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { titleOf } from '../../../experiments/overlays/contenders.ts'
 import type { Trip } from './race.ts'
 
-/** The same lookup, among the same tables and failed nodes, as a run of its lab. */
+/** Returns a scenario that runs the same lookup in the DHT's own lab, with the same routing tables and failed nodes. */
 export function scenarioOf({ name, from, key, testbed, workload }: Trip, percent: number): Scenario {
   const failure = { do: 'failPart', percent, seed: workload.seed }
   const lookup = { do: 'lookup', from, key }

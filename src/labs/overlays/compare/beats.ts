@@ -10,9 +10,9 @@ const at = (place: Partial<Place>): string => formatPlace({ ...FIRST, ...place }
 const all = (facts: Readonly<Record<string, number | string | boolean>>) =>
   Object.entries(facts).map(([path, equals]) => ({ path, equals }))
 
-/** Beyond the last step of any lookup. */
+/** A step number beyond the end of any lookup. It is clamped to the last step. */
 const END = 9999
-/** Claims are judged on the page, which must go on answering meanwhile. */
+/** Claims are checked on the main thread, so the computation must still yield to keep the page responsive. */
 const UNWATCHED = { progress: () => {}, cancelled: () => false }
 
 async function raceAt(rest: string): Promise<{ race: Race; step: number }> {
@@ -21,7 +21,7 @@ async function raceAt(rest: string): Promise<{ race: Race; step: number }> {
   return { race, step: Math.min(place.step, race.end) }
 }
 
-/** What the five share, then what each pays. */
+/** The key steps first show the similarities of the five DHTs, and then the costs of each. */
 export const compareBeats: PageBeats = {
   beats: [
     {

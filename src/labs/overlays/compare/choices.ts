@@ -5,10 +5,10 @@ import type { PrefixPeer } from '../../../protocols/overlays/prefix/repair.ts'
 import { placeOf } from '../../../protocols/overlays/prefix/table.ts'
 import { type Leg, reachedBy, type Trip } from './race.ts'
 
-/** The part of a table of Pastry or Tapestry that a leg was taken from. */
+/** The part of a Pastry or Tapestry node's routing state from which the next hop was chosen. */
 export interface Choice {
   readonly title: string
-  /** Undefined: an empty entry. */
+  /** The node in each entry. Undefined means that the entry is empty. */
   readonly cells: readonly (Id | undefined)[]
 }
 

@@ -1,7 +1,7 @@
 import type { Means } from './field.ts'
 import type { Trip } from './race.ts'
 
-/** A figure of this lookup, and its mean over many. */
+/** One metric, with its value for the current lookup (`own`) and its mean over many lookups. */
 export interface Count {
   readonly id: keyof typeof LABELS
   readonly label: string
@@ -19,7 +19,7 @@ const LABELS = {
 
 const NOT_YET = '…'
 
-/** Timeouts and wrong answers are counted only where nodes have failed. */
+/** Returns the metrics of a lookup. Timeouts and correctness are included only if some nodes have failed. */
 export function countsOf(trip: Trip, means: Means | undefined): Count[] {
   const count = (id: 'hops' | 'messages' | 'timeouts' | 'entries', own: number | null): Count => ({
     id,
@@ -41,5 +41,5 @@ export function countsOf(trip: Trip, means: Means | undefined): Count[] {
   ]
 }
 
-/** 100 only where all are. */
+/** Returns the rounded percentage of correct lookups. The result is 100 only if every lookup was correct. */
 export const percentRight = ({ right }: Means): number => (right === 1 ? 100 : Math.min(99, Math.round(100 * right)))

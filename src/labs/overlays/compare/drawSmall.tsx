@@ -5,7 +5,7 @@ import type { Race } from './race.ts'
 
 const MARGIN = 12
 
-/** The ring beside the square: five pictures would be too small to tell apart. */
+/** Draws only Chord's ring and CAN's square, because five diagrams would be too small to tell apart. */
 export function drawSmall({ trips }: Race, step: number, { width, height }: Size): ReactNode {
   const size = { width: width / 2 - 2 * MARGIN, height: height - 2 * MARGIN }
   return trips.slice(0, 2).map((trip, i) => (

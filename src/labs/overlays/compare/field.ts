@@ -8,7 +8,7 @@ import { mean } from '../../../experiments/statistics.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import { workloadFor } from './sizes.ts'
 
-/** The five overlays of the same nodes, of which the same have failed. */
+/** The five DHTs, built from the same nodes and with the same failed nodes. */
 export interface Field {
   readonly workload: Workload
   readonly fail: number
@@ -16,7 +16,7 @@ export interface Field {
   readonly testbeds: readonly Testbed[]
 }
 
-/** Of the size that was asked for last: they are the same whoever fails. */
+/** The routing tables for the most recently requested network size. They do not depend on which nodes fail. */
 let kept: { readonly nodes: number; readonly ids: readonly Id[]; readonly tables: Tables[] } | undefined
 
 export async function fieldOf(nodes: number, fail: number, rest: Rest): Promise<Field> {
@@ -32,17 +32,17 @@ export async function fieldOf(nodes: number, fail: number, rest: Rest): Promise<
   return { workload, fail, live: testbeds[0]?.live ?? [], testbeds }
 }
 
-/** Over so many lookups the means are taken. */
+/** The number of lookups over which the means are computed. */
 export const MANY = 200
 
 export interface Means extends Survey {
   readonly entries: number
 }
 
-/** By nodes and failures, as far as they are measured: the page and its claims ask for the same. */
+/** The means measured so far, by node count and failure percentage. The page and its key steps share this cache. */
 const measured = new Map<string, Means[]>()
 
-/** In the order of the testbeds. */
+/** Returns the mean metrics of each DHT, in the same order as `testbeds`. */
 export async function meansOf({ workload, fail, live, testbeds }: Field, rest: Rest): Promise<Means[]> {
   const name = `${workload.nodes} ${fail}`
   const means = measured.get(name) ?? []

@@ -2,15 +2,15 @@ import type { Id } from '../../../protocols/dht/identifiers.ts'
 import { idOfName, isNumeral } from '../../../protocols/dht/naming.ts'
 import { FAILURES, SIZES, workloadFor } from './sizes.ts'
 
-/** What the page shows. */
+/** The state of the comparison page, which is stored in the URL. */
 export interface Place {
   readonly nodes: number
-  /** How many of a hundred nodes have failed. */
+  /** The percentage of nodes that have failed. */
   readonly fail: number
-  /** As typed, like `from`: a number, or a name that is hashed. */
+  /** The text that the user typed: an ID, or a name that is hashed to an ID. `from` has the same format. */
   readonly key: string
   readonly from: string
-  /** Beyond the last step is the last step. */
+  /** A value beyond the last step selects the last step. */
   readonly step: number
 }
 
@@ -19,7 +19,10 @@ export const LONGEST_NAME = 40
 
 export const idOfText = (text: string, bits: number): Id => (isNumeral(text) ? Number(text) : idOfName(text, bits))
 
-/** What a key or an origin must be, where it is not. */
+/**
+ * Checks the text of a key or a start node. Returns a description of the expected input, or undefined if the text is
+ * valid.
+ */
 export function needOf(text: string, nodes: number): string | undefined {
   const size = 2 ** workloadFor(nodes).bits
   if (text.length > LONGEST_NAME) return `at most ${LONGEST_NAME} characters`
@@ -27,13 +30,16 @@ export function needOf(text: string, nodes: number): string | undefined {
   return fits ? undefined : `a name or an ID from 0 to ${size - 1}`
 }
 
-/** Numbers that the smaller circle does not have go round it. */
+/** Returns the state with another node count. Numeric IDs wrap around if they exceed the new ID space. */
 export function withNodes(place: Place, nodes: number): Place {
   const fitted = (text: string) => (isNumeral(text) ? String(Number(text) % 2 ** workloadFor(nodes).bits) : text)
   return { ...place, nodes, key: fitted(place.key), from: fitted(place.from), step: 0 }
 }
 
-/** What an address says; untrusted. What does not fit gives way to what the page opens with. */
+/**
+ * Parses the page's part of the URL, which is untrusted input. Each invalid value is reported and replaced by its
+ * default.
+ */
 export function readPlace(rest: string): { readonly place: Place; readonly faults: readonly string[] } {
   const given = new URLSearchParams(rest.replace(/~(?=[0-9A-F]{2})/g, '%'))
   const faults: string[] = []
@@ -56,6 +62,9 @@ export function readPlace(rest: string): { readonly place: Place; readonly fault
   return { place, faults }
 }
 
-/** Escapes begin with ~: those with % are undone before a page gets its address, and a name with & would be cut. */
+/**
+ * Formats the state for the URL. Escapes start with ~ instead of %, because % escapes are decoded before the page
+ * receives its URL, which would cut off a name that contains &.
+ */
 export const formatPlace = ({ nodes, fail, key, from, step }: Place): string =>
   String(new URLSearchParams({ nodes: `${nodes}`, fail: `${fail}`, key, from, step: `${step}` })).replaceAll('%', '~')

@@ -5,36 +5,38 @@ import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
 import type { Field } from './field.ts'
 import { idOfText, type Place } from './place.ts'
 
-/** A message that carries the question to a node. */
+/** A message that carries the lookup's query to a node. */
 export interface Leg {
   readonly from: Id
   readonly to: Id
-  /** From 1. Only Kademlia has several legs in one step. */
+  /** The step number, starting at 1. Only Kademlia sends several queries in one step. */
   readonly step: number
   readonly isSilent: boolean
 }
 
-/** The lookup in one overlay, as the kernel has run it. */
+/** The lookup in one DHT, as simulated by the kernel. */
 export interface Trip extends Lookup, Outcome {
   readonly name: Name
   readonly workload: Workload
   readonly testbed: Testbed
   readonly legs: readonly Leg[]
-  /** The step of its answer. */
+  /** The step at which the lookup finishes. */
   readonly end: number
 }
 
-/** One lookup in all five. */
+/** The same lookup in all five DHTs. */
 export interface Race extends Lookup {
   readonly field: Field
   readonly trips: readonly Trip[]
   readonly end: number
 }
 
-/** Where the origin is no live node, the next one clockwise is asked. */
+/**
+ * Runs the lookup in all five DHTs. If the start ID is not a live node, the next live node clockwise starts the lookup.
+ */
 export function raceOf(field: Field, asked: Pick<Place, 'key' | 'from'>): Race {
   const { workload, live, testbeds } = field
-  // A field stays on the page while a larger one is built.
+  // The old networks remain on the page while larger networks are built, so an ID may exceed their ID space.
   const idOf = (text: string) => idOfText(text, workload.bits) % 2 ** workload.bits
   const lookup = { key: idOf(asked.key), from: ownerOf(idOf(asked.from), live) as Id }
   const trips = testbeds.map((testbed): Trip => {
@@ -46,7 +48,9 @@ export function raceOf(field: Field, asked: Pick<Place, 'key' | 'from'>): Race {
   return { ...lookup, field, trips, end: Math.max(...trips.map(({ end }) => end)) }
 }
 
-/** A question of Kademlia is one step after the question whose answer, or timeout, has set it off. */
+/**
+ * Assigns each query to a step. A Kademlia query comes one step after the query whose reply or timeout triggered it.
+ */
 function legsOf(sent: readonly Sent[], failed: ReadonlySet<Id>): Leg[] {
   const steps = new Map<number | undefined, number>()
   return sent
@@ -60,7 +64,7 @@ function legsOf(sent: readonly Sent[], failed: ReadonlySet<Id>): Leg[] {
 
 export const legsAt = ({ legs }: Trip, step: number): Leg[] => legs.filter((leg) => leg.step === step)
 
-/** The nodes that have had the question once the legs of a step have arrived, the origin first. */
+/** Returns the nodes that have received the query by the end of a step, beginning with the start node. */
 export const reachedBy = ({ from, legs }: Trip, step: number): Id[] => [
   from,
   ...legs.filter((leg) => leg.step <= step && !leg.isSilent).map(({ to }) => to),

@@ -7,16 +7,16 @@ import { xor } from '../../../protocols/overlays/kademlia/buckets.ts'
 import { inDigits, sharedDigits } from '../../../protocols/overlays/prefix/digits.ts'
 import { reachedBy, type Trip } from './race.ts'
 
-/** How an overlay reads a key, and what it calls near. */
+/** Describes one DHT for the page, including how it formats a key and measures distance. */
 interface Reading {
   /** One sentence that introduces the DHT by name. */
   readonly introduction: string
-  /** The URL after `#` of its lookup lesson. */
+  /** The URL of the DHT's lookup lesson (the part after `#`). */
   readonly lessonPath: string
   readonly measure: string
   rule(workload: Workload): string
   keyText(key: Id, workload: Workload): string
-  /** By its own measure, once the legs of a step have arrived. */
+  /** Returns the distance to the key at the end of a step, in this DHT's own metric. */
   distance(trip: Trip, step: number): number
 }
 

@@ -2,7 +2,7 @@ import type { Workload } from '../../../experiments/overlays/workload.ts'
 
 export const SIZES = [16, 64, 256, 1000, 4096] as const
 
-/** By how many of a hundred nodes fail. */
+/** The labels of the failure options, by percentage of failed nodes. */
 export const FAILURES: Readonly<Record<number, string>> = {
   0: 'None',
   10: '10%',
@@ -11,8 +11,9 @@ export const FAILURES: Readonly<Record<number, string>> = {
 }
 
 /**
- * A quarter of the identifiers are nodes, which keeps them short enough to read. Lists and buckets grow with the nodes:
- * among 16, the papers' sizes would let everybody know everybody.
+ * Returns the DHT parameters for a network size. About a quarter of the IDs belong to nodes, which keeps IDs short
+ * enough to read. Lists and buckets grow with the network, because with the sizes from the papers, each of 16 nodes
+ * would know all the others.
  */
 export function workloadFor(nodes: number): Workload {
   const spare = Math.min(8, Math.sqrt(nodes) / 2)

@@ -2,7 +2,10 @@ import { useEffect, useState } from 'react'
 import { Cancelled, rests } from '../../../experiments/experiment.ts'
 import { type Field, fieldOf, type Means, meansOf } from './field.ts'
 
-/** The overlays, then their means, computed in slices; another choice ends the work. `share` of the building is done. */
+/**
+ * Builds the five networks and then measures their means, in short time slices. Changing an argument cancels the work.
+ * `share` is the progress of the build, from 0 to 1.
+ */
 export function useField(nodes: number, fail: number): { field?: Field; means?: readonly Means[]; share: number } {
   const [done, setDone] = useState<{ field: Field; means?: readonly Means[] }>()
   const [share, setShare] = useState(0)

@@ -5,7 +5,7 @@ import { legsAt, type Race, type Trip } from './race.ts'
 const LIST = new Intl.ListFormat('en-GB')
 const titles = (trips: readonly Trip[]): string => LIST.format(trips.map(({ name }) => titleOf(name)))
 
-/** "CAN finishes", "Chord and CAN finish"; empty without trips. */
+/** Builds a clause such as "CAN finishes" or "Chord and CAN finish". Returns no clause if the list of runs is empty. */
 function clause(trips: readonly Trip[], ofOne: string, ofMany: string): string[] {
   if (trips.length === 0) return []
   return [`${trips.length === 5 ? 'all five DHTs' : titles(trips)} ${trips.length === 1 ? ofOne : ofMany}`]
@@ -60,7 +60,7 @@ function closing({ trips, key: sought }: Race): Sentence {
   return say`All five DHTs find the node responsible for ${key(sought)}. ${who}.`
 }
 
-/** What one of the five does at a step. */
+/** Returns a short description of one DHT's action at a step. */
 export function deedAt(trip: Trip, step: number): string {
   const { from, owner, responsible, isRight } = trip
   if (step === 0) return `Starts at node ${from}`
@@ -76,7 +76,7 @@ export function deedAt(trip: Trip, step: number): string {
   return trip.name === 'kademlia' ? `${from} queries ${whom}` : `Hop: ${legs[0]?.from} → ${whom}`
 }
 
-/** The nodes of a step on the timeline and in the table. */
+/** Returns the label of a step in the timeline and the table, usually the IDs of the contacted nodes. */
 export function stopAt(trip: Trip, step: number): string {
   if (step === 0) return String(trip.from)
   if (step === trip.end) return trip.owner === null ? 'failed' : 'reply'

@@ -17,7 +17,7 @@ export interface KeySpot {
 
 const MOST_NAMED = 12
 
-/** The point of what is sought, then those of the stored keys, where their zones are among the tiles. */
+/** Returns the positions of the request's target and then of the stored keys. Omits keys outside the drawn slice. */
 export function keySpots(
   { frame, rules, quest }: Picture,
   square: Box,
@@ -26,7 +26,7 @@ export function keySpots(
   const held = tiles.flatMap(({ id, isDead }) => (isDead ? [] : storedKeys(frame.state(id) as Peer)))
   return [...new Set(quest ? [quest.errand.key, ...held] : held)].flatMap((key) => {
     const point = pointOf(key, rules)
-    // In a strip the middle line is the nodes'.
+    // In one dimension the nodes occupy the center line, so keys are drawn below it.
     const [x = 0, y = SIDE / 10] = point
     return rules.dimensions <= 2 || tiles.some(({ zone }) => holds(zone, point))
       ? { key, at: spotIn(square, [x, y]) }
@@ -34,7 +34,7 @@ export function keySpots(
   })
 }
 
-/** Where the numbers of keys stand, for those that have room within their zones. */
+/** Returns the positions of the key labels. A key gets no label if there is no free space in its zone. */
 export function keyNames(spots: readonly KeySpot[], zones: readonly Box[], covered: readonly Patch[]): KeySpot[] {
   const taken = [...covered, ...spots.map(({ at }) => ({ at, width: 12, height: 12 }))]
   return (spots.length > MOST_NAMED ? [] : spots).flatMap(({ key, at: { x, y } }) => {

@@ -26,11 +26,16 @@ export interface Tile {
 export interface CanPlan extends Plan {
   readonly square: Box
   readonly spots: readonly KeySpot[]
-  /** The third and fourth coordinate of the slice that is drawn. */
+  /** The third and fourth coordinates of the 2-D slice that is drawn. */
   readonly slice: readonly number[]
-  /** The zones in it; those of the dead first, so that their heirs lie over them. */
+  /**
+   * The zones in the slice. Zones of crashed nodes come first, so that the zones of their new owners are drawn on top.
+   */
   readonly tiles: readonly Tile[]
-  /** Where the nodes of the event stand that have no place in the square; undefined without any. */
+  /**
+   * The position of the nodes that are drawn beside the square because they have no zone in it. Undefined if there are
+   * none.
+   */
   readonly aside: Point | undefined
 }
 
@@ -43,7 +48,7 @@ export const zonesOf = (state: Peer | undefined): readonly Zone[] => (state as C
 export const isInSlice = ({ low, high }: Zone, slice: readonly number[]): boolean =>
   slice.every((at, i) => at >= (low[i + 2] as number) && at < (high[i + 2] as number))
 
-/** @param margin the room for nodes beside the square. */
+/** @param margin The area beside the square, for nodes that have no zone in it. */
 export function canPlan(picture: Picture, square: Box, margin: Box): CanPlan {
   const { frame, ids, cast, featured, quest, rules } = picture
   const slice = sliceOf(picture)
@@ -68,7 +73,7 @@ export function canPlan(picture: Picture, square: Box, margin: Box): CanPlan {
     seats.add(seat.code)
     const box = zoneBox(square, seat)
     const mark = peerMark(id, centreOf(box), Math.max(22, Math.min(height, box.width - 4)))
-    // A name much larger than its zone would hide the way.
+    // A label much larger than its zone would hide the lookup path.
     const slack = important.has(id) ? 2 : 1
     const isNamed = mark.width <= slack * box.width && mark.height <= slack * box.height
     return isNamed || important.has(id) || talking.has(id) ? { ...mark, isNamed } : []
@@ -81,10 +86,11 @@ export function canPlan(picture: Picture, square: Box, margin: Box): CanPlan {
     spots: keySpots(picture, square, tiles),
     aside: beside.length > 0 ? margin : undefined,
     marks: keptApart([...beside, ...marks]),
-    // What crosses the right edge may rest on it, where the stage goes on beyond.
+    // If the stage has space to the right of the square, a message that crosses the right edge may be placed on that
+    // edge.
     area: { ...square, x: square.x - 4, width: square.width + (margin.x > square.x + square.width ? 48 : 8) },
     wayOf(from, to, bend) {
-      // An answer goes straight to who has asked, by its address: the space has no part in that.
+      // A reply goes directly to the requester's network address, so it does not wrap around the coordinate space.
       const abut =
         anyTouch(zonesOf(frame.state(from.id)), zonesOf(frame.state(to.id))) ||
         quest?.stations.some(({ id, passed }) => id === from.id && passed?.to === to.id)
@@ -107,7 +113,10 @@ function crosses(way: Way, marks: readonly PeerMark[]): boolean {
   )
 }
 
-/** Through the subject's zone, and through the point that is sought where that zone reaches it. */
+/**
+ * Chooses the slice to draw. It passes through the focused node's zone, and through the target point on each axis where
+ * the zone includes that point.
+ */
 function sliceOf({ after, subject, quest, rules }: Picture): number[] {
   const [zone = zoneOf('', rules.dimensions)] = zonesOf(after)
   return pointOf(quest?.errand.key ?? subject, rules)
@@ -118,7 +127,10 @@ function sliceOf({ after, subject, quest, rules }: Picture): number[] {
     .slice(2)
 }
 
-/** A node stands in the part of its zone that it holds all through the run: so a split or a takeover does not move it. */
+/**
+ * Returns the part of a node's zone that the node owns throughout the run. The node is drawn there, so a split or a
+ * takeover does not move it.
+ */
 function seatOf(frame: Frame<Peer>, id: Id, slice: readonly number[]): Zone | undefined {
   const at = (cursor: number) => zonesOf(frame.recording.stateAt(id, cursor))
   const now = at(frame.cursor)
@@ -131,7 +143,7 @@ function seatOf(frame: Frame<Peer>, id: Id, slice: readonly number[]): Zone | un
   )
 }
 
-/** Under the heading of the margin, along its longer side, as many as fit. */
+/** Lines up as many nodes as fit below the margin's heading, along the margin's longer side. */
 function linedUp(ids: readonly Id[], margin: Box): PeerMark[] {
   const { width } = peerMark(Math.max(0, ...ids), margin, 24)
   const step = margin.height < 80 ? { x: width + 16, y: 0 } : { x: 0, y: 52 }
@@ -140,10 +152,13 @@ function linedUp(ids: readonly Id[], margin: Box): PeerMark[] {
     .filter(({ at }) => isInBox(margin, { x: at.x + width / 2, y: at.y + 12 }))
 }
 
-/** The rim around the square shows what lies beyond its edges. */
+/**
+ * The width of the border around the square. The border shows the zones at the opposite edge, because the space wraps
+ * around.
+ */
 export const RIM = 21
 
-/** Where the square, the distances and the margin are. */
+/** Divides the available space into the square, the distance panel and the margin. */
 export function canRooms(room: Box, dimensions: number): { square: Box; panel: Box | undefined; margin: Box } {
   const { x, y, width, height } = room
   const around = RIM + 22

@@ -1,7 +1,7 @@
 import type { Box, Curve, Point } from '../../../scene/geometry.ts'
 import { distance, lerp, pair, pointAt, round, section } from '../../../scene/geometry.ts'
 
-/** A curve whose middle lies `bow` pixels to the left of the straight way. */
+/** Returns a curve whose midpoint is `bow` pixels to the left of the straight line. */
 export function bowed(from: Point, to: Point, bow: number): Curve {
   const middle = lerp(from, to, 0.5)
   const part = (2 * bow) / (distance(from, to) || 1)
@@ -17,7 +17,7 @@ export function mapCurve({ from, control, control2, to }: Curve, move: (point: P
   }
 }
 
-/** The place in 0..1 from which on something is so, by bisection. */
+/** Uses bisection to find the smallest t between 0 and 1 for which the predicate is true. */
 export function firstWhere(isSo: (t: number) => boolean): number {
   let t = 0.5
   for (let step = 0.25; step > 0.0001; step /= 2) t += isSo(t) ? -step : step
@@ -26,7 +26,7 @@ export function firstWhere(isSo: (t: number) => boolean): number {
 
 type Extent = Pick<Box, 'width' | 'height'>
 
-/** A curve without what the round or pill-shaped marks at its ends cover. */
+/** Returns the curve without the parts that are covered by the round or pill-shaped nodes at its ends. */
 export function trimmed(curve: Curve, first: Extent, last: Extent): Curve {
   const isClear = (t: number, centre: Point, { width, height }: Extent) => {
     const { x, y } = pointAt(curve, t)

@@ -2,15 +2,18 @@ import type { Id } from '../../../protocols/dht/identifiers.ts'
 import type { Digits } from '../../../protocols/overlays/prefix/digits.ts'
 import { inDigits, sharedDigits } from '../../../protocols/overlays/prefix/digits.ts'
 
-/** A digit of an identifier, held against that of a key. */
+/** One digit of an ID, compared with the same digit of a key. */
 export interface DigitBox {
   readonly digit: string
-  /** It and all before it are the key's. */
+  /** Whether this digit and all earlier digits match the key. */
   readonly isPrefix: boolean
   readonly differs: boolean
 }
 
-/** The digits of an identifier from the left. Of more than `most`, the last box is an ellipsis. */
+/**
+ * Returns the digits of an ID from left to right. If there are more than `maxBoxes` digits, the last box is an
+ * ellipsis.
+ */
 export function digitBoxes(id: Id, key: Id, digits: Digits, most: number): DigitBox[] {
   const wanted = inDigits(key, digits)
   const shared = sharedDigits(id, key, digits)

@@ -10,11 +10,11 @@ import { NARROW, peerMark } from './plan.ts'
 import type { Tree } from './tree.ts'
 import { treeOf } from './tree.ts'
 
-/** The part of the tree that a bucket of the subject covers. */
+/** The part of the tree that one k-bucket of the focused node covers. */
 export interface Band {
   readonly bucket: number
   readonly box: Box
-  /** Of the live nodes in its range. */
+  /** The number of live contacts in the bucket. `live` counts all live nodes in the bucket's range. */
   readonly known: number
   readonly live: number
   readonly isChanged: boolean
@@ -26,8 +26,8 @@ export interface KademliaPlan extends Plan {
 }
 
 /**
- * @param columns where the tree begins and ends, and where the room of the messages ends.
- * @param pitch the least height of a row.
+ * @param columns The x coordinates of the root, the leaves, and the right edge of the message area.
+ * @param pitch The minimum height of a row.
  */
 export function kademliaPlan(
   picture: Picture,
@@ -83,7 +83,10 @@ export function kademliaPlan(
   }
 }
 
-/** All nodes where they fit. Else those of the event, the nearest candidates, and contacts from bucket to bucket. */
+/**
+ * Chooses the nodes that get a row. If not all nodes fit, prefers the nodes involved in the event, then the closest
+ * candidates, then contacts from each bucket.
+ */
 function rowsOf({ cast, featured, after, frame }: Picture, most: number): readonly Id[] {
   if (cast.length <= most) return cast
   const buckets = (after as KademliaState).buckets.toReversed()
@@ -98,7 +101,9 @@ function rowsOf({ cast, featured, after, frame }: Picture, most: number): readon
   return ascending([...wanted].slice(0, most))
 }
 
-/** From left to right: the names of the bands, the tree, the messages, the bits. */
+/**
+ * Returns the boundaries between the columns. From left to right, these are bucket labels, tree, messages and ID bits.
+ */
 export function kademliaColumns({ x, width }: Box): readonly [root: number, leaf: number, end: number] {
   if (width < NARROW) return [x + 78, x + width * 0.46, x + width - 48]
   return width < 780 ? [x + 84, x + width * 0.39, x + width * 0.66] : [x + 170, x + width * 0.43, x + width * 0.665]

@@ -4,37 +4,37 @@ import type { Box, Curve, Point } from '../../../scene/geometry.ts'
 import type { Wrapped } from '../../../scene/way.ts'
 import type { Size } from '../../../ui/useSize.ts'
 
-/** What something covers, around its middle. */
+/** A rectangle, given by its center and its size. */
 export interface Patch extends Size {
   readonly at: Point
 }
 
-/** A node on a figure: round, a pill where its identifier is long, or a dot where that has no room. */
+/** The shape of a node: a circle, a pill if its ID is long, or a dot if there is no space for its ID. */
 export interface PeerMark extends Patch {
   readonly id: Id
   readonly isNamed: boolean
-  /** The subject has no entry for it. */
+  /** Whether the node is missing from the focused node's routing table. */
   readonly isStranger?: boolean
 }
 
-/** What the three figures have in common. Lengths are pixels before zoom. */
+/** The layout data that the CAN, prefix and Kademlia figures share. Lengths are in pixels before zoom. */
 export interface Plan {
   readonly marks: ReadonlyMap<Id, PeerMark>
-  /** Points that capsules keep clear of, the most important first. */
+  /** Points that message capsules must not cover, the most important first. */
   readonly spots?: readonly { readonly at: Point }[]
-  /** Where capsules may rest. */
+  /** The area in which message capsules may be placed. */
   readonly area: Box
-  /** @param bend 0 for the plainest way, up to 3 for those that make room for a capsule. */
+  /** @param variant 0 for the most direct path, or 1 to 3 for detours that make space for a message capsule. */
   wayOf(from: PeerMark, to: PeerMark, bend: number): Curve | Wrapped
-  /** Which node a point beside all marks means. */
+  /** Returns the node to select when the user points outside all node shapes. */
   nodeAt?(point: Point): Id | undefined
 }
 
-/** The smallest words of a figure, and the height of a line of them. */
+/** The smallest font size in a figure, in pixels. The next constant is its line height. */
 export const SMALL = 13
 export const LINE = 19
 
-/** Below this width what explains a figure stands under it, not beside it. */
+/** Below this width, the explanatory panels go below the figure instead of beside it. */
 export const NARROW = 520
 
 export function peerMark(id: Id, at: Point, height: number): PeerMark {
@@ -49,7 +49,7 @@ export function peerMark(id: Id, at: Point, height: number): PeerMark {
 
 export const nameSize = (height: number): number => (height >= 28 ? 15 : SMALL)
 
-/** Marks in the order of their importance: one that would cover another is a dot. */
+/** Takes node shapes in order of importance, and shrinks a shape to a dot if it would overlap an earlier shape. */
 export function keptApart(wanted: readonly PeerMark[]): Map<Id, PeerMark> {
   const named: PeerMark[] = []
   const covers = (a: PeerMark, b: PeerMark) => {
@@ -67,7 +67,6 @@ export function keptApart(wanted: readonly PeerMark[]): Map<Id, PeerMark> {
   )
 }
 
-/** The node that somebody points at. */
 export function pointedAt(plan: Plan, point: Point): Id | undefined {
   const hit = [...plan.marks.values()].find(
     ({ at, width, height }) => Math.abs(at.x - point.x) <= width / 2 && Math.abs(at.y - point.y) <= height / 2,
@@ -78,7 +77,10 @@ export function pointedAt(plan: Plan, point: Point): Id | undefined {
 export const isInBox = ({ x, y, width, height }: Box, point: Point): boolean =>
   point.x >= x && point.x < x + width && point.y >= y && point.y < y + height
 
-/** The last items of a list that fit so many lines; where they are not all, one line says how many came before. */
+/**
+ * Returns the last items that fit in the given number of lines, and the number of omitted items. If any are omitted,
+ * one line is reserved for their count.
+ */
 export function lastThatFit<T>(items: readonly T[], lines: number): { shown: readonly T[]; earlier: number } {
   const earlier = items.length <= lines ? 0 : Math.max(0, items.length - Math.max(1, Math.floor(lines) - 1))
   return { shown: items.slice(earlier), earlier }

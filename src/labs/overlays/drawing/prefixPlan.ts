@@ -12,13 +12,16 @@ import { centreOf } from './torus.ts'
 
 export interface PrefixPlan extends Plan {
   readonly ring: RingLayout
-  /** Where on the ring an identifier is drawn: nodes that would touch stand a little apart, and all between them goes along. */
+  /**
+   * Maps an ID to its drawn position on the ring. Nodes that would touch are moved apart, and the IDs between them
+   * shift accordingly.
+   */
   readonly spread: (id: number) => number
-  /** Nodes that are too many for marks of their own. */
+  /** The nodes that are drawn only as ticks, because there are too many to give each a shape. */
   readonly crowd: readonly Id[]
 }
 
-/** @param inset the room around the ring. */
+/** @param inset The margin around the ring, in pixels. */
 export function prefixPlan(
   { cast, ids, featured, rules, frame, subject, quest }: Picture,
   room: Box,
@@ -34,7 +37,7 @@ export function prefixPlan(
   const spread = hasRoom ? spreading(cast, gap, size) : (id: number) => id
   const spotOf = (id: Id) => polar(ring, angleOf(ring, spread(id)))
   const talking = frame.inFlight.flatMap(({ from, to }) => [from, to] as Id[])
-  // Long names in a crowd would hide the last, short hops; the table has them.
+  // On a crowded ring, long labels would hide the short final hops. The table shows these IDs instead.
   const named = new Set(hasRoom ? cast : isLong ? [quest?.origin ?? subject] : featured)
   const marks = keptApart(
     Array.from(new Set([...featured, ...(hasRoom ? cast : talking)]), (id) => ({
@@ -50,7 +53,7 @@ export function prefixPlan(
     area: { x: ring.centre.x - radius, y: ring.centre.y - radius, width: 2 * radius, height: 2 * radius },
     wayOf(from, to, bend) {
       const inward = ({ at }: PeerMark) => lerp(at, ring.centre, 0.42 + 0.32 * bend)
-      // Between neighbours the way would be a spike: it is widened to a loop.
+      // Between adjacent nodes the curve would be a narrow spike, so widen it into a loop.
       const apart = Math.max(0, (40 / Math.max(1, distance(inward(from), inward(to))) - 1) / 2)
       return trimmed(
         {
@@ -72,7 +75,7 @@ export function prefixPlan(
 
 const ROUNDS = 120
 
-/** Pushes neighbours on a circle apart until `gap` is between them. */
+/** Pushes adjacent nodes on a circle apart until they are `gap` apart. Returns the mapping from ID to position. */
 function spreading(sorted: readonly Id[], gap: number, size: number): (id: number) => number {
   const { length } = sorted
   const around = (list: readonly number[], i: number) => (list.at(i % length) as number) + Math.floor(i / length) * size
@@ -89,7 +92,10 @@ function spreading(sorted: readonly Id[], gap: number, size: number): (id: numbe
   }
 }
 
-/** Where the ring, the table and the way of the query are. Without room for both, they share a place. */
+/**
+ * Divides the available space into the ring, the routing table and the query path. If space is short, the table and the
+ * path share one box.
+ */
 export function prefixRooms(room: Box): { ring: Box; table: Box; way: Box } {
   const { x, y, width, height } = room
   if (width < NARROW && height > width * 0.7) {

@@ -5,12 +5,15 @@ import { pointAt } from '../../../scene/geometry.ts'
 import type { Wrapped } from '../../../scene/way.ts'
 import { firstWhere, mapCurve } from './curves.ts'
 
-/** Where a point of CAN's space is in a box: x to the right, y upwards. One dimension is the middle line. */
+/**
+ * Maps a point in CAN's coordinate space into a box, with x to the right and y upward. A one-dimensional point lies on
+ * the center line.
+ */
 export function spotIn(box: Box, [x = 0, y = SIDE / 2]: readonly number[]): Point {
   return { x: box.x + (x / SIDE) * box.width, y: box.y + (1 - y / SIDE) * box.height }
 }
 
-/** The first two axes of a zone. With one dimension it has the whole height. */
+/** Maps the first two axes of a zone into a box. A one-dimensional zone takes the full height. */
 export function zoneBox(box: Box, { low: [left = 0, bottom = 0], high: [right = SIDE, top = SIDE] }: Zone): Box {
   return {
     ...spotIn(box, [left, top]),
@@ -22,9 +25,9 @@ export function zoneBox(box: Box, { low: [left = 0, bottom = 0], high: [right = 
 export const centreOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
 
 /**
- * The shorter way between two points of a box whose opposite edges touch.
+ * Returns the shortest path between two points in a box whose opposite edges are joined.
  *
- * @param curveTo the way in the plane, to where the end lies when the box is repeated beyond its edges.
+ * @param curveTo Returns the unwrapped curve to an end point, which may lie in a copy of the box beyond an edge.
  */
 export function roundTorus(box: Box, from: Point, to: Point, curveTo: (end: Point) => Curve): Wrapped {
   const turn = (gap: number, side: number) => (Math.abs(gap) > side / 2 + 0.01 ? -Math.sign(gap) * side : 0)

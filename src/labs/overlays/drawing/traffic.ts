@@ -14,20 +14,22 @@ import type { Picture } from '../picture/picture.ts'
 import { mapCurve } from './curves.ts'
 import type { Patch, PeerMark, Plan } from './plan.ts'
 
-/** A hop that a query has made. */
+/** The numbered arrow for one hop of a query. */
 export interface HopMark {
   readonly number: number
   readonly path: string
-  /** Undefined where its number has no room. */
+  /** The position of the hop number. Undefined if there is no space for it. */
   readonly at: Point | undefined
 }
 
 export const HOP_RADIUS = 9
-/** Of more, the oldest hops and the least important messages are left out. */
+/**
+ * The maximum number of hops, and of messages, to draw. The oldest hops and the least important messages are omitted.
+ */
 const MOST = 64
-/** Of more messages, the others are dots. */
+/** Any further messages are drawn as dots. */
 const MOST_LABELLED = 3
-/** Between more points no capsule would find room. */
+/** If capsules had to avoid more points than this, there would be no space left for them. */
 const MOST_SPOTS = 6
 
 export function hopMarks({ quest }: Picture, plan: Plan): HopMark[] {
@@ -49,7 +51,7 @@ export function hopMarks({ quest }: Picture, plan: Plan): HopMark[] {
   })
 }
 
-/** A pill is a row of circles. */
+/** Returns the nodes as circular obstacles. A pill-shaped node is approximated by a row of circles. */
 function obstacles({ marks }: Plan): { at: Point; radius: number }[] {
   return [...marks.values()].flatMap(({ at, width, height }) =>
     (width > height ? [-1, -0.5, 0, 0.5, 1] : [0]).map((side) => ({
@@ -59,7 +61,7 @@ function obstacles({ marks }: Plan): { at: Point; radius: number }[] {
   )
 }
 
-/** The messages on their way, in pixels of the screen, the most important last. */
+/** Lays out the in-flight messages in screen pixels. The most important message comes last. */
 export function capsuleMarks(
   { frame }: Picture,
   plan: Plan,
@@ -84,7 +86,7 @@ export function capsuleMarks(
       }
     })
   const worded = shown.filter(({ isAside }) => !isAside)
-  // Of many that say the same, one says it.
+  // If there are many messages, only the first message with each text gets a label.
   const labelled = worded
     .filter(
       ({ mark }, i) => worded.length <= MOST_LABELLED || worded.findIndex((one) => one.mark.label === mark.label) === i,
@@ -116,7 +118,7 @@ export function capsuleMarks(
     .reverse()
 }
 
-/** A message without words rests clear of the numbers of hops, and before the edge that it crosses. */
+/** Places an unlabeled message on its curve, away from hop numbers and from any edge where the curve wraps around. */
 function dotOn<W extends Way>(curve: W, hops: readonly HopMark[]): CapsulePlace<W> {
   const rests = 'pieces' in curve && curve.pieces.length > 1 ? [0.3, 0.7] : [0.5, 0.7, 0.3]
   const isClear = (t: number) =>
@@ -124,7 +126,7 @@ function dotOn<W extends Way>(curve: W, hops: readonly HopMark[]): CapsulePlace<
   return { curve, rest: rests.find(isClear) ?? 0.8, small: true }
 }
 
-/** What the numbers of hops and the resting capsules cover, before zoom. */
+/** Returns the boxes that hop numbers and message capsules cover, in pixels before zoom. */
 export function coveredBy(hops: readonly HopMark[], messages: readonly DrawnMessage<Way>[], zoom: number): Patch[] {
   const disc = { width: 2 * HOP_RADIUS, height: 2 * HOP_RADIUS }
   return [
@@ -139,7 +141,10 @@ export function coveredBy(hops: readonly HopMark[], messages: readonly DrawnMess
   ]
 }
 
-/** The sentence and the message's menu have its arguments. */
+/**
+ * Returns the message's full label if it fits, otherwise a short label. The narration and the message's menu still show
+ * the arguments.
+ */
 function shortened(message: OverlayMessage, room: number): string {
   const words = label(message)
   return words.length * CAPSULE.character < Math.min(150, room / 5) ? words : shortLabel(message)

@@ -3,29 +3,32 @@ import { sharedDigits } from '../../../protocols/overlays/prefix/digits.ts'
 import type { Box, Point } from '../../../scene/geometry.ts'
 import { pair, round } from '../../../scene/geometry.ts'
 
-/** An edge of the tree: down or up from a fork, then to the right. */
+/** An edge of the tree. It runs up or down from a branch point, then to the right. */
 export interface TreeEdge {
   readonly path: string
   readonly bit: 0 | 1
   readonly bitAt: Point
-  /** The key's bits lead along it. */
+  /** Whether the edge lies on the path given by the key's bits. */
   readonly leadsToKey: boolean
 }
 
-/** Kademlia's binary tree of identifiers, with the root at the left and a row for each node. */
+/** The layout of Kademlia's binary tree of IDs, with the root on the left and one row per node. */
 export interface Tree {
   readonly edges: readonly TreeEdge[]
   readonly leaves: ReadonlyMap<Id, Point>
-  /** The height of a row, and the width of a level. */
+  /** The height of a row. `level` is the width of one tree level. */
   readonly pitch: number
   readonly level: number
-  /** The way of the key's bits. It ends at its node, or between two rows where no node goes on as it does. */
+  /**
+   * The path given by the key's bits. It ends at the node with that ID, or between two rows if no node shares the next
+   * bit.
+   */
   readonly key: { readonly path: string; readonly at: Point } | undefined
 }
 
 /**
- * @param ids ascending, at least one.
- * @param gutter the width before the leaves that stays free of forks.
+ * @param ids At least one ID, in ascending order.
+ * @param gutter The width to the left of the leaves that is kept free of branch points.
  */
 export function treeOf(ids: readonly Id[], bits: number, box: Box, key?: Id, gutter = 0): Tree {
   const shared = (a: Id, b: Id) => sharedDigits(a, b, { bits, digitBits: 1 })
@@ -38,7 +41,10 @@ export function treeOf(ids: readonly Id[], bits: number, box: Box, key?: Id, gut
   const leaves = new Map<Id, Point>()
   let way: Tree['key']
 
-  /** Lays out the rows from `first` to `last`, which share `depth` bits at least; returns where they part. */
+  /**
+   * Lays out rows `first` to `last`, whose IDs share at least `depth` leading bits. Returns the point where they
+   * branch.
+   */
   function grow(first: number, last: number, depth: number): Point {
     const low = ids[first] as Id
     const parting = shared(low, ids[last] as Id)

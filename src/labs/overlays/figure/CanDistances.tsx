@@ -11,7 +11,7 @@ import { firstFitting, Words } from './Words.tsx'
 
 const PITCH = 28
 
-/** How far each node on the way is from the point. */
+/** A bar chart of the distance from each node on the lookup path to the target point. */
 export function CanDistances({ quest, rules, box: { x, y, width, height } }: { quest: Quest; rules: Rules; box: Box }) {
   const { errand, stations } = quest
   const top = y + 3 * LINE + 22

@@ -8,7 +8,7 @@ import styles from './figure.module.css'
 import { Sought } from './Sought.tsx'
 import { Words } from './Words.tsx'
 
-/** The point of what is sought, and with `stored` those of all keys. */
+/** Draws the request's target point. If `stored` is true, also draws the points of all stored keys. */
 export function CanKeys({
   picture: { quest },
   plan,

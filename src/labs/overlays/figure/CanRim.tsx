@@ -9,7 +9,10 @@ import { centreOf } from '../drawing/torus.ts'
 import styles from './figure.module.css'
 import { Words } from './Words.tsx'
 
-/** Around the square: who lies beyond each edge, the coordinates, and which slice of a larger space it is. */
+/**
+ * Draws the border of the square: the nodes at the opposite edge, the coordinates, and the slice shown if there are
+ * more than two dimensions.
+ */
 export function CanRim({ plan: { square, tiles, slice }, dimensions }: { plan: CanPlan; dimensions: number }) {
   const { x, y, width, height } = square
   const isStrip = dimensions === 1
@@ -54,7 +57,7 @@ export function CanRim({ plan: { square, tiles, slice }, dimensions }: { plan: C
   )
 }
 
-/** Beside the square: why some nodes stand there, or else what its rim means. */
+/** A note beside the square. It explains why some nodes are drawn there or, if there are none, explains the border. */
 export function CanMargin({ plan: { aside, slice }, box }: { plan: CanPlan; box: Box }) {
   const lines = aside
     ? [slice.length > 0 ? 'Not in this slice' : 'No zone yet']

@@ -15,7 +15,10 @@ import { Words } from './Words.tsx'
 
 const outlines = (tiles: readonly Pick<Tile, 'box'>[]): string => tiles.map(({ box }) => boxPath(box)).join('')
 
-/** CAN's zones: the subject's and its neighbours', those without a live holder, and those that change hands. */
+/**
+ * Draws CAN's zones. Highlights the zones of the focused node and its neighbors, zones without a live owner, and zones
+ * that are changing owner.
+ */
 export function CanZones({
   picture,
   plan: { square, slice, tiles },
@@ -52,7 +55,7 @@ export function CanZones({
 const without = (zones: readonly Zone[], others: readonly Zone[]): readonly Zone[] =>
   others.reduce((left, other) => left.flatMap((zone) => carved(zone, other)), zones)
 
-/** A node with several zones stands in one of them: the others have its name in a corner. */
+/** A node that owns several zones is drawn in only one of them. This component labels its other zones in a corner. */
 export function FurtherZones({ plan: { tiles, marks } }: { plan: CanPlan }) {
   return tiles.map(({ id, zone, box, isDead }) => {
     const mark = marks.get(id)

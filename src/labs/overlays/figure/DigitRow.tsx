@@ -2,7 +2,10 @@ import type { Point } from '../../../scene/geometry.ts'
 import type { DigitBox } from '../drawing/digitBoxes.ts'
 import styles from './figure.module.css'
 
-/** An identifier digit by digit, around the height `y`. Marked is what it shares with the key from the left, or where it differs. */
+/**
+ * Draws an ID digit by digit, vertically centered on `y`. Highlights either the prefix shared with the key or the
+ * digits that differ from the key.
+ */
 export function DigitRow({
   x,
   y,

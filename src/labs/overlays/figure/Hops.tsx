@@ -3,7 +3,7 @@ import { HOP_RADIUS } from '../drawing/traffic.ts'
 import styles from './figure.module.css'
 import { Words } from './Words.tsx'
 
-/** The way that a query has come, hop by numbered hop. */
+/** Draws the path of a query so far, as numbered arrows. */
 export function Hops({ hops }: { hops: readonly HopMark[] }) {
   return (
     <g className={styles.hops}>

@@ -14,7 +14,9 @@ import { Words } from './Words.tsx'
 
 const TONES = { heard: 'faint', asked: 'ofMessage', answered: 'plain', silent: 'failed' } as const
 
-/** Beside each candidate of a search: the bits in which it differs from the key, their sum, and whether it was asked. */
+/**
+ * Shows, beside each candidate of a lookup, the bits that differ from the key, the XOR distance, and the query status.
+ */
 export function KademliaDistances({
   quest,
   rules: { bits, k },
@@ -32,7 +34,7 @@ export function KademliaDistances({
     origin,
   } = quest
   const right = box.x + box.width - 6
-  // A long number says less than its leading bits do.
+  // For long IDs, the leading bits are more informative than a decimal distance, so the distance column is omitted.
   const sums = bits <= 16 ? Math.max(32, textWidth(String(2 ** bits), SMALL) + 8) : 0
   const states = box.width > 204 ? 84 : 0
   const room = box.width - 6 - sums - states

@@ -5,7 +5,7 @@ import styles from './figure.module.css'
 import { Sought } from './Sought.tsx'
 import { firstFitting, Words } from './Words.tsx'
 
-/** The tree of identifiers with the way of the key. */
+/** Draws the binary tree of IDs and highlights the path to the key. */
 export function KademliaTree({ tree: { edges, key, level }, quest }: { tree: Tree; quest: Quest | undefined }) {
   return (
     <>
@@ -25,7 +25,7 @@ export function KademliaTree({ tree: { edges, key, level }, quest }: { tree: Tre
   )
 }
 
-/** The parts of the tree that the subject's buckets cover; their words have `room`. */
+/** Shades the part of the tree that each k-bucket of the focused node covers. Labels must fit in `labelWidth`. */
 export function KademliaBands({ bands, bits, room }: { bands: readonly Band[]; bits: number; room: number }) {
   return bands.map(({ bucket, box, known, live, isChanged }) => {
     const name = `bucket ${bucket}`

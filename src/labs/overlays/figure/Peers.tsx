@@ -11,7 +11,7 @@ import type { Standing } from '../picture/standing.ts'
 import { standingOf } from '../picture/standing.ts'
 import styles from './figure.module.css'
 
-/** The nodes of a figure. With `badges`, each shows whether it stores the key that is sought, or points to it. */
+/** Draws the nodes. If `badges` is true, a badge marks each node that stores the target key or a pointer to it. */
 export function Peers({ picture, plan, badges }: { picture: Picture; plan: Plan; badges: boolean }) {
   return [...plan.marks.values()]
     .sort((a, b) => Number(a.isNamed) - Number(b.isNamed) || a.id - b.id)

@@ -10,7 +10,10 @@ import { firstFitting, Words } from './Words.tsx'
 
 const NAMES = 60
 
-/** The subject's routing table. Of more rows than fit, those up to the one that is used or changed. */
+/**
+ * Draws the focused node's routing table. If not all rows fit, the visible rows include the row that was used or
+ * changed.
+ */
 export function PrefixGrid({ picture, box: { x, y, width, height } }: { picture: Picture; box: Box }) {
   const { rules, subject } = picture
   const { rows, more } = gridOf(picture)

@@ -9,7 +9,9 @@ import styles from './figure.module.css'
 import { Sought } from './Sought.tsx'
 import { Words } from './Words.tsx'
 
-/** The circle of identifiers, cut by their first digit, with the reach of the subject's leaf set and what is sought. */
+/**
+ * Draws the ID ring, divided by first digit, with the range of the focused node's leaf set and the request's target.
+ */
 export function PrefixRing({
   picture: { rules, quest, after, frame },
   plan: { ring, spread, crowd, marks },

@@ -12,7 +12,7 @@ import { DigitRow } from './DigitRow.tsx'
 import styles from './figure.module.css'
 import { firstFitting, Words } from './Words.tsx'
 
-/** The key's digits, and under them those of each node on the way, with where it found the next one. */
+/** Lists the key's digits and, below them, the digits of each node on the path and the reason for its next hop. */
 export function PrefixWay({ quest, rules, box: { x, y, width, height } }: { quest: Quest; rules: Rules; box: Box }) {
   const { errand, stations } = quest
   const line = Math.max(24, Math.min(36, height / 5.2))

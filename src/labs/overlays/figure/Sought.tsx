@@ -4,7 +4,7 @@ import type { Quest } from '../picture/quest.ts'
 import { seeksKey } from '../picture/quest.ts'
 import styles from './figure.module.css'
 
-/** What an errand is after: a key is a diamond, any other identifier a small ring. */
+/** Marks the target of a request, with a diamond for a key or a small circle for any other ID. */
 export function Sought({ quest, at }: { quest: Quest; at: Point }) {
   return seeksKey(quest) ? (
     <path className={styles.sought} d={diamondPath(at, 7.5)} />

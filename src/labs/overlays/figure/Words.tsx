@@ -3,7 +3,7 @@ import type { Point } from '../../../scene/geometry.ts'
 import { SMALL } from '../drawing/plan.ts'
 import styles from './figure.module.css'
 
-/** A line of a figure's words around the height `y`; what is wider than `room` is cut. */
+/** One line of text, vertically centered on `y`. Text wider than `maxWidth` is truncated. */
 export function Words({
   x,
   y,
@@ -26,6 +26,6 @@ export function Words({
   )
 }
 
-/** The first of some wordings that fits, else the last. */
+/** Returns the first alternative that fits in `maxWidth`, or the last alternative if none fits. */
 export const firstFitting = (room: number, ...wordings: string[]): string =>
   wordings.find((one) => textWidth(one, SMALL) <= room) ?? (wordings.at(-1) as string)

@@ -20,11 +20,11 @@ import { PrefixRing } from './PrefixRing.tsx'
 import { PrefixWay } from './PrefixWay.tsx'
 import { firstFitting, Words } from './Words.tsx'
 
-/** The figure of an overlay: where its nodes are, and what lies under them. */
+/** The parts of an overlay's figure: the node layout, and the layers below and above the nodes. */
 export interface Composition {
   readonly plan: Plan
   readonly ground: ReactNode
-  /** What nodes must not hide; its words keep clear of what is covered. */
+  /** Draws the content that nodes must not hide. Its labels avoid the `covered` boxes. */
   above?(covered: readonly Patch[]): ReactNode
 }
 
@@ -49,7 +49,7 @@ const square: Composer = (picture, room, layers) => {
   }
 }
 
-/** The line above the tree. */
+/** The height of the heading above the tree. */
 const HEAD = 28
 
 const tree: Composer = (picture, room, layers) => {

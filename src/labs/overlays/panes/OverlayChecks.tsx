@@ -3,7 +3,7 @@ import { foreignProperties } from '../../../protocols/overlays/properties.ts'
 import { useSession } from '../../../store/session.ts'
 import { Checks } from '../../../ui/Checks.tsx'
 
-/** The properties of the overlay that runs. */
+/** Lists the invariants of the current overlay and hides those of the other overlays. */
 export function OverlayChecks() {
   const config = useSession((session) => session.opened?.scenario.config) as OverlayConfig | undefined
   return config && <Checks hidden={foreignProperties(config.overlay)} />

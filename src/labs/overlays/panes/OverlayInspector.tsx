@@ -16,7 +16,7 @@ import { inspected } from '../picture/picture.ts'
 import { usePicture } from '../usePicture.ts'
 import styles from './OverlayInspector.module.css'
 
-/** A line of the pane holds about so many digits of identifiers, and the pane so many lines. The table twin has all. */
+/** The approximate number of ID digits that fit on one line of the pane. The table view shows the full lists. */
 const DIGITS = 20
 const MOST_LINES = 16
 
@@ -72,7 +72,7 @@ export function OverlayInspector() {
   )
 }
 
-/** The nodes of an entry; those that come or go are on the highlighter. */
+/** Lists the nodes in a routing entry, and highlights the nodes that were added or removed. */
 function Contacts({ before, after }: { before: readonly Id[]; after: readonly Id[] }) {
   const toneOf = useNodeTone()
   const all = [...new Set([...after, ...before])]

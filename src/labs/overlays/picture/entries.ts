@@ -7,14 +7,14 @@ import type { Peer } from '../../../protocols/overlays/peer.ts'
 import { inDigits } from '../../../protocols/overlays/prefix/digits.ts'
 import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
 
-/** A line of a node's tables. */
+/** One line of a node's routing state, such as a k-bucket, a table row or the leaf set. */
 export interface Entry {
   readonly id: string
   readonly label: string
   readonly nodes: readonly Id[]
 }
 
-/** Whom a node knows, line by line; lines without a node are left out. */
+/** Returns a node's routing state line by line, omitting empty lines. */
 export function entriesOf(state: Peer): Entry[] {
   const {
     neighbours = [],
@@ -36,13 +36,13 @@ export function entriesOf(state: Peer): Entry[] {
   ].filter(({ nodes }) => nodes.length > 0)
 }
 
-/** Clockwise from the farthest smaller leaf, as the paper writes them. */
+/** Orders a leaf set clockwise from the farthest smaller leaf, as in the Pastry paper. */
 export function leavesInOrder(leaves: readonly Id[]): Id[] {
   const half = Math.ceil(leaves.length / 2)
   return [...leaves.slice(half), ...leaves.slice(0, half)]
 }
 
-/** Where a node is by its overlay's own measure: its zones, digits or bits. */
+/** Describes a node's position in its overlay: its zones, or its ID in digits or bits. */
 export function whereabouts(id: Id, state: Peer): { readonly label: string; readonly text: string } {
   const { overlay, bits } = state.rules
   if (overlay === 'can') return { label: 'zone', text: (state as CanState).zones.map(zoneText).join('; ') || 'none' }

@@ -10,7 +10,7 @@ import type { Reason } from './reason.ts'
 import { reasonOf } from './reason.ts'
 
 export interface Cell {
-  /** What it says, from the fullest wording to the shortest. */
+  /** Alternative texts for the cell, from longest to shortest. */
   readonly wordings: readonly string[]
   readonly look: 'plain' | 'itself' | 'used' | 'changed'
   readonly isDead: boolean
@@ -20,11 +20,11 @@ export interface GridRow {
   readonly id: string
   readonly label: string
   readonly cells: readonly Cell[]
-  /** The next hop came from it. */
+  /** Whether the next hop was chosen from this row. */
   readonly isUsed: boolean
 }
 
-/** The routing table of the subject in Pastry or Tapestry, and its leaf set or its pointers. */
+/** Returns the focused node's routing table, plus one more row for its leaf set (Pastry) or its pointers (Tapestry). */
 export function gridOf({ frame, rules, subject, before, after, quest, focus }: Picture): {
   rows: GridRow[]
   more: GridRow

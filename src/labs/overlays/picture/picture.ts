@@ -11,23 +11,26 @@ import { focusOf } from '../../../scene/focus.ts'
 import type { Quest } from './quest.ts'
 import { questOf } from './quest.ts'
 
-/** What a frame of any of the four overlays shows. */
+/** The data needed to draw one frame of any of the four overlays. */
 export interface Picture {
   readonly frame: Frame<Peer>
   readonly rules: Rules
   readonly focus: Focus
-  /** The nodes that exist, ascending. */
+  /** The nodes that exist in this frame, in ascending order. */
   readonly ids: readonly Id[]
-  /** With those that will join: their places are kept free, so that nobody moves for them. */
+  /**
+   * All nodes of the run, including nodes that join later. Their positions are reserved, so that no node moves when
+   * they join.
+   */
   readonly cast: readonly Id[]
   readonly quest: Quest | undefined
   readonly chosen: Id | undefined
-  /** The node whose tables are shown. */
+  /** The node whose routing tables are shown. */
   readonly subject: Id
-  /** Its state before and after the event. */
+  /** The focused node's state before and after the event. */
   readonly before: Peer
   readonly after: Peer
-  /** The nodes that must be seen, the most important first. */
+  /** The nodes that must be visible, the most important first. */
   readonly featured: readonly Id[]
 }
 
@@ -58,7 +61,10 @@ export function pictureOf(frame: Frame<Peer>, selected?: Address): Picture {
   }
 }
 
-/** Who searches, who has just chosen the next hop, or else whose state changes. */
+/**
+ * Returns the node that runs the Kademlia lookup, the node that just chose the next hop, or otherwise the node whose
+ * state changed.
+ */
 function actorOf({ done, changes }: Focus, quest: Quest | undefined, { overlay }: Rules): Address | null | undefined {
   if (overlay === 'kademlia' && quest) return quest.origin
   const last = quest?.stations.at(-1)
@@ -66,7 +72,10 @@ function actorOf({ done, changes }: Focus, quest: Quest | undefined, { overlay }
   return changes[0]?.node ?? (done?.kind === 'lost' ? done.from : done?.node)
 }
 
-/** The picture for the inspector: while Kademlia's tree stays with who searches, that shows who gains a key or a contact. */
+/**
+ * Returns the view model for the inspector. In Kademlia, the tree stays focused on the node that runs the lookup, but
+ * the inspector shows the node that gains a key or a contact.
+ */
 export function inspected(picture: Picture): Picture {
   const { frame, focus, chosen, rules } = picture
   if (chosen !== undefined || rules.overlay !== 'kademlia') return picture

@@ -15,14 +15,14 @@ export const STATUS_WORDS: Readonly<Record<Candidate['status'], string>> = {
   silent: 'timed out',
 }
 
-/** How far the zones of a station are from the point that is sought. */
+/** Returns the distance from the zones of a node on the path to the target point. */
 export const distanceLeft = ({ state }: Station, { key }: Errand): number =>
   distanceTo((state as CanState).zones, pointOf(key, state.rules))
 
 export const distanceText = (left: number): string =>
   left >= 1 ? left.toFixed(1) : String(Number(left.toPrecision(1)))
 
-/** An errand as a table: the heads of its columns, and a row for each node. */
+/** Returns the progress of a request as a table, with column titles and one row per node. */
 export function progressOf(
   { errand, stations, candidates, origin }: Quest,
   rules: Rules,

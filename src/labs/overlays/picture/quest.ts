@@ -7,26 +7,26 @@ import type { Message, OverlayCommand, OverlayMessage } from '../../../protocols
 import type { Errand, Peer, Query } from '../../../protocols/overlays/peer.ts'
 import type { Rules } from '../../../protocols/overlays/rules.ts'
 
-/** A node that has had a query. */
+/** A node that a query has visited. */
 export interface Station {
   readonly id: Id
-  /** As it was when it decided. */
+  /** The node's state when it made its routing decision. */
   readonly state: Peer
-  /** The query as it was passed on, and to whom. */
+  /** The query as the node forwarded it, and its receiver. Undefined if the node did not forward the query. */
   readonly passed?: { readonly query: Query; readonly to: Id }
 }
 
-/** The errand that a frame is about, as far as it has come. */
+/** The request that a frame shows, and its progress up to that frame. */
 export interface Quest {
   readonly errand: Errand
   readonly origin: Id
-  /** Of a query that goes from node to node. */
+  /** The nodes visited by a query that is forwarded from node to node. Empty for Kademlia. */
   readonly stations: readonly Station[]
-  /** Of Kademlia's search, the nearest first. */
+  /** The candidates of a Kademlia lookup, the closest first. */
   readonly candidates: readonly Candidate[]
 }
 
-/** What has come of an errand is at most so many steps after it; a longer look back would slow every step. */
+/** The effects of a request follow within this many steps. Searching further back would slow down every step. */
 const LOOK_BACK = 64
 
 export function questOf(frame: Frame<Peer>, { overlay }: Rules): Quest | undefined {
@@ -59,7 +59,7 @@ function passedIn({ recording }: Frame<Peer>, { sent }: Step<Peer>, origin?: Que
   return undefined
 }
 
-/** A step, the one that caused it, and so on. */
+/** Yields a step, then the step that caused it, and so on. */
 function* causes({ recording }: Frame<Peer>, first: Step<Peer> | undefined): Generator<Step<Peer>> {
   for (let step = first; step !== undefined; ) {
     yield step
@@ -89,7 +89,7 @@ function queryAt(frame: Frame<Peer>, last: Step<Peer> | undefined): Quest | unde
       continue
     }
     const isNewcomer = query.errand.do === 'join' && id === query.origin
-    // After a timeout a node decides again: its later decision counts.
+    // After a timeout, a node chooses a next hop again. Only its latest choice is shown.
     if (step.before?.isMember && !isNewcomer && stations[0]?.id !== id)
       stations.unshift({ id, state: step.before, passed })
     if (id === query.origin && passed?.query.path.length === 1) break
@@ -105,7 +105,8 @@ function searchAt({ recording, cursor }: Frame<Peer>): Quest | undefined {
     const search = running ?? latest(step.before)
     if (search === undefined && step.kind === 'command') return askedIn(step)
     if (search === undefined) continue
-    // A search that has ended is in no state: its last answer or timeout is added to what it was before.
+    // A finished lookup is removed from the node's state. Rebuild it from the previous state and the final reply or
+    // timeout.
     const ended = step.before?.waiting?.find(
       (one) => !step.after?.waiting?.some(({ request }) => request === one.request),
     )
@@ -118,7 +119,7 @@ function searchAt({ recording, cursor }: Frame<Peer>): Quest | undefined {
   return undefined
 }
 
-/** Whether a key is sought, and not the place of a node. */
+/** Returns whether the request's target is a key, as opposed to the ID of a join or a refresh. */
 export const seeksKey = ({ errand }: Quest): boolean => errand.do !== 'join' && errand.do !== 'refresh'
 
 export const soughtText = (quest: Quest): string => `${seeksKey(quest) ? 'key ' : ''}${quest.errand.key}`

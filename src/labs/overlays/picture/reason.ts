@@ -6,10 +6,10 @@ import { placeOf } from '../../../protocols/overlays/prefix/table.ts'
 import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
 import type { Station } from './quest.ts'
 
-/** Why a node of Pastry or Tapestry has passed a query where it has. */
+/** The reason why a Pastry or Tapestry node chose its next hop. */
 export interface Reason {
   readonly words: string
-  /** Where the next hop stands: in a row of the table, in the leaf set, or in the pointers. */
+  /** The origin of the next hop: a routing table row (by number), the leaf set, or the pointers. */
   readonly source?: number | 'leaves' | 'pointers'
 }
 

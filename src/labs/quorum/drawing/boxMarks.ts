@@ -10,34 +10,33 @@ import { answerText, cut, outcomeText } from '../words.ts'
 import type { BoxPlace } from './layout.ts'
 import type { Scene } from './replicaMarks.ts'
 
-/** A client, with what it asked last. */
+/** A client's box, showing its latest operation. */
 export interface BoxMark extends BoxPlace {
   readonly name: Name
-  /** As much of it as there is room for. */
+  /** The name, truncated to fit. */
   readonly shortName: string
   readonly title: string
-  /** From the frame to its name, which stays there whatever follows it. */
+  /** The distance from the box's left edge to the name. It does not depend on the text after the name. */
   readonly inset: number
-  /** What it has asked last, such as `put(k14, v2)`. */
+  /** The latest operation, such as `put(k14, v2)`. */
   readonly call: string
   readonly outcome: string
   readonly tone: 'plain' | 'failed' | 'down'
-  /** What came of it for the client's side of a cut. */
+  /** The outcome badge, shown in runs that have a network partition. */
   readonly label: OutcomeLabel | undefined
-  /** Its side of the figure that no replica is on: above them all, or below. */
+  /** The side of the box that faces away from the replicas. */
   readonly outside: 'above' | 'below'
-  /** The last step brought the outcome. */
+  /** Whether the last step produced the outcome. */
   readonly changed: boolean
   readonly active: boolean
   readonly selected: boolean
 }
 
-/** The box of a client at one frame. */
 export function boxMark(name: Name, place: BoxPlace, scene: Scene): BoxMark {
   const { frame, shown, focus, selected, cast, labelled = false } = scene
   const isDown = frame.status(name) === 'crashed'
   const asked = lastOf(frame, name, shown.key)
-  // Where the network is cut, it is its side's last answer.
+  // In a run with a partition, keep an old result, because it is the latest result on the client's side.
   const last = asked !== undefined && isOver(asked, scene) && !labelled ? undefined : asked
   const missed = last === undefined || isPut(last) ? undefined : missedBy(frame, last)
   const isStale = missed !== undefined
@@ -77,7 +76,7 @@ export function boxMark(name: Name, place: BoxPlace, scene: Scene): BoxMark {
   }
 }
 
-/** Whether a get returned before the put on the figure began: it says nothing about that put. */
+/** Whether a get returned before the displayed put started, which makes the get irrelevant to that put. */
 function isOver(asked: Asked, { frame, shown }: Scene): boolean {
   if (isPut(asked) || asked.id === shown.get?.id || shown.put === undefined) return false
   const returned_us = operationIn(frame.operations, asked.id)?.returned_us
@@ -85,17 +84,17 @@ function isOver(asked: Asked, { frame, shown }: Scene): boolean {
   return returned_us !== undefined && returned_us <= begun_us
 }
 
-/** Height of a box at its normal size, what it leaves free on its sides, and the width of a letter in it. */
+/** The normal height of a box, its total horizontal padding, and the width of one character. */
 const BOX_HEIGHT = 42
 const PADDING = 34
 const LETTER = 9.2
-/** The same where it is too narrow to leave much free: its frame, and the gap between the name and the call. */
+/** The smaller padding and character width for boxes narrower than `below`. */
 const NARROW = { below: 160, padding: 18, letter: 9 } as const
-/** Letters that the arrow before the outcome takes. */
+/** The width of the arrow before the outcome, in characters. */
 const ARROW = 3
-/** An outcome or a call of fewer letters says nothing. */
+/** An outcome with fewer characters than this is omitted. */
 const LEAST = 2
-/** Names of so many letters stand whole beside what their client has asked. */
+/** Names up to this length are not truncated to make space for the operation. */
 const LEAST_NAME = 10
 
 const scaleOf = ({ height }: BoxPlace) => Math.max(1, height / BOX_HEIGHT)
@@ -108,7 +107,7 @@ function lettersIn(place: BoxPlace): number {
   return Math.floor((place.width - padding) / (letter * scaleOf(place)))
 }
 
-/** As much of a text as there is room for; nothing where that would say nothing. */
+/** Truncates a text to fit. Returns an empty string if too little would remain. */
 const fitted = (text: string, room: number): string => (room < LEAST ? '' : cut(text, room))
 
 type Asked = ShownPut | ShownGet
@@ -120,7 +119,7 @@ function callOf(one: Asked, longest = Number.POSITIVE_INFINITY): string {
   return isPut(one) ? `put(${key}, ${cut(one.value, longest)})` : `get(${key})`
 }
 
-/** The call with as much of its key and its value as there is room for; its name, or nothing. */
+/** Returns the longest form of the call that fits: with its key and value, only its name, or nothing. */
 function shortest(one: Asked, room: number): string {
   const found = [callOf(one), callOf(one, 8), callOf(one, 5)].find((text) => text.length <= room)
   return found ?? (room < 'put'.length ? '' : isPut(one) ? 'put' : 'get')
@@ -130,7 +129,7 @@ function outcomeWords(one: Asked): string {
   return isPut(one) ? outcomeText(one.status) : answerText(one.status, one.copy)
 }
 
-/** Whether a step of a client brought the return of an operation. */
+/** Whether the client's operation returned in this step. */
 function hasReturned({ before, after }: Step<unknown>, id: OperationId): boolean {
   const last = (state: unknown) => (state as Partial<ClientState> | undefined)?.returned?.at(-1)
   return last(after) === id && last(before) !== id

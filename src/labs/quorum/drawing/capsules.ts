@@ -10,16 +10,22 @@ import { covers, type Room } from './room.ts'
 import { wayBetween } from './wayBetween.ts'
 import { clearPart, cutOn, endsOf, isAsked, replicaOf } from './ways.ts'
 
-/** Width of a character of a capsule and what is around them, in pixels before zoom. */
+/** The width of one character in a capsule and the capsule's padding, in pixels before zoom. */
 const CAPSULE = { character: 9.05, padding: 22 } as const
-/** Where messages rest: nearer to the replicas, where their ways are further apart. */
+/**
+ * The resting position of a message, as a fraction of its path. It is nearer to the replicas, where the paths are
+ * further apart.
+ */
 const REST = 0.6
-/** Further copies on the same way rest before it. */
+/** Each further message on the same path rests this fraction behind the previous message. */
 const BEHIND = 0.26
-/** From the client's box at least. */
+/** The minimum distance from either end of the path, as a fraction. */
 const LEAST = 0.1
 
-/** The messages in flight, as capsules; dots where the ways are too close for them. None stands on what is `taken`. */
+/**
+ * Lays out the messages in flight as capsules, or as dots if the paths are too close together. Messages avoid the
+ * `taken` areas.
+ */
 export function capsules(
   frame: Frame<unknown>,
   layout: StageLayout,
@@ -51,21 +57,21 @@ export function capsules(
       },
     ]
   })
-  // What the sentence speaks of stands on top.
+  // The message that the narration describes is drawn on top.
   return apart(drawn.toSorted(byImportance).reverse(), layout, taken)
 }
 
-/** Height of a capsule and size of a dot, with a little room, before zoom. */
+/** The height of a capsule and the size of a dot, including a small margin, before zoom. */
 const HEIGHT = 32
 const DOT = 15
-/** How far apart the places are that are tried along a way, in parts of it. */
+/** The distance between candidate positions, as a fraction of the path. */
 const TRY = 0.05
-/** Of more messages than these nobody can tell one from another. */
+/** With more messages than this, overlaps are not resolved, because the messages are unreadable anyway. */
 const MOST_APART = 80
 
 /**
- * Messages that would cover each other, or the size of a set, move along their ways to where each is seen: as capsules,
- * else as dots. The most important one chooses first.
+ * Moves messages along their paths so that they cover neither each other nor a quorum label. A message becomes a dot if
+ * its capsule fits nowhere. The most important message is placed first.
  */
 function apart(drawn: readonly DrawnMessage[], { zoom }: StageLayout, labels: readonly Room[]): DrawnMessage[] {
   if (drawn.length > MOST_APART) return [...drawn]
@@ -94,37 +100,40 @@ const roomAt = ({ curve, small, width }: DrawnMessage, rest: number, zoom: numbe
   height: (small ? DOT : HEIGHT) * zoom,
 })
 
-/** Where messages rest. */
+/** Returns the bounding boxes of the messages at their resting positions. */
 export const roomsOf = (drawn: readonly DrawnMessage[], zoom: number): Room[] =>
   drawn.map((one) => roomAt(one, one.rest, zoom))
 
-/** The places on a way, the nearest to where a message would rest first. */
+/** Returns the candidate positions on a path, sorted by distance from the preferred position. */
 function placesAlong(rest: number): number[] {
   const count = Math.round((1 - 2 * LEAST) / TRY)
   const others = Array.from({ length: count + 1 }, (_, i) => LEAST + i * TRY)
   return [rest, ...others.sort((a, b) => Math.abs(a - rest) - Math.abs(b - rest))]
 }
 
-/** Where a cut tears a way, in parts of it. */
+/** Returns the position at which a path crosses a partition line, as a fraction of the path. */
 function cutPart(curve: Curve, layout: StageLayout): number | undefined {
   const cut = cutOn(curve, layout)
   return cut && (cut - curve.from.x) / (curve.to.x - curve.from.x)
 }
 
-/** Near the replicas on the way there and back; behind the messages that rest on the same way already. */
+/**
+ * Returns a message's resting position: near the replica in both directions, and behind earlier messages on the same
+ * path.
+ */
 function restOf(layout: StageLayout, record: MessageRecord, curve: Curve, before: number): number {
   if (!isAsked(record, layout)) return Math.max(LEAST, 0.5 - ((before * BEHIND) % 0.5))
   const back = (before * BEHIND) % REST
   const isSent = layout.boxes.has(record.from as Name)
   const part = isSent ? REST : 1 - REST
-  // Rows of small circles have no outlines to keep clear of.
+  // A dense layout has no quorum outlines to avoid.
   const clearOfLabel = layout.dense ? part : clearPart(curve, part, replicaOf(record, layout), layout, HEIGHT / 2 - 1)
   const off = offBox(curve, layout.zoom)
   const rest = isSent ? Math.max(off, clearOfLabel) : Math.min(1 - off, clearOfLabel)
   return isSent ? Math.max(LEAST, rest - back) : Math.min(1 - LEAST, rest + back)
 }
 
-/** How much of a way a capsule needs to leave the border of the client's box free. */
+/** Returns the fraction of the path that a capsule needs to stay clear of the client's box. */
 function offBox({ from, to }: Curve, zoom: number): number {
   return Math.min(1, ((HEIGHT / 2 - 1) * zoom) / Math.max(1, Math.abs(to.y - from.y)))
 }

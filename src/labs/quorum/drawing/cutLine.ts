@@ -2,14 +2,14 @@ import type { Name } from '../../../protocols/quorum/messages.ts'
 import { distance, type Point } from '../../../scene/geometry.ts'
 import type { StageLayout } from './layout.ts'
 
-/** A shorter line is a slip of the hand. */
+/** A shorter line is treated as accidental. */
 const SHORTEST = 40
 
 /**
- * The two groups into which a line cuts the network: nodes on its one side and on its other side, the line taken as
- * endless. Undefined where it is too short, or where no replica is on one side.
+ * Splits the nodes into the two groups on either side of a line, which is extended infinitely. Returns undefined if the
+ * line is too short or one side has no replica.
  *
- * @param clients clients that have no box now; they go with the first group.
+ * @param clients The clients. Those that currently have no box join the first group.
  */
 export function groupsBeside(
   from: Point,
@@ -18,7 +18,7 @@ export function groupsBeside(
   clients: readonly Name[],
 ): [Name[], Name[]] | undefined {
   if (distance(from, to) < SHORTEST) return undefined
-  // Downwards, so that the first group is on the left.
+  // Orient the line downward, so that the first group is on the left.
   const [top, end] = from.y <= to.y ? [from, to] : [to, from]
   const isLeft = ({ x, y }: Point) => (end.x - top.x) * (y - top.y) - (end.y - top.y) * (x - top.x) >= 0
   const nodes: [Name, Point][] = [...places, ...[...boxes].map(([name, { at }]): [Name, Point] => [name, at])]

@@ -2,22 +2,22 @@ import { type Point, pair } from '../../../scene/geometry.ts'
 import type { Side } from '../picture/sides.ts'
 import type { StageLayout } from './layout.ts'
 
-/** A line through the stage that no message crosses. */
+/** The line that marks a network partition on the stage. */
 export interface CutMark {
   readonly path: string
-  /** The names of the sides that meet here. */
+  /** The label of the side to the left of the line. `right` is the label of the other side. */
   readonly left: string
   readonly right: string
-  /** Between the two names. */
+  /** The point between the two labels. */
   readonly labelAt: Point
 }
 
-/** Height and width of a tooth of the torn line, before zoom. */
+/** The size of one tooth of the zigzag line, before zoom. */
 const TOOTH = { height: 11, width: 4 } as const
-/** From the boxes below to the names of the sides. */
+/** The gap between the labels and the client boxes below them. */
 const CLEAR = 16
 
-/** The lines between the sides of a cut that stand beside each other. */
+/** Returns one line between each pair of neighboring sides of the partition. */
 export function cutMarks(sides: readonly Side[], { cuts, height, boxes, row, places, zoom }: StageLayout): CutMark[] {
   const middle = places.get(row[0] ?? '')?.y ?? height / 2
   const tops = [...boxes.values()].flatMap(({ at, height: box }) => (at.y > middle ? [at.y - box / 2] : []))

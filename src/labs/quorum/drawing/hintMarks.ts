@@ -3,21 +3,21 @@ import { valueText } from '../../../protocols/quorum/messages.ts'
 import { cut } from '../words.ts'
 import type { StageLayout } from './layout.ts'
 
-/** What a stand-in keeps for a home: a ticket with a dashed outline. */
+/** The writes that a fallback node stores for hinted handoff, drawn as a ticket with a dashed outline. */
 export interface HintMark {
   readonly text: string
-  /** All of them, in whole. */
+  /** The full text of all hints. */
   readonly title: string
   readonly width: number
 }
 
-/** Width of a letter of a ticket, and what is around them, before zoom. */
+/** The width of one character in a ticket and the ticket's padding, before zoom. */
 const LETTER = 8
 const PADDING = 22
-/** The narrowest ticket; a spacing below it has room for a sign only. */
+/** If replicas are closer together than this, the ticket shows only a symbol. */
 const LEAST = 60
 
-/** The ticket of a replica's hints; undefined where it has none. */
+/** Returns the ticket for a node's hints, or undefined if it has none. */
 export function hintMark(hints: readonly Hint[], { spacing, dense, zoom }: StageLayout): HintMark | undefined {
   const [first] = hints
   if (first === undefined) return undefined

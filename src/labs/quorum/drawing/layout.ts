@@ -3,70 +3,69 @@ import type { Point } from '../../../scene/geometry.ts'
 import { type Cast, rowOf, rowPlaces, xOf, type Zone, zones } from '../picture/row.ts'
 import { outermost } from './setReach.ts'
 
-/** A screen so low that the rail, not the stage, has the room for why an answer is wrong. */
+/** Matches screens so short that the explanation of a wrong result moves from the stage to the sidebar. */
 export const LOW_SCREEN = 'screen and (max-height: 599px)'
 
-/** A client's box. */
+/** The center and size of a client's box. */
 export interface BoxPlace {
   readonly at: Point
   readonly width: number
   readonly height: number
 }
 
-/** Where everything stands, in pixels. */
+/** The positions of everything on the stage, in pixels. */
 export interface StageLayout {
   readonly zoom: number
   readonly radius: number
-  /** From one replica of a row to the next. */
+  /** The distance between neighboring replicas in a row. */
   readonly spacing: number
-  /** Replicas stand in several rows, small: sets are rings around them rather than outlines. */
+  /** Whether the replicas are drawn small and in several rows. Quorums are then shown as rings instead of outlines. */
   readonly dense: boolean
-  /** The word about a replica stands beside its name, under it, or nowhere. */
+  /** The position of a replica's status label relative to its name. */
   readonly words: 'beside' | 'under' | 'none'
-  /** From the boxes above to the circles. */
+  /** The distance from the upper client boxes to the replica circles. */
   readonly reach: number
-  /** How far a replica's name and word reach below its circle. */
+  /** The height of a replica's name and status label below its circle. */
   readonly below: number
   readonly height: number
-  /** There is little room between the replicas and the boxes. */
+  /** Whether there is little vertical space between the replicas and the client boxes. */
   readonly low: boolean
-  /** All nodes that store, from left to right. */
+  /** All storage nodes, from left to right. */
   readonly row: readonly Name[]
-  /** Where the sides of a cut in force meet, from left to right. */
+  /** The x coordinates of the lines between the sides of the current partition, from left to right. */
   readonly cuts: readonly number[]
   readonly places: ReadonlyMap<Name, Point>
   readonly boxes: ReadonlyMap<Name, BoxPlace>
 }
 
-/** A row keeps its circles at least this far apart; where they would be nearer, there are more rows. */
+/** If the replicas would be closer together than this, they are split into several rows. */
 const CLOSEST = 48
 const WIDEST = 166
 const RADIUS = 43
-/** From this spacing on the word about a replica fits beside its name. */
 const ROOMY = 104
-/** Width of a letter of a name, and of the word beside it. */
+/** The width of one character of a name, and the width of the status label beside it. */
 const LETTER = 9
 const WORD = 66
 const LABEL = { one: 29, two: 44, note: 18, small: 21 } as const
-/** Under the words of a name. */
+/** The empty space below the text of a name. */
 const SLACK = 5
-/** In several rows: the greatest circle, whose name is small still, and the least one. */
+/** The largest and smallest radius in a dense layout. At the largest radius, the name still uses the small font. */
 const SMALL = { most: 24, least: 5 } as const
-/** How far the rings of the sets reach around a circle where there are several rows. */
+/** The distance that the quorum rings extend beyond a circle in a dense layout. */
 const RINGS = 7
-/** How far the halo of a selected client reaches around its box. */
+/** The distance that a selected client's halo extends beyond its box. */
 const HALO = 7
 const LEAST = 9
 const WELL_READ = 22
 const BOX = { height: 42, lowest: 34, width: 268, gap: 24 } as const
-/** With less room than this between the boxes the sets lie close around their replicas. */
+/** With less height than this between the client rows, the quorum outlines are drawn closer to their replicas. */
 const LOW_ROOM = 250
-/** Below this height no room is kept under the replicas for clients that are not there. */
+/** Below this height, no space is reserved for an empty row of readers. */
 const TIGHT = 310
 
 /**
- * Lays out clients above and below the replicas of a key. `height` is that of the drawing without its foot.
- * @param isProjected names stay in the middle under their circles, whatever word there is about a replica.
+ * Lays out the replicas of a key with the clients above and below them. `height` excludes the stage's footer.
+ * @param isPresenting Keeps each name centered below its circle by moving the status label to its own line.
  */
 export function layOut(cast: Cast, width: number, height: number, zoom: number, isProjected = false): StageLayout {
   const margin = (width < 560 ? 10 : 28) * zoom
@@ -90,7 +89,7 @@ export function layOut(cast: Cast, width: number, height: number, zoom: number, 
     : Math.max(LEAST, Math.min(RADIUS * zoom, grid.spacing * 0.36, low ? lowRadius(room, zoom) : room * 0.16))
   const words = dense ? 'none' : !isProjected && oneRow >= besideFrom(names) * zoom ? 'beside' : 'under'
   const name = ((words === 'under' ? LABEL.two : LABEL.one) + (cast.noted ? LABEL.note : 0)) * zoom
-  // The names under the circles take more of a row than the rings above them.
+  // Shift the circles up, because the names below them need more height than the rings above them.
   const { above, below: under } = outermost(low)
   const lift = dense ? (label - RINGS) / 2 : low ? (name + (under - above - SLACK) * zoom) / 2 : 8 * zoom
   const middle = { x: width / 2, y: edge + boxHeight + room / 2 - lift }
@@ -128,13 +127,13 @@ export function layOut(cast: Cast, width: number, height: number, zoom: number, 
   }
 }
 
-/** The spacing from which on a word fits beside the longest name. */
+/** Returns the spacing at which a status label fits beside the longest name. */
 function besideFrom(names: readonly Name[]): number {
   const longest = Math.max(0, ...names.map((name) => name.length))
   return Math.max(ROOMY, longest * LETTER + WORD)
 }
 
-/** On a low stage circles leave room to the messages, as long as their values can be read well. */
+/** On a short stage, shrinks the circles to leave space for messages, as long as their values stay readable. */
 function lowRadius(room: number, zoom: number): number {
   return Math.min(room * 0.16, Math.max(WELL_READ * zoom, room * 0.13))
 }
@@ -143,7 +142,7 @@ interface Grid {
   readonly columns: number
   readonly rows: number
   readonly spacing: number
-  /** From one row to the next. */
+  /** The distance between rows. */
   readonly pitch: number
 }
 

@@ -27,16 +27,16 @@ export interface Layers {
   readonly ways: boolean
 }
 
-/** Messages may come as near to a client's box as its border. */
+/** Messages may overlap the border of a client's box by this amount. */
 const BORDER = 4
 
-/** Everything on the stage at one frame. */
+/** Returns all shapes on the stage for one frame. */
 export function quorumMarks(scene: Scene, layers: Layers): QuorumMarks {
   const { frame, shown, cast, layout, read = 'none', scheme = 'quorum' } = scene
   const inWrite = new Set(writeSet(shown.put))
   const inRead = new Set(readSet(shown.get))
   const sets = layers.sets && !layout.dense ? setMarks(shown, inWrite, inRead, layout) : []
-  // Where no message stands, nor words about one: on the sizes of the sets, and on the clients.
+  // Messages and their labels must avoid the quorum labels and the client boxes.
   const taken = [
     ...sets.map(({ labelAt }) => labelAt),
     ...[...layout.boxes.values()].map(({ at, width, height }) => ({ ...at, width, height: height - BORDER })),
@@ -53,7 +53,7 @@ export function quorumMarks(scene: Scene, layers: Layers): QuorumMarks {
     ...replicaMark(name, scene, latest, missed, notes.get(name)),
     rings: ringsOf(name),
   }))
-  // One that answered before it stored the put is in both sets, but the get has not met the put there.
+  // A replica that responded before it stored the put is in both quorums, but the get did not see the put there.
   const met = new Set(
     replicas.flatMap(({ name, standing }) => (inRead.has(name) && standing !== 'updatedSince' ? [name] : [])),
   )

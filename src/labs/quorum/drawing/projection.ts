@@ -1,27 +1,29 @@
 import type { Size } from '../../../ui/useSize.ts'
 import type { Cast } from '../picture/row.ts'
 
-/** How a wide and low stage, that of a figure that is projected alone, is divided: the same at every step of a run. */
+/** The division of a wide, short stage in presenter mode. It is the same at every step of a run. */
 export interface Projection {
-  /** The room of clients and replicas, from the upper left corner on. */
+  /** The size of the area for clients and replicas, which starts in the upper left corner. */
   readonly figure: Size
-  /** Answers, and why one is wrong, stand beside the figure; under it where no client stands there. */
+  /**
+   * The position of the replies and the explanation of a wrong result. They go below the figure if no client is there.
+   */
   readonly notes: 'beside' | 'under'
-  /** The figure leaves half of the stage to two trees that are compared. */
+  /** Whether half of the stage is reserved for two Merkle trees. */
   readonly trees: boolean
 }
 
-/** In pixels before zoom: from such a width on and below such a height a stage is wide and low. */
+/** This layout applies to stages at least `MIN_WIDTH` wide and shorter than `MAX_HEIGHT`, in pixels before zoom. */
 const WIDE = 800
 const LOW = 480
-/** What the notes take beside the figure and under it. */
+/** The width of the notes beside the figure, and their height below it. */
 const BESIDE = 222
 const UNDER = 66
-/** The part of the width that is left to replicas beside their trees, and how many it has room for. */
+/** The fraction of the width that the replicas get beside the trees, and the number of nodes that fit there. */
 const HALF = 0.5
 const FEW = 4
 
-/** @param isCompared whether replicas are compared at some time of the run. */
+/** @param isCompared Whether replicas compare Merkle trees at any time in the run. */
 export function projectionOf(
   { replicas, others, bottom }: Pick<Cast, 'replicas' | 'others' | 'bottom'>,
   { width, height }: Size,
@@ -36,11 +38,11 @@ export function projectionOf(
     : { figure: { width, height: height - UNDER * zoom }, notes: 'under', trees: false }
 }
 
-/** What stands over the trees, and around the notes, before zoom. */
+/** The height of the header above the trees and the margin around the notes, before zoom. */
 const HEAD = 66
 const EDGE = 32
 
-/** The size of two trees beside the figure. */
+/** Returns the size of the two Merkle trees beside the figure. */
 export function treesBeside({ figure }: Projection, { width }: Size, zoom: number): Size {
   return { width: width - figure.width - EDGE * zoom, height: figure.height - HEAD * zoom }
 }

@@ -17,47 +17,46 @@ import type { StageLayout } from './layout.ts'
 
 export interface ReplicaMark {
   readonly name: Name
-  /** As much of its name as there is room for. */
+  /** The name, truncated to fit. */
   readonly label: string
   readonly title: string
   readonly at: Point
   readonly radius: number
   readonly value: string
-  /** What stands in the circle: the value, or siblings under each other. */
+  /** The text in the circle: the value, or one line per sibling. */
   readonly lines: readonly string[]
-  /** What it is for a leader's order, and what it has applied. */
+  /** The replica's role and the updates that it has applied. Used only in the leader and unordered schemes. */
   readonly note: SchemeNote | undefined
-  /** What it keeps for others. */
+  /** The writes that the node stores for hinted handoff. */
   readonly hint: HintMark | undefined
-  /** The value before the last step, where that changed it. */
+  /** The value before the last step, if that step changed it. */
   readonly before: string | undefined
-  /** The last step changed it. */
+  /** Whether the last step changed the replica's data. */
   readonly changed: boolean
   readonly look: 'value' | 'nil' | 'down' | 'other'
-  /** Beside its name: how its copy stands against the newest put. */
+  /** The status label, such as whether the replica has the newest value. */
   readonly word: string
   readonly age: Age['kind'] | undefined
   /** Why the displayed get did not return this replica's value. */
   readonly standing: Standing['kind'] | undefined
-  /** It held what the get should have returned, and was not heard in time. */
+  /** Whether the replica had the value that the get should have returned, but no response from it arrived in time. */
   readonly missed: boolean
   readonly words: StageLayout['words']
   readonly refuses: boolean
   readonly active: boolean
   readonly selected: boolean
-  /** Rings around it, where the sets have no outlines. */
+  /** The quorum rings around the replica, which replace the outlines in a dense layout. */
   readonly rings: readonly ('write' | 'read')[]
 }
 
-/** Letters of a value where it is smallest, and how much of its circle it may take. */
+/** The smallest font size of a value, and the value's maximum width as a multiple of the circle's radius. */
 const SMALLEST = 13
 export const VALUE_WIDTH = 1.8
-/** How much of the way to the next replica a name may take. */
+/** The maximum width of a name, as a fraction of the spacing between replicas. */
 const NAME_WIDTH = 0.86
-/** Width of a letter of a note. */
 const NOTE_LETTER = 7.2
 
-/** A frame and what is made of it, for all that is drawn. */
+/** A frame with the derived data that all shapes need. */
 export interface Scene {
   readonly frame: Frame<unknown>
   readonly focus: Focus
@@ -65,15 +64,14 @@ export interface Scene {
   readonly cast: Cast
   readonly layout: StageLayout
   readonly selected: Address | undefined
-  /** What gets write to replicas; it names their messages. */
+  /** The read repair policy, which determines the labels of repair messages. */
   readonly read?: ReadPolicy
-  /** Who orders puts. */
+  /** The replication scheme. */
   readonly scheme?: QuorumConfig['scheme']
-  /** Whether outcomes are labelled as fresh, stale, NIL or refused: where the network is cut at some time. */
+  /** Whether outcomes get a badge such as fresh, stale, NIL or refused. True if the run has a network partition. */
   readonly labelled?: boolean
 }
 
-/** A replica at one frame. */
 export function replicaMark(
   name: Name,
   { frame, focus, shown, cast, layout, selected, scheme }: Scene,
@@ -135,10 +133,10 @@ export function replicaMark(
   }
 }
 
-/** More siblings than these have no room in a circle. */
+/** More siblings than this do not fit in a circle. */
 const MOST_LINES = 2
 
-/** A value, or siblings under each other: "pen", "book"; "+1" where there are more. */
+/** Returns one line for each sibling. If there are too many, the last line is a count such as "+2". */
 function linesOf(copy: Copy | undefined, fitted: (value: string) => string): string[] {
   const values = versionsIn(copy).map(({ value }) => fitted(value))
   if (values.length === 0) return ['NIL']

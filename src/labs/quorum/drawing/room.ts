@@ -1,6 +1,6 @@
 import type { Point } from '../../../scene/geometry.ts'
 
-/** Where something stands, with its middle, and the room that it takes. */
+/** A rectangle, given by its center and size. */
 export interface Room extends Point {
   readonly width: number
   readonly height: number

@@ -8,15 +8,18 @@ import { wayBetween } from './wayBetween.ts'
 
 export interface SetMark extends SetOutline {
   readonly kind: 'write' | 'read'
-  /** The replicas that have replied or were asked, and the size of the quorum: W or R. */
+  /** The number of replicas that have replied or were asked. `needed` is the quorum size, W or R. */
   readonly members: number
   readonly needed: number
   readonly label: string
-  /** On the line, where no message comes: that of the write set below, that of the read set above. */
+  /**
+   * The label is on the outline, away from the messages: at the bottom for the write quorum, and at the top for the
+   * read quorum.
+   */
   readonly labelAt: Room
 }
 
-/** A stretch of replicas in which the two sets meet. */
+/** A range of neighboring replicas that are in both quorums. */
 export interface OverlapMark {
   readonly left: number
   readonly right: number
@@ -24,14 +27,14 @@ export interface OverlapMark {
   readonly bottom: number
 }
 
-/** The outlines of the two sets, as far as they have members. */
+/** Returns the outlines of the write quorum and the read quorum. A quorum without members is omitted. */
 export function setMarks(
   { put, get }: Shown,
   inWrite: ReadonlySet<Name>,
   inRead: ReadonlySet<Name>,
   layout: StageLayout,
 ): SetMark[] {
-  // Stand-ins are members, too, so all that can store are in the row.
+  // Fallback nodes can be members too, so the row includes all storage nodes.
   const row = layout.row.map((name) => layout.places.get(name) as Point)
   const outline = (kind: SetMark['kind'], members: ReadonlySet<Name>) =>
     outlineOf(kind, row, (i) => members.has(layout.row[i] as Name), layout)
@@ -66,21 +69,24 @@ export function setMarks(
 const memberCount = (operation: ShownPut | ShownGet): number =>
   'acks' in operation ? operation.acks.length : readSet(operation).length
 
-/** From the corner of an outline to its label. */
+/** The distance from the corner of an outline to its label. */
 const INSET = 26
-/** Width of a letter of a label, and of what must be left of the line beside it, before zoom. */
+/**
+ * The width of one character of a label, and the length of outline that must stay visible beside the label, before
+ * zoom.
+ */
 const LETTER = 8
 const BESIDE = 44
-/** Height of a label, what is free beside it, and half the width of an arrow. */
+/** The height of a label, its horizontal padding, and half the width of an arrow. */
 const LINE = 14
 const GAP = 6
 const ARROW = 4
-/** How far a label may reach over the corner of a narrow outline. */
+/** The distance that a label may extend beyond the corner of a narrow outline. */
 const OVER = 12
 
 /**
- * A label at one end of its line. On a low stage, where messages come near to that, it stands where no way between a client
- * and a replica passes.
+ * Positions a label at one end of its outline. On a short stage, messages come close to the outline, so the label moves
+ * to avoid the paths between clients and replicas.
  */
 function labelled(
   { left, right, top, bottom }: SetOutline,
@@ -103,7 +109,7 @@ function labelled(
   return { label, labelAt: { x, y, width, height } }
 }
 
-/** Where the ways between clients and replicas pass a line of words at `y`. */
+/** Returns the horizontal ranges in which the paths between clients and replicas cross a line of text at `y`. */
 function passingAt(y: number, height: number, layout: StageLayout): { x: number; width: number }[] {
   return [...layout.boxes.keys()].flatMap((client) =>
     layout.row.flatMap((replica) => {
@@ -120,7 +126,10 @@ function passingAt(y: number, height: number, layout: StageLayout): { x: number;
   )
 }
 
-/** "write set, W = 3"; less of it on a short line or a low stage; how far it is while it grows. */
+/**
+ * Returns a label such as "Write quorum, W = 3", or only "W = 3" if space is short. An incomplete quorum shows its
+ * progress.
+ */
 function labelOf(
   { left, right }: SetOutline,
   words: string,
@@ -136,7 +145,7 @@ function labelOf(
   return fits ? whole : `${letter} = ${need}`
 }
 
-/** The replicas of the write set in which the get has met the put, or may meet it. */
+/** Returns the shaded areas: the replicas of the write quorum at which the get has seen the put or may still see it. */
 export function overlapMarks(
   sets: readonly SetMark[],
   inWrite: ReadonlySet<Name>,

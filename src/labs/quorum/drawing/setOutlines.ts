@@ -2,23 +2,23 @@ import { type Point, pair } from '../../../scene/geometry.ts'
 import type { StageLayout } from './layout.ts'
 import { reachOf } from './setReach.ts'
 
-/** The outline of a set of replicas that stand in a row. */
+/** The outline around a quorum of replicas in a row. */
 export interface SetOutline {
   readonly path: string
-  /** Its outer edges. */
+  /** The outer edges of the outline. */
   readonly left: number
   readonly right: number
   readonly top: number
   readonly bottom: number
 }
 
-/** Height of the corridor past a replica that is not in the set. */
+/** The height of the narrow band that bypasses a replica outside the quorum. */
 const CORRIDOR = 11
 const CORNER = 18
 
 /**
- * A line around the members of a set. Where a replica between them is no member, the line goes around that: the
- * write set keeps a corridor above it, the read set one below. Undefined for an empty set.
+ * Returns an outline around the members of a quorum, or undefined if it has none. The outline bypasses non-members with
+ * a narrow band: above them for the write quorum, and below them for the read quorum.
  */
 export function outlineOf(
   kind: 'write' | 'read',
@@ -54,7 +54,7 @@ export function outlineOf(
   return { path: rounded(points, corner), left, right, top, bottom }
 }
 
-/** The stretches of members, each as its first and last index. */
+/** Returns the first and last index of each range of neighboring members. */
 export function runsOf(count: number, isMember: (index: number) => boolean): [number, number][] {
   const runs: [number, number][] = []
   for (let i = 0; i < count; i++) {
@@ -66,7 +66,7 @@ export function runsOf(count: number, isMember: (index: number) => boolean): [nu
   return runs
 }
 
-/** A closed line through the points, with round corners where there is room for them. */
+/** Returns a closed SVG path through the points, with corners rounded as far as space allows. */
 function rounded(points: readonly Point[], radius: number): string {
   const parts = points.map((point, i) => {
     const before = points[(i - 1 + points.length) % points.length] as Point
@@ -77,7 +77,7 @@ function rounded(points: readonly Point[], radius: number): string {
   return `${parts.join('')}Z`
 }
 
-/** The point `by` pixels from `from` on the way to `to`, at most half of it. */
+/** Returns the point `by` pixels from `from` toward `to`, but no further than the midpoint. */
 function towards(from: Point, to: Point, by: number): Point {
   const whole = Math.hypot(to.x - from.x, to.y - from.y)
   const share = whole === 0 ? 0 : Math.min(0.5, by / whole)

@@ -1,18 +1,20 @@
-/** How far the outlines of the sets lie from the circles and their names; they differ, so that both are seen. */
+/**
+ * The distance from the quorum outlines to the circles and names. The two outlines differ, so that both stay visible.
+ */
 const USUAL = {
   write: { above: 25, below: 15, side: 0.46 },
   read: { above: 16, below: 24, side: 0.43 },
 } as const
-/** On a low stage they are nearer, so that messages have room between them and the boxes. */
+/** On a short stage, the outlines are tighter, to leave space for messages between them and the client boxes. */
 const LOW = {
   write: { above: 19, below: 8, side: 0.46 },
   read: { above: 10, below: 17, side: 0.43 },
 } as const
 
-/** In pixels before zoom; `side` is a part of the way to the next replica. */
+/** `above` and `below` are in pixels before zoom. `side` is a fraction of the spacing between replicas. */
 export const reachOf = (low: boolean) => (low ? LOW : USUAL)
 
-/** The outermost line above a circle, and under its name. */
+/** Returns the distance to the outermost outline above a circle and below its name. */
 export function outermost(low: boolean): { readonly above: number; readonly below: number } {
   const { write, read } = reachOf(low)
   return { above: write.above, below: read.below }

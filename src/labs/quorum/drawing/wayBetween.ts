@@ -2,7 +2,10 @@ import type { Name } from '../../../protocols/quorum/messages.ts'
 import { type Curve, lerp, type Point, shortOf } from '../../../scene/geometry.ts'
 import type { BoxPlace, StageLayout } from './layout.ts'
 
-/** The way between a client's box and a replica, or between two replicas, from the sender to the receiver. */
+/**
+ * Returns the path of a message from its sender to its receiver: between a client and a replica, or between two
+ * replicas.
+ */
 export function wayBetween(from: Name, to: Name, layout: StageLayout): Curve | undefined {
   const { places, boxes } = layout
   const [start, end] = [places.get(from), places.get(to)]
@@ -17,19 +20,21 @@ export function wayBetween(from: Name, to: Name, layout: StageLayout): Curve | u
   return { from: first, control: lerp(first, last, 0.5), to: last }
 }
 
-/** How far an arc rises over the circles: for neighbours, and more for each replica between. */
+/** The height of an arc between neighboring replicas, and the extra height for each replica in between. */
 const RISE = { least: 46, each: 22 } as const
 
-/** Half the height of a capsule and what is around it. */
+/** Half the height of a capsule, including its margin. */
 const CAPSULE = 17
 
-/** An arc over the replicas that stand between; in the other direction a flatter one, so that both are seen. */
+/**
+ * Returns an arc over the replicas in between. The right-to-left arc is flatter, so that both directions stay visible.
+ */
 function arcBetween(from: Point, to: Point, { radius, spacing, reach, zoom }: StageLayout): Curve {
   const [right, apart] = [to.x >= from.x, Math.abs(to.x - from.x)]
   const lean = 0.6 * radius * (right ? 1 : -1)
   const top = 0.86 * radius
   const between = Math.max(0, apart / spacing - 1)
-  // Under the clients' boxes, with what the message says.
+  // Keep the arc and its capsule below the client boxes.
   const most = Math.max(4, 2 * (reach - CAPSULE * zoom))
   const rise = Math.min(most, (RISE.least + RISE.each * between + (right ? 24 : 0)) * zoom)
   return {
@@ -39,14 +44,17 @@ function arcBetween(from: Point, to: Point, { radius, spacing, reach, zoom }: St
   }
 }
 
-/** Where a way from above or below meets a replica; the one from below ends under its name. */
+/** Returns the point at which a path meets a replica. A path from below ends under the replica's name. */
 function shoreOf(replica: Point, door: Point, { radius, below, zoom }: StageLayout): Point {
   if (door.y < replica.y) return shortOf(door, replica, radius + 4 * zoom)
   const under = { x: replica.x, y: replica.y + radius + below }
   return shortOf(door, under, 2 * zoom)
 }
 
-/** Where the way to a replica leaves a box: on the side of the replicas, some way towards it. */
+/**
+ * Returns the point at which a path leaves a client's box: on the edge that faces the replicas, shifted toward the
+ * target.
+ */
 function doorOf({ at, width, height }: BoxPlace, towards: Point): Point {
   const side = Math.sign(towards.y - at.y) || 1
   const most = width / 2 - 18

@@ -12,36 +12,39 @@ import { covers, type Room } from './room.ts'
 import { outermost } from './setReach.ts'
 import { wayBetween } from './wayBetween.ts'
 
-/** The way of a message that has arrived, or was lost. */
+/** The arrow of a message that has arrived or was lost. */
 export interface WayMark {
   readonly name: string
-  /** The message that went along it. */
+  /** The id of the message. */
   readonly message: MessageId
   readonly curve: Curve
   readonly tone: 'plain' | 'lost'
-  /** What came of it, or what it said: that it was acked or refused, a value, what was lost. */
+  /**
+   * The label on the arrow: whether a write was acknowledged or refused, the returned value, or the message that was
+   * lost.
+   */
   readonly label: string
   readonly labelAt: Point
   readonly labelTone: 'plain' | 'refused' | 'lost'
   /** The replica's reply to a write, once the client has received it. */
   readonly reply?: 'acked' | 'refused'
-  /** A get brought a replica what it lacked. */
+  /** Whether the message is a read repair. */
   readonly repairs?: true
 }
 
 const REPLY_SIGNS = { acked: '✓', refused: '✕' } as const
 
-/** Where the words stand on a way, and where a lost message ends, in parts of the way. */
+/** The positions of the labels and of the end of a lost message, as fractions of the path. */
 const ACK_AT = 0.5
 const ANSWER_AT = 0.55
 const LOST_AFTER = 0.4
-/** From the outline of a set, with the label that can stand on it, to the middle of words on a way. */
+/** The distance from a quorum outline, which may carry a label, to the center of a label on an arrow. */
 const WORDS = 10
-/** Ways nearer to each other than this have room for a mark, but not for words; so do shorter ones than the next. */
+/** Arrows that are closer together or shorter than these limits show only a symbol instead of text. */
 const WORDY = 96
 const ROOM = 50
 
-/** The ways of the shown operations' past messages. */
+/** Returns the arrows for the past messages of the displayed put and get. */
 export function wayMarks(
   frame: Frame<unknown>,
   { put, get }: Shown,
@@ -52,17 +55,17 @@ export function wayMarks(
   const isWordy = layout.spacing >= WORDY * layout.zoom && layout.reach >= ROOM * layout.zoom
   const records = [put, get].flatMap((one) => (one === undefined ? [] : messagesOf(frame, one.id)))
   const replies = repliesTo(records, frame)
-  // Both operations of one client have the same ways, which have room for the words about one.
+  // A client's put and get use the same paths, which have space for the labels of only one operation.
   const isOver = put !== undefined && put.status !== 'pending' && put.client === get?.client
   const hidden = isOver && put.id < get.id ? put.id : undefined
-  // Where a message is on its way, its own line is drawn.
+  // A message in flight draws its own line, so skip its path.
   const busy = new Set(frame.inFlight.map(endsOf))
   const marks = new Map<string, WayMark>()
   for (const record of records) {
     const name = `${record.from} ${record.to} ${(record.message as QuorumMessage).kind}`
     const curve = wayBetween(record.from as Name, record.to as Name, layout)
     if (curve === undefined || marks.has(name) || busy.has(endsOf(record)) || !isAsked(record, layout)) continue
-    // What went over before the cut would look as if it went through it.
+    // Hide a message that was sent before the partition, because it would appear to cross the partition.
     if (record.lost !== 'partition' && cutOn(curve, layout) !== undefined) continue
     const mark = isLost(record, frame)
       ? lostMark(record, curve, layout, isWordy)
@@ -73,24 +76,24 @@ export function wayMarks(
     const isPast = hidden !== undefined && (record.message as QuorumMessage).operation === hidden
     marks.set(name, { name, message: record.id, curve, ...mark, ...(isPast ? { label: '' } : {}) })
   }
-  // Where a get has repaired a replica, what that answered gives its place to the words about the repair.
+  // If a get repaired a replica, the repair's label replaces the label of that replica's response.
   for (const { name, repairs } of marks.values()) {
     const answer = repairs && marks.get(`${name.split(' ').slice(0, 2).reverse().join(' ')} answer`)
     if (answer) marks.set(answer.name, { ...answer, label: '' })
   }
   thinOut(marks, layout, taken)
-  // The arcs between replicas run where the words stand.
+  // Hide the labels while messages between replicas are in flight, because their arcs cross the labels.
   const isQuiet = frame.inFlight.some((record) => !isAsked(record, layout))
   return [...marks.values()].map((mark) => (isQuiet ? { ...mark, label: '' } : mark))
 }
 
-/** Width of a letter on a way, and the height of a line, before zoom. */
+/** The width of one character and the height of a label, before zoom. */
 const LETTER = 7.6
 const LINE = 17
 
 /**
- * Of words that would stand on each other, those about the later message stay; of an ack its sign does. None stand on what
- * is `taken`.
+ * Removes overlapping labels, keeping the label of the later message. An ack's label is first shortened to its symbol.
+ * Labels also avoid the `taken` areas.
  */
 function thinOut(marks: Map<string, WayMark>, layout: StageLayout, taken: readonly Room[]): void {
   const kept: WayMark[] = []
@@ -121,10 +124,10 @@ function thinOut(marks: Map<string, WayMark>, layout: StageLayout, taken: readon
 export const isAsked = ({ from, to }: MessageRecord, { boxes }: StageLayout): boolean =>
   boxes.has(from as Name) || boxes.has(to as Name)
 
-/** The two ends of a message's way, whichever it goes. */
+/** Returns a key for the two ends of a message that is the same in both directions. */
 export const endsOf = ({ from, to }: MessageRecord): string => [from, to].map(String).sort().join(' ')
 
-/** Whether each replica has acked or refused, as far as its client has heard. */
+/** Returns each replica's ack or refusal, if the client has received it. */
 function repliesTo(records: readonly MessageRecord[], frame: Frame<unknown>): Map<string, 'acked' | 'refused'> {
   return new Map(
     records.flatMap((record) => {
@@ -135,19 +138,19 @@ function repliesTo(records: readonly MessageRecord[], frame: Frame<unknown>): Ma
   )
 }
 
-/** Names the reply of a replica to an operation. */
+/** Returns the key for a replica's reply to an operation. */
 const replyName = ({ message }: MessageRecord, replica: Address) => `${(message as QuorumMessage).operation} ${replica}`
 
 type Mark = Omit<WayMark, 'name' | 'message' | 'curve'>
 
-/** Where a way crosses a cut of now, as an x of the stage. */
+/** Returns the x coordinate at which a path crosses a line of the current partition, if any. */
 export const cutOn = ({ from, to }: Curve, { cuts }: StageLayout): number | undefined =>
   cuts.find((at) => Math.sign(at - from.x) === -Math.sign(at - to.x))
 
 function lostMark(record: MessageRecord, curve: Curve, layout: StageLayout, isWordy: boolean): Mark {
   const { x } = curve.to
   const cut = cutOn(curve, layout)
-  // At a cut the torn line says it.
+  // The zigzag line already explains the loss, so no label is needed.
   if (cut !== undefined && record.lost === 'partition')
     return {
       tone: 'lost',
@@ -162,14 +165,14 @@ function lostMark(record: MessageRecord, curve: Curve, layout: StageLayout, isWo
   return { tone: 'lost', label, labelAt, labelTone: 'lost' }
 }
 
-/** The point at a part of the way between a client and a replica, as `clearPart` has it. */
+/** Returns the point on the path at the fraction that `fractionClearOfOutlines` computes. */
 function clearOfOutline(curve: Curve, part: number, replica: Name, layout: StageLayout): Point {
   return pointAt(curve, clearPart(curve, part, replica, layout))
 }
 
 /**
- * A part of the way between a client and a replica, or so much nearer to the client that what stands there is clear
- * of the outlines of sets. `half` is half its height.
+ * Adjusts a position on a path between a client and a replica. The position moves toward the client until an item there
+ * is clear of the quorum outlines. `half` is half the item's height.
  */
 export function clearPart(
   { from, to }: Curve,
@@ -187,13 +190,12 @@ export function clearPart(
   return isFromReplica ? Math.min(0.9, Math.max(part, limit)) : Math.max(0.1, Math.min(part, limit))
 }
 
-/** The replica at one of a message's ends. */
 export const replicaOf = ({ from, to }: MessageRecord, { places }: StageLayout) =>
   (places.has(to as Name) ? to : from) as Name
 
 /**
- * A write with what came of it, or an answer with what it says. The other messages have no line of their own: the
- * words on a way speak of the message that went along its arrow.
+ * Returns the arrow for a write with its outcome, a request, or a response with its value. Other messages, such as
+ * acks, get no arrow of their own.
  */
 function arrivedMark(
   record: MessageRecord,
@@ -229,5 +231,5 @@ function arrivedMark(
 const hasArrived = ({ endStep, lost }: MessageRecord, { cursor }: Frame<unknown>) =>
   endStep <= cursor && lost === undefined
 
-/** Lost for some time: what the last step lost is still drawn as a message. */
+/** Whether the message was lost before the last step. A message lost in the last step is still drawn as a capsule. */
 const isLost = ({ endStep, lost }: MessageRecord, { cursor }: Frame<unknown>) => lost !== undefined && endStep < cursor

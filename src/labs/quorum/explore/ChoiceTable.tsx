@@ -3,7 +3,7 @@ import styles from './ChoiceTable.module.css'
 import type { Choice } from './choice.ts'
 import { figureOf } from './figures.ts'
 
-/** The selected metric for each W and R. */
+/** Shows the selected metric for each W and R. */
 export function ChoiceTable({
   choice,
   onChoose,

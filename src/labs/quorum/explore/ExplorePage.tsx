@@ -18,7 +18,7 @@ import { Why } from './Why.tsx'
 
 const readOf = (rest: string) => readChoice(rest).choice
 
-/** N, W and R on sliders, and everything that follows from them. */
+/** A page with sliders for N, W and R that shows the resulting overlap, staleness and availability. */
 export function ExplorePage({ rest, keep }: PageProps) {
   const [choice, change] = useAddressState<Choice>(rest, keep, readOf, formatChoice)
   useEffect(() => {
@@ -77,10 +77,10 @@ export function ExplorePage({ rest, keep }: PageProps) {
 
 const signed = (value: number) => (value < 0 ? `−${-value}` : String(value))
 
-/** All pairs of sets, the chosen one on the replicas, and a way to step through it. */
+/** Shows all quorum pairs, the selected pair on the replicas, and a link to step through that pair. */
 function Pairs({ choice, sets }: { choice: Choice; sets: ReturnType<typeof setMatrix> | undefined }) {
   const { n, lost } = choice
-  // The least overlap: the first write set beside the last read set.
+  // Start with the smallest overlap: the first write quorum and the last read quorum.
   const [at, setAt] = useState<Cell>({ row: 0, column: (sets?.readSets.length ?? 1) - 1 })
   const pair = sets ? pairOf(sets.writeSets[at.row] ?? 0, sets.readSets[at.column] ?? 0, lost) : leastOverlap(choice)
   const link = useMemo(() => stepThroughLink(n, pair), [n, pair])

@@ -5,18 +5,18 @@ import { type Cell, movedCell } from './grid.ts'
 import styles from './Matrix.module.css'
 import { namesText, pairOf, pairText } from './pair.ts'
 
-/** Size of a cell in pixels. */
+/** The size of a cell, in pixels. */
 const CELL = { most: 30, least: 7 } as const
-/** One replica of a set in the head of a row or column. */
+/** The size of the dot for one replica in a row or column header. */
 const BEAD = { most: 10, least: 4 } as const
-/** Between cells; as in Matrix.module.css. */
+/** The gap between cells. It must match QuorumPairMatrix.module.css. */
 const GAP_px = 1
-/** Cells from this size on say in a sign or a number what their colour says. */
+/** Cells of at least this size show a symbol or number in addition to their color. */
 const ROOMY = 15
 
 /**
- * Every write set (rows) against every read set (columns). A cell is chosen by pointer or by the keys of a grid; to those
- * who do not see it, it is one control that says what the chosen cell shows.
+ * A matrix of every write quorum (rows) against every read quorum (columns). The pointer or the arrow keys select a
+ * cell. For screen readers, the matrix is one control that describes the selected cell.
  */
 export function Matrix({
   n,
@@ -34,7 +34,7 @@ export function Matrix({
   const box = useRef<HTMLDivElement>(null)
   const width = useSize(box)?.width || 480
   const { writeSets, held, readSets } = sets
-  // Beads are no wider than cells, so that heads stand over their columns.
+  // Dots are no wider than cells, so that the headers line up with their columns.
   const narrow = Math.floor((width - 12) / (n + readSets.length)) - GAP_px
   const bead = Math.max(BEAD.least, Math.min(BEAD.most, narrow))
   const head = n * bead + 8
@@ -113,7 +113,7 @@ const MatrixRow = memo(function MatrixRow({
   readSets: readonly number[]
   size: number
   bead: number
-  /** The column of the chosen cell; undefined where it is in another row. */
+  /** The column of the selected cell. Undefined if that cell is in another row. */
   at: number | undefined
 }) {
   return (
@@ -140,7 +140,7 @@ const MatrixRow = memo(function MatrixRow({
   )
 })
 
-/** A set as a row of beads, one a replica: full ones are members, crossed ones have lost their copy. */
+/** Draws a quorum as one dot per replica. Filled dots are members, and crosses are members that lost their data. */
 function Beads({
   n,
   set,

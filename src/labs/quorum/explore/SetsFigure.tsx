@@ -4,18 +4,21 @@ import { outlineOf, runsOf } from '../drawing/setOutlines.ts'
 import { meeting, namesText, pairText, replicaName, type SetPair, shared } from './pair.ts'
 import styles from './SetsFigure.module.css'
 
-/** More replicas than these have no room for their names. */
+/** With more replicas than this, their names do not fit. */
 const MOST_NAMED = 14
 const HEIGHT_px = 148
 const CIRCLE = { most: 25, share: 0.3, spacing: 104 } as const
-/** Under a circle, for its name. */
+/** The space below a circle for its name. */
 const BELOW = 24
-/** How far the outline of the read set lies inside of the spacing; as in setOutlines.ts. */
+/**
+ * Half the width of the read quorum's outline per replica, as a fraction of the spacing. It must match
+ * outlinePadding.ts.
+ */
 const TINT_SIDE = 0.43
 
 /**
- * The replicas in a row, v2 on those that the put has reached: a solid line around the write set, a dashed one around the read set, plum
- * where both are.
+ * Draws the replicas in a row, with v2 on those that the put reached. The write quorum has a solid outline, the read
+ * quorum has a dashed outline, and their overlap is shaded.
  */
 export function SetsFigure({ n, pair, label }: { n: number; pair: SetPair; label: string }) {
   const box = useRef<HTMLDivElement>(null)
@@ -100,7 +103,7 @@ function stateOf(index: number, { write, lost }: SetPair): State {
   return write.includes(index) ? 'new' : 'old'
 }
 
-/** What a replica has of the put: its value, an older one, or a copy that it lost. */
+/** Draws a replica with the new value, the old value, or a cross if it lost its data. */
 function Copy({ radius, state, isMet }: { radius: number; state: State; isMet: boolean }) {
   const arm = Math.min(7, radius * 0.5)
   return (
@@ -117,7 +120,7 @@ function Copy({ radius, state, isMet }: { radius: number; state: State; isMet: b
   )
 }
 
-/** A name on its line, as much of it as there is room for. */
+/** Draws a quorum's label on its outline. Shows only the size if the full label does not fit. */
 function Name({
   x,
   y,
@@ -142,7 +145,7 @@ function Name({
   )
 }
 
-/** Too many for circles with names: a strip of replicas, the write set over it and the read set under it. */
+/** A compact drawing without names: a row of dots, with the write quorum marked above and the read quorum below. */
 function ManyReplicas({ n, pair, width }: Drawn) {
   const spacing = Math.min(CIRCLE.spacing / 3, (width - 16) / n)
   const radius = Math.min(8, spacing * 0.36)

@@ -5,11 +5,11 @@ import { type Choice, SIZES, withSizes } from './choice.ts'
 import { FIGURES, type Figure, type FigureId, type System } from './figures.ts'
 import styles from './Settings.module.css'
 
-/** Every N that has lists of sets, and some up to the greatest. */
+/** The slider's values for N: every small N, and then a selection up to the maximum. */
 const NS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 15, 20, 25, 30, 40, 50, 60, 80, SIZES.most] as const
 const PS = [0, 0.0001, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5] as const
 
-/** The sliders, and every figure of what they say; one of the figures is shown in the table. */
+/** The sliders and the resulting value of each metric. The selected metric is shown in the table. */
 export function Settings({ choice, onChange }: { choice: Choice; onChange(choice: Choice): void }) {
   const { n, w, r, lost, p } = choice
   const set = (sizes: Partial<System>) => onChange(withSizes(choice, sizes))
@@ -81,7 +81,6 @@ function FigureRow({
   )
 }
 
-/** The index of the value that is nearest. */
 function nearest(values: readonly number[], wanted: number): number {
   return values.reduce(
     (best, value, i) => (Math.abs(value - wanted) < Math.abs((values[best] ?? 0) - wanted) ? i : best),

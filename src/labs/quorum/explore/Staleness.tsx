@@ -7,7 +7,7 @@ import { DRAWN_PAIRS, type Drawing, useSubsets } from './useSubsets.ts'
 
 const PAIRS = DRAWN_PAIRS.toLocaleString('en')
 
-/** The chance of a stale get in every way that it can be known: counted, by formula, and drawn. */
+/** Compares the chance of a stale read as computed by exact counting, by formula and by simulation. */
 export function Staleness({ system, sets }: { system: System; sets: SetMatrix | undefined }) {
   const { n, w, r, lost } = system
   const [drawing, start] = useSubsets(system)

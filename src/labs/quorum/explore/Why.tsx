@@ -1,7 +1,7 @@
 import type { System } from './figures.ts'
 import styles from './Why.module.css'
 
-/** What two sets have in common when copies are lost, and what a cut leaves of them: words, examples, and runs. */
+/** Explains how lost disks and network partitions affect quorums, with examples and links to scenarios. */
 export function Why({ onTry }: { onTry(sizes: Partial<System>): void }) {
   return (
     <div className={styles.why} data-aside>

@@ -1,39 +1,43 @@
 import { FIGURES, type FigureId, type System } from './figures.ts'
 
-/** The greatest N: sets are listed up to `listed`, and counted by formula beyond. */
+/** The largest N. Up to `listed`, the page lists every quorum. For larger N, it uses the formula. */
 export const SIZES = { most: 100, listed: 7 } as const
 
-/** What the page shows: a system, and the figure in its table. */
+/** The state of the Explore page: a quorum system, and the metric shown in the table. */
 export interface Choice extends System {
   readonly figure: FigureId
 }
 
-/** What the page opens with: the system of the lecture. */
+/** The quorum system from the lecture. */
 export const START: Choice = { n: 3, w: 2, r: 2, lost: 0, p: 0.01, figure: 'stale' }
 
-/** A choice with other sizes. W and R stay within N, the copies lost within W. */
+/**
+ * Returns the settings with different sizes. W and R are limited to N, and the number of lost disks is limited to W.
+ */
 export function withSizes(choice: Choice, sizes: Partial<System>): Choice {
   const { n, w, r, lost, p } = { ...choice, ...sizes }
   const [acks, answers] = [Math.min(w, n), Math.min(r, n)]
   return { ...choice, n, w: acks, r: answers, lost: Math.min(lost, acks), p }
 }
 
-/** The choice as the address keeps it: `n=3&w=2&r=2&p=0.01&lost=0&show=stale`. */
+/** Formats the settings for the URL: `n=3&w=2&r=2&p=0.01&lost=0&show=stale`. */
 export function formatChoice({ n, w, r, p, lost, figure }: Choice): string {
   return `n=${n}&w=${w}&r=${r}&p=${p}&lost=${lost}&show=${figure}`
 }
 
-/** What an address says, as far as it can be shown, and what is wrong with it. */
+/** The valid settings from a URL, and its errors. */
 export interface ReadChoice {
   readonly choice: Choice
-  /** Sentences for a notice; empty for a good address. */
+  /** Error messages for a notice. Empty if the URL is valid. */
   readonly faults: readonly string[]
 }
 
-/** The values of an address by the names that their sliders have. */
+/** The label of each URL parameter in error messages. */
 const NAMES = { n: 'N', w: 'W', r: 'R', lost: 'The number of lost disks', p: 'The failure chance' } as const
 
-/** Reads an address; untrusted. What does not fit gives way to what the page opens with, or to what fits. */
+/**
+ * Parses the settings from an untrusted URL. Each invalid value is replaced by its default, limited to the valid range.
+ */
 export function readChoice(rest: string): ReadChoice {
   const query = new URLSearchParams(rest)
   const faults = [...query.keys()]

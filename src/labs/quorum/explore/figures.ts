@@ -3,31 +3,31 @@ import { meanOfRank } from '../../../experiments/quorum/orderStatistics.ts'
 import { missAfterLosses, survives } from '../../../protocols/quorum/subsets.ts'
 import { numberText } from '../../../ui/chart/picture.ts'
 
-/** A quorum system as the page sets it up. */
+/** The parameters of the quorum system on the Explore page. */
 export interface System {
   readonly n: number
   readonly w: number
   readonly r: number
-  /** Copies of the last put that are lost, at most W. */
+  /** The number of replicas that have lost the last write. At most W. */
   readonly lost: number
   /** The probability that a replica is down. */
   readonly p: number
 }
 
-/** One thing to know of a system: computed exactly, from formulas. */
+/** A property of a quorum system that is computed exactly from a formula. */
 export interface Figure {
-  /** Its word in the address. */
+  /** The metric's name in the URL. */
   readonly id: string
   readonly name: string
-  /** A sentence: what it is, with its formula and unit. */
+  /** A one-sentence definition, with the formula and unit. */
   readonly meaning: string
   of(system: System): number
   text(value: number): string
-  /** The same in a cell of a table, where it needs fewer characters. */
+  /** A shorter format for table cells. */
   readonly short?: (value: number) => string
 }
 
-/** The figures in the order of the page. */
+/** The metrics in display order. */
 export const FIGURES = [
   {
     id: 'stale',
@@ -105,19 +105,21 @@ export const FIGURES = [
 
 export type FigureId = (typeof FIGURES)[number]['id']
 
-/** The figure of an identifier. */
 export function figureOf(id: FigureId): Figure {
   return FIGURES.find((one) => one.id === id) ?? FIGURES[0]
 }
 
-/** The chance that fewer than `need` of n are up; unlike 1 minus the availability, it keeps its digits when it is small. */
+/**
+ * Returns the probability that fewer than `need` of n replicas are up. Unlike 1 minus the availability, it stays
+ * precise when it is small.
+ */
 function unavailable(n: number, need: number, p: number): number {
   return atLeast(n - need + 1, n, p)
 }
 
 const waits = new Map<string, number>()
 
-/** Integrals of a hundred replicas take a moment each, and a table shows each of them several times. */
+/** The result is cached, because the integral is slow for 100 replicas and a table shows each value several times. */
 function meanWait(k: number, n: number): number {
   const name = `${k} of ${n}`
   const known = waits.get(name) ?? meanOfRank(k, n, 2)
@@ -129,21 +131,21 @@ function waitText(value: number): string {
   return value.toFixed(value < 10 ? 3 : 2)
 }
 
-/** A chance in a few characters: `33.3%`, `1.88e-6`, `0`. */
+/** Formats a probability compactly: `33.3%`, `1.88e-6`, `0%`. */
 export function chanceText(probability: number): string {
   if (probability === 0 || probability === 1) return `${100 * probability}%`
   if (probability < 0.001) return numberText(Number(probability.toPrecision(3)))
   return `${Number((100 * probability).toPrecision(3))}%`
 }
 
-/** Availability with three of the digits after the nines: `99.9702%`. */
+/** Formats the availability with three digits after the leading nines: `99.9702%`. */
 function availabilityText(unavailability: number): string {
   if (unavailability === 0) return '100%'
   if (unavailability < 1e-9) return `1 − ${numberText(Number(unavailability.toPrecision(3)))}`
   return `${(100 * (1 - unavailability)).toFixed(Math.max(1, Math.ceil(-Math.log10(unavailability))))}%`
 }
 
-/** The same with one digit after the nines: `99.97%`, `1−1e-5`. */
+/** Formats the availability with one digit after the leading nines: `99.97%`, `1−1e-5`. */
 function shortAvailability(unavailability: number): string {
   if (unavailability < 1e-9) return unavailability === 0 ? '100%' : '≈100%'
   if (unavailability < 1e-4) return `1−${Number(unavailability.toPrecision(1)).toExponential()}`

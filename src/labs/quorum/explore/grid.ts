@@ -1,10 +1,11 @@
-/** A cell of a grid. */
 export interface Cell {
   readonly row: number
   readonly column: number
 }
 
-/** Where a key leads in a grid of `rows` by `columns` cells; undefined: the key means nothing there. */
+/**
+ * Returns the cell that a key moves to in a grid of `rows` by `columns`, or undefined if it is not a navigation key.
+ */
 export function movedCell(
   { key, ctrlKey }: Pick<KeyboardEvent, 'key' | 'ctrlKey'>,
   { row, column }: Cell,

@@ -2,35 +2,35 @@ import { membersOf, withoutLast } from '../../../protocols/quorum/subsets.ts'
 import { counted } from '../../../protocols/quorum/words.ts'
 import type { System } from './figures.ts'
 
-/** One write set beside one read set. Replicas are indices from 0. */
+/** One write quorum and one read quorum. Replicas are zero-based indices. */
 export interface SetPair {
   readonly write: readonly number[]
-  /** Members of the write set that have lost their copy. */
+  /** The members of the write quorum that have lost their data. */
   readonly lost: readonly number[]
   readonly read: readonly number[]
 }
 
-/** The pair with the least overlap: the write set from the left, the read set from the right. */
+/** Returns the pair with the smallest overlap: the first W replicas and the last R replicas. */
 export function leastOverlap({ n, w, r, lost }: Omit<System, 'p'>): SetPair {
   const from = (first: number, count: number) => Array.from({ length: count }, (_, i) => first + i)
   return { write: from(0, w), lost: from(w - lost, lost), read: from(n - r, r) }
 }
 
-/** A pair of sets that are given as bits; the last members of the write set have lost their copies. */
+/** Converts two bitmasks to a pair. The last `lost` members of the write quorum have lost their data. */
 export function pairOf(write: number, read: number, lost: number): SetPair {
   const held = withoutLast(write, lost)
   return { write: membersOf(write), lost: membersOf(write ^ held), read: membersOf(read) }
 }
 
-/** The replicas in both sets. */
+/** Returns the replicas that are in both quorums. */
 export const shared = ({ write, read }: SetPair): number[] => write.filter((i) => read.includes(i))
 
-/** The replicas in both sets that hold the value still. */
+/** Returns the replicas that are in both quorums and still have the value. */
 export const meeting = (pair: SetPair): number[] => shared(pair).filter((i) => !pair.lost.includes(i))
 
 export const replicaName = (index: number): string => `N${index + 1}`
 
-/** More names than these are counted. */
+/** Further names are shown only as a count. */
 const MOST = 4
 
 /** `N1`, `N1 and N3`, `N1, N2, N3 and 9 more`. */
@@ -40,7 +40,7 @@ export function namesText(indices: readonly number[]): string {
   return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`
 }
 
-/** What comes of a pair, and why. */
+/** Explains whether a read with this pair of quorums sees the write, and why. */
 export function pairText(pair: SetPair): string {
   const both = shared(pair)
   const left = meeting(pair)
@@ -54,7 +54,7 @@ export function pairText(pair: SetPair): string {
   return `The quorums overlap in ${namesText(both)}. The value survives on ${namesText(left)}, so the read sees the write.`
 }
 
-/** What all pairs of a system have in common. */
+/** Describes the guarantee that holds for all quorum pairs of a system. */
 export function systemText({ n, w, r, lost }: System, staleShare: string): string {
   const least = w + r - n
   const copies = lost === 1 ? '1 lost disk' : `${lost} lost disks`

@@ -6,8 +6,8 @@ import { namesText, replicaName, type SetPair, shared } from './pair.ts'
 const KEY = 'x'
 
 /**
- * A scenario in which v1 is everywhere, a put of v2 reaches exactly the write set, because the other replicas refuse it,
- * some of these lose their disks, and a get then asks the read set.
+ * Builds a scenario for one quorum pair. Every replica starts with v1. A put of v2 reaches exactly the write quorum,
+ * because the other replicas refuse it. Then the `lost` members lose their disks, and a get reads from the read quorum.
  */
 export function scenarioOf(n: number, pair: SetPair): Scenario {
   const { write, read, lost } = pair
@@ -44,7 +44,7 @@ export function scenarioOf(n: number, pair: SetPair): Scenario {
   }
 }
 
-/** The address of that scenario; undefined for more replicas than the lab runs. */
+/** Returns the URL of the pair's scenario, or undefined if the lab cannot run that many replicas. */
 export function stepThroughLink(n: number, pair: SetPair): string | undefined {
   if (n > QUORUM_LIMITS.replicas) return undefined
   const path = formatLink({

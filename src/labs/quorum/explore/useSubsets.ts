@@ -3,20 +3,18 @@ import type { ExperimentResult } from '../../../experiments/experiment.ts'
 import { startInWorker } from '../../../experiments/inWorker.ts'
 import type { System } from './figures.ts'
 
-/** Pairs of sets that are drawn. */
 export const DRAWN_PAIRS = 100_000
 
-/** How the drawing of pairs stands. */
 export type Drawing =
   | { readonly state: 'none' }
-  /** `share` is 0..1. */
+  /** `share` is the progress, from 0 to 1. */
   | { readonly state: 'running'; readonly share: number }
   | { readonly state: 'done'; readonly summary: ExperimentResult['summary'] }
   | { readonly state: 'failed'; readonly why: string }
 
 const NONE: Drawing = { state: 'none' }
 
-/** Draws pairs of sets of a system in a thread of its own. What was drawn of another system is forgotten. */
+/** Simulates random quorum pairs in a worker. The result is discarded when the system's parameters change. */
 export function useSubsets({ n, w, r, lost }: System): [Drawing, start: () => void] {
   const key = `${n} ${w} ${r} ${lost}`
   const [drawn, setDrawn] = useState({ key, drawing: NONE })
@@ -30,7 +28,7 @@ export function useSubsets({ n, w, r, lost }: System): [Drawing, start: () => vo
     const values = { n, w, r, lost, trials: DRAWN_PAIRS, seed: 1 }
     end.current = startInWorker({ experiment: 'quorum/subsets', points: [values] }, (report) => {
       if (report.kind === 'progress') {
-        // Between the result and the end there is one more.
+        // Ignore the final progress report, which arrives after the result.
         if (report.share < 1) say({ state: 'running', share: report.share })
       } else if (report.kind === 'result') say({ state: 'done', summary: report.result.summary })
       else if (report.kind === 'failed') say({ state: 'failed', why: report.why })

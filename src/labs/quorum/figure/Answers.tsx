@@ -11,10 +11,10 @@ import { missedBy } from '../picture/staleness.ts'
 import { cut, outcomeText } from '../words.ts'
 import styles from './Answers.module.css'
 
-/** More replies than these do not fit beside each other. */
+/** More replies than this do not fit in one row. */
 const MOST = 6
 
-/** What the replicas have replied to the operation of the event, and what comes of it. */
+/** Shows the replicas' replies to the current operation, and the operation's result. */
 export function Answers({
   frame,
   shown,
@@ -22,7 +22,7 @@ export function Answers({
 }: {
   frame: Frame<unknown>
   shown: Shown
-  /** Those that have their places in the table before they reply. */
+  /** The replicas that get a column even before they reply. */
   replicas?: readonly Name[] | undefined
 }) {
   const { put, get, current } = shown
@@ -36,7 +36,7 @@ function OfGet({ frame, get, replicas }: { frame: Frame<unknown>; get: ShownGet;
   const before = valueText(newest(copies.slice(0, -1)))
   const isNews = arrivedNow(frame, get.id) && copies.length > 1 && best !== before
   const missed = missedBy(frame, get)
-  // Before it returns, it brings what it found to the replicas.
+  // The get is writing the newest value to outdated replicas before it returns.
   const isRepairing = get.status === 'pending' && (get.repair?.need ?? 0) > 0
   const outcome = get.status === 'unavailable' ? 'unavailable' : copies.length === 0 ? 'waiting' : best
   return (

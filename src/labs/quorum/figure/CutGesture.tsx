@@ -8,7 +8,9 @@ import { groupsBeside } from '../drawing/cutLine.ts'
 import type { StageLayout } from '../drawing/layout.ts'
 import styles from './CutGesture.module.css'
 
-/** Where a line is drawn that cuts the network, while the form of the cut is open. */
+/**
+ * An overlay on which the user draws a line to partition the network. It is active while the partition form is open.
+ */
 export function CutGesture({ layout }: { layout: StageLayout }) {
   const armed = useCutting((cutting) => cutting.armed)
   const arm = useCutting((cutting) => cutting.arm)

@@ -1,7 +1,7 @@
 import type { CutMark } from '../drawing/cutMarks.ts'
 import styles from './CutLine.module.css'
 
-/** A torn line that no message crosses, with the names of the sides that meet there. */
+/** Draws the zigzag line of a network partition, with the labels of the two sides. */
 export function CutLine({ cut, size, zoom }: { cut: CutMark; size: number; zoom: number }) {
   const { x, y } = cut.labelAt
   return (

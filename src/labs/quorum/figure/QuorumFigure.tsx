@@ -11,7 +11,7 @@ import { CutLine } from './CutLine.tsx'
 import styles from './QuorumFigure.module.css'
 import { Replica } from './Replica.tsx'
 
-/** Clients, replicas, the sets and the past messages: what does not move. */
+/** Draws the static parts of the figure: clients, replicas, quorum outlines and past messages. */
 export const QuorumFigure = memo(function QuorumFigure({
   marks,
   zoom,
@@ -19,7 +19,7 @@ export const QuorumFigure = memo(function QuorumFigure({
 }: {
   marks: QuorumMarks
   zoom: number
-  /** The read set can be pulled. */
+  /** Whether the read quorum can be dragged. */
   hasGrips?: boolean
 }) {
   const small = Math.max(13, 14.5 * zoom)
@@ -176,7 +176,7 @@ function Box({ box, zoom }: { box: BoxMark; zoom: number }) {
         )}
         {outcome !== '' && (
           <tspan className={`${styles.outcome} ${outcomeTone}`} dx="0.45em">
-            {/* Between the call and the outcome, whichever way that is written. */}
+            {/* A separate element keeps the arrow between the call and the outcome, whatever the outcome's writing direction. */}
             <tspan>→</tspan> <tspan>{outcome}</tspan>
           </tspan>
         )}
@@ -186,7 +186,7 @@ function Box({ box, zoom }: { box: BoxMark; zoom: number }) {
   )
 }
 
-/** What a side's request got, at the outer edge of its box. */
+/** Draws the outcome of a client's request at the outer edge of its box. */
 function Label({ label, box, zoom }: { label: OutcomeLabel; box: BoxMark; zoom: number }) {
   const size = Math.max(13, 13 * zoom)
   const text = `${OUTCOME_SIGNS[label]} ${OUTCOME_TEXTS[label]}`

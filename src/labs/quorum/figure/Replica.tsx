@@ -3,12 +3,12 @@ import type { HintMark } from '../drawing/hintMarks.ts'
 import { type ReplicaMark, VALUE_WIDTH } from '../drawing/replicaMarks.ts'
 import styles from './QuorumFigure.module.css'
 
-/** A replica: its circle with the value, its name, and how its copy stands. */
+/** Draws a replica: a circle with its value, its name and its status label. */
 export function Replica({ replica, zoom }: { replica: ReplicaMark; zoom: number }) {
   const { name, at, radius, look, word, active, selected, before, lines, hint } = replica
   const isLarge = radius >= 26 * zoom
   const least = Math.max(13, 13 * zoom)
-  // A long value is smaller, so that it stays in the circle.
+  // A long value uses a smaller font, so that it fits in the circle.
   const size = Math.max(least, Math.min(22 * zoom, radius * 0.55, (VALUE_WIDTH * radius) / textWidth(replica.value, 1)))
   const labelSize = isLarge ? Math.max(14, 16 * zoom) : least
   const isTiny = radius < 11
@@ -103,7 +103,7 @@ export function Replica({ replica, zoom }: { replica: ReplicaMark; zoom: number 
   )
 }
 
-/** Versions that do not know of each other stand under each other, with a line between them. */
+/** Draws concurrent versions one below the other, separated by a line. */
 function Siblings({ replica: { lines, radius, changed }, zoom }: { replica: ReplicaMark; zoom: number }) {
   const longest = Math.max(...lines.map((line) => line.length))
   const size = Math.max(zoom > 1 ? 13 * zoom : 11, Math.min(17 * zoom, radius * 0.42, (2.5 * radius) / longest))
@@ -126,7 +126,7 @@ function Siblings({ replica: { lines, radius, changed }, zoom }: { replica: Repl
   )
 }
 
-/** What a stand-in keeps for a home: a ticket, because it is to be handed over. */
+/** Draws the writes that a fallback node stores for hinted handoff, in the shape of a ticket. */
 function Ticket({ hint, zoom, y }: { hint: HintMark; zoom: number; y: number }) {
   const [half, height, notch] = [hint.width / 2, 22 * zoom, 4 * zoom]
   const side = height / 2 - notch
@@ -143,7 +143,7 @@ function Ticket({ hint, zoom, y }: { hint: HintMark; zoom: number; y: number }) 
   )
 }
 
-/** A value that has just changed stands on the highlighter. */
+/** Draws the highlight behind a value that has just changed. */
 function Highlight({ text, size, zoom, dy }: { text: string; size: number; zoom: number; dy: number }) {
   const width = text.length * size * 0.62 + 12 * zoom
   const height = size * 1.35

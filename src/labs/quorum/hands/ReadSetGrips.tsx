@@ -1,10 +1,10 @@
 import type { QuorumMarks } from '../drawing/marks.ts'
 import styles from './ReadSetGrips.module.css'
 
-/** How broad the border is for who takes it, in pixels. */
+/** The width of the draggable area along the outline, in pixels. */
 const FINGER = 44
 
-/** The border of the read set can be taken anywhere; a grip at each end says so. */
+/** Makes the whole outline of the read quorum draggable, and draws a handle at each end. */
 export function ReadSetGrips({ marks: { sets, layout } }: { marks: QuorumMarks }) {
   const read = sets.find(({ kind }) => kind === 'read')
   if (read === undefined) return null

@@ -10,19 +10,22 @@ import { outlineOf } from '../drawing/setOutlines.ts'
 import { readSet, type Shown, writeSet } from '../picture/shown.ts'
 import { setBeside, setPulled } from './readSets.ts'
 
-/** More replicas than these are counted, not named. */
+/** More replicas than this are shown as a count instead of by name. */
 const MOST_NAMED = 5
 const LIST = new Intl.ListFormat('en-GB')
 const listed = (names: readonly Name[]) => (names.length > MOST_NAMED ? `${names.length} replicas` : LIST.format(names))
 
-/** The way to the read set by the menu of its client. */
+/** The item in the reader's menu that starts moving the read quorum. */
 export const MOVE_READ_SET: MenuItem = {
   label: 'Move the read quorum',
   hint: 'Repeat the read on other replicas. You can also drag the dashed outline',
   run: () => takeHold({ grip: 'read' }),
 }
 
-/** A whole read set in the hand, where there is another of its size. Letting go asks that one. */
+/**
+ * Returns the drag behavior of a complete read quorum, or undefined if no other quorum of that size exists. Dropping
+ * repeats the read on the new quorum.
+ */
 export function readSetHold(
   { get, put }: Shown,
   replicas: readonly Name[],

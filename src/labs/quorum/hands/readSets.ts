@@ -1,8 +1,11 @@
 import type { Name } from '../../../protocols/quorum/messages.ts'
 
-/** The next set of the same size, or the one before: from the leftmost to the rightmost, each comes once. */
+/**
+ * Returns the next or previous quorum of the same size. Repeated calls visit each quorum once, from leftmost to
+ * rightmost.
+ */
 export function setBeside(row: readonly Name[], set: readonly Name[], side: -1 | 1): readonly Name[] {
-  // The sets before one are the complements of those after its complement.
+  // The previous quorum is the complement of the quorum that follows this quorum's complement.
   const marks = row.map((name) => set.includes(name) === side > 0)
   const last = marks.findLastIndex((mark, i) => mark && marks[i + 1] === false)
   if (last < 0) return set
@@ -10,7 +13,10 @@ export function setBeside(row: readonly Name[], set: readonly Name[], side: -1 |
   return row.filter((_, i) => next[i] === side > 0)
 }
 
-/** Replicas that the border is pulled over come in; those farthest from the hand make room for them. */
+/**
+ * Adds the replicas that the outline is dragged across, and removes the members farthest from the pointer to keep the
+ * size.
+ */
 export function setPulled(
   row: readonly Name[],
   set: readonly Name[],

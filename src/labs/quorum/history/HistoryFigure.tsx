@@ -4,11 +4,12 @@ import { cut } from '../words.ts'
 import styles from './HistoryFigure.module.css'
 import { type HistoryMarks, type OperationMark, ROW } from './marks.ts'
 
-/** From the cursor to the edges of what is seen, in pixels: so much is kept where the picture has more. */
+/** The minimum distance between the cursor and the edges of the visible area when the figure scrolls, in pixels. */
 const SIGHT = 60
 
 /**
- * A history as intervals, one lane for each client. One tab stop: up and down choose an operation, Enter selects it.
+ * Draws a history as intervals, with one lane per client. The figure is one tab stop: the up and down keys move between
+ * operations, and Enter selects one.
  */
 export function HistoryFigure({
   marks,
@@ -19,13 +20,13 @@ export function HistoryFigure({
   onPoint,
 }: {
   marks: HistoryMarks
-  /** The width that is seen at a time, in pixels; 0 while the pane is not. */
+  /** The visible width, in pixels. It is 0 while the pane is hidden. */
   available: number
-  /** What it is a history of, for screen readers. */
+  /** The figure's name for screen readers. */
   label: string
   selected: OperationId | undefined
   onSelect: (id: OperationId) => void
-  /** The operation under the pointer, or in focus. */
+  /** Called with the operation that is hovered or focused. */
   onPoint: (id: OperationId | undefined) => void
 }) {
   const scroll = useRef<HTMLDivElement>(null)
@@ -36,10 +37,10 @@ export function HistoryFigure({
     const [least, most] = [now + SIGHT - box.clientWidth, now - SIGHT]
     if (box.scrollLeft < least) box.scrollLeft = least
     else if (box.scrollLeft > most) box.scrollLeft = most
-    // Nothing is seen while the pane is behind others: it is looked after when it has a width.
+    // A hidden pane cannot scroll, so the effect runs again when the pane gets a width.
   }, [now, available])
-  // What was called last is at the cursor; with many clients its lane may be out of sight. Where no order explains the
-  // answers, the words over the figure say why, and stay.
+  // Scroll to the lane of the latest operation, which may be out of view if there are many clients. Do not scroll if
+  // there is a violation, so that its explanation above the figure stays visible.
   const isExplained = !operations.some(({ violates }) => violates)
   const row = operations.findLast(({ standing }) => standing !== 'future')?.y ?? 0
   useEffect(() => {
@@ -92,7 +93,7 @@ export function HistoryFigure({
   )
 }
 
-/** Scrolls the pane, and not the page, until a row of the figure is seen. */
+/** Scrolls the pane, but not the page, until a row of the figure is visible. */
 function showRow(figure: Element, y: number): void {
   let pane = figure.parentElement
   while (pane !== null && !/auto|scroll/.test(getComputedStyle(pane).overflowY)) pane = pane.parentElement
@@ -104,7 +105,7 @@ function showRow(figure: Element, y: number): void {
   else if (top < seen.top) pane.scrollTop += top - seen.top
 }
 
-/** Width of the column of the clients' names. */
+/** The width of the column of client names, in pixels. */
 export const NAMES = 62
 
 function Operation({
@@ -163,7 +164,7 @@ function closedBar(x1: number, x2: number, y: number): string {
   return `M${x1 + c} ${y}H${x2 - c}q${c} 0 ${c} ${c}V${y + h - c}q0 ${c} ${-c} ${c}H${x1 + c}q${-c} 0 ${-c} ${-c}V${y + c}q0 ${-c} ${c} ${-c}Z`
 }
 
-/** What has not returned has no end. */
+/** The bar of a pending operation is open on the right. */
 function openBar(x1: number, x2: number, y: number): string {
   const [c, h] = [CORNER, ROW.barHeight]
   return `M${x2} ${y}H${x1 + c}q${-c} 0 ${-c} ${c}V${y + h - c}q0 ${c} ${c} ${c}H${x2}`

@@ -21,21 +21,21 @@ const JEPSEN_EXAMPLE = `{:process 0, :type :invoke, :f :write, :value 1}
 {:process 0, :type :ok, :f :write, :value 1}
 `
 
-/** In lines that a phone has room for. */
+/** The lines are short enough for a phone. */
 const SAMPLE = `{
   "client": "a", "do": "put",
   "value": 1, "call": 1, "return": 2
 }`
 
-/** What was typed and not judged yet: it is there again when the user comes back. */
+/** The text that was typed but not yet checked. It is restored when the user returns to the page. */
 let draft = ''
 
-/** A history that the user brought: drawn, judged, and with the operations that rule every order out. */
+/** A page that checks a user's history for linearizability, draws it, and marks the operations of any violation. */
 export function HistoryPage({ lab, rest }: PageProps) {
   const found = useMemo(() => historyAt(rest), [rest])
   const own = typeof found === 'object' ? found : undefined
   const show = (history: OwnHistory) => {
-    // An entry of its own in the browser's history: Back returns to the one before.
+    // Create a browser history entry, so that Back returns to the previous history.
     location.hash = `/${lab}/history/${addressOf(history)}`
   }
   return (
@@ -60,7 +60,7 @@ export function HistoryPage({ lab, rest }: PageProps) {
   )
 }
 
-/** More characters are not put into the text field: it would be slow. */
+/** A longer text is not put into the text field, because editing would be slow. */
 const EDITABLE = 100_000
 
 function Setup({ own, onShow }: { own: OwnHistory | undefined; onShow: (history: OwnHistory) => void }) {

@@ -21,7 +21,7 @@ import { type HistoryOperation, keysOf, operationsOf, standingOf } from './opera
 import { type KeyVerdict, verdictOf } from './verdict.ts'
 import { intervalText, whyText } from './words.ts'
 
-/** The history of the run's operations, key by key, and whether an order explains it. */
+/** Shows the run's operations for each key, and whether they are linearizable. */
 export function HistoryPane() {
   const opened = useSession((session) => session.opened)
   if (opened === undefined) return null
@@ -31,7 +31,7 @@ export function HistoryPane() {
 function Histories({ opened }: { opened: Opened }) {
   const { recording, length, frame, cursor } = opened
   const [chosen, setChosen] = useState<string>()
-  // What is asked for grows with the recording, not at every step.
+  // Recomputed when the recording grows, not at every step.
   const keys = useMemo(() => (length < 0 ? [] : keysOf(recording)), [recording, length])
   if (keys.length === 0) {
     return (
@@ -64,21 +64,21 @@ function Histories({ opened }: { opened: Opened }) {
   )
 }
 
-/** More keys than these are not listed, but for those that are violated. */
+/** Further keys are listed only if they are selected or have a violation. */
 const MOST_KEYS = 16
 
 function listed(keys: readonly string[], shown: string, isViolated: (key: string) => boolean): string[] {
   return keys.filter((one, i) => i < MOST_KEYS || one === shown || isViolated(one))
 }
 
-/** The font of the words over an interval, and what is left and right of them. */
+/** The font of the label above an interval, and the label's horizontal padding. */
 const FONT = '600 13px "JetBrains Mono"'
 const AROUND = 10
 
 function OfKey({ opened, historyKey: key }: { opened: Opened; historyKey: string }) {
   const { recording, length, cursor, scenario } = opened
   const [selection, select] = useState<{ of: Scenario; id: OperationId }>()
-  // In a branch an operation is the same one, in another scenario it is not.
+  // An operation id stays valid across branches, but not across scenarios.
   const selected = selection?.of === scenario ? selection.id : undefined
   const point = usePointing(opened)
   const box = useRef<HTMLDivElement>(null)
@@ -123,10 +123,10 @@ function OfKey({ opened, historyKey: key }: { opened: Opened; historyKey: string
   )
 }
 
-/** Marks the messages of the operation that is pointed at, on stage and timeline. */
+/** Highlights the messages of the hovered operation on the stage and the timeline. */
 function usePointing({ recording }: Opened): (id: OperationId | undefined) => void {
   const mark = useView((view) => view.markMessages)
-  // What is gone cannot be pointed at.
+  // Clear the highlight when the operations are no longer shown.
   // biome-ignore lint/correctness/useExhaustiveDependencies: with the recording its operations go
   useEffect(() => () => mark([]), [mark, recording])
   return (id) => {

@@ -13,7 +13,7 @@ import type { OwnHistory } from './ownHistory.ts'
 import { type KeyHistory, operationText, ownMarks, reasonOf } from './ownOperations.ts'
 import { useJudging } from './useJudging.ts'
 
-/** A history that the user brought: its verdict, and each key drawn. */
+/** Checks a user's history, and shows the verdict and a figure for the selected key. */
 export function JudgedHistory({ own }: { own: OwnHistory }) {
   const { judging, cancel, again } = useJudging(own)
   const [chosen, choose] = useState(0)
@@ -94,11 +94,11 @@ function Verdict({ name, count, histories }: { name: string; count: number; hist
   )
 }
 
-/** The font of the words over an interval, and what is left and right of them. */
+/** The font of the label above an interval, and the label's horizontal padding. */
 const FONT = '600 13px "JetBrains Mono"'
 const AROUND = 10
 
-/** So many operations further, or back. */
+/** The number of operations that the Earlier and Later buttons move by. */
 const PAGE = 40
 
 function OfKey({ history }: { history: KeyHistory }) {

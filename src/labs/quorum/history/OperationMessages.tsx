@@ -6,7 +6,9 @@ import { useStepNumber } from '../../../ui/useStepNumber.ts'
 import { cut } from '../words.ts'
 import styles from './OperationMessages.module.css'
 
-/** The messages of an operation: what was sent and when, and where it ended. Each step leads there. */
+/**
+ * Lists the messages of an operation, with the steps at which they were sent and arrived. Each step number is a link.
+ */
 export function OperationMessages({
   title,
   messages,
@@ -66,7 +68,7 @@ function End({ record: { endStep, lost } }: { record: MessageRecord }) {
   )
 }
 
-/** A step that the player goes to. */
+/** A button that moves the player to a step. */
 export function ToStep({ step, what }: { step: number; what: string }) {
   const number = useStepNumber()(step)
   return (

@@ -1,41 +1,45 @@
 import type { HistoryOperation } from './operations.ts'
 
-/** What the operations need to be judged by: a put that did not return ok has no end. */
+/** The fields needed to explain a violation. A put that did not return ok has an infinite `end`. */
 export type ConflictOperation = Pick<
   HistoryOperation,
   'client' | 'verb' | 'place' | 'value' | 'valueText' | 'call' | 'end'
 >
 
-/** Why no order explains some operations on one key. */
+/** The reason why some operations on one key are not linearizable. */
 export type Conflict =
-  /** A get returned a value that nobody had put. */
+  /** A get returned a value that was never written. */
   | { readonly kind: 'invented'; readonly get: ConflictOperation }
   /** A get returned a value before its put began. */
   | { readonly kind: 'early'; readonly get: ConflictOperation; readonly put: ConflictOperation }
-  /** An operation of a value returned before a get began that answered NIL. */
+  /** A put or get of some value completed, but a later get returned NIL. */
   | { readonly kind: 'nil'; readonly done: ConflictOperation; readonly get: ConflictOperation }
-  /** Of each of two values, an operation returned before one of the other began: each would come before the other. */
+  /**
+   * For two values, an operation on each value returned before an operation on the other began. So each value would
+   * have to precede the other.
+   */
   | { readonly kind: 'crossed'; readonly one: Precedence; readonly other: Precedence }
 
-/** An operation that returned before another one began. */
+/** A pair of operations in which `done` returned before `next` began. */
 export interface Precedence {
   readonly done: ConflictOperation
   readonly next: ConflictOperation
 }
 
-/** The put of a value and the gets that returned it: they stand together in every order that explains them. */
+/** The put of a value and the gets that returned it. They are adjacent in every linearization. */
 interface Cluster {
   readonly put: ConflictOperation | undefined
   readonly gets: readonly ConflictOperation[]
-  /** The first of them to return, and the last to be called. */
+  /** The operation that returns first. `last` is the operation that is called last. */
   readonly first: ConflictOperation
   readonly last: ConflictOperation
 }
 
 /**
- * Why operations of one register violate linearizability (Gibbons and Korach 1997, on zones): the operations of a value stand
- * together in an order, so values have an order too; it is contradictory where each of two values has an operation that
- * returned before one of the other began. Undefined where a value was put twice or compared, or where nothing is wrong.
+ * Finds the reason why operations on one register are not linearizable, using zones (Gibbons and Korach 1997). The
+ * operations on one value are adjacent in a linearization, so the values are ordered too. The order is contradictory if
+ * each of two values has an operation that returned before an operation on the other began. Returns undefined if there
+ * is no conflict, a value was written twice, or the history has a compare-and-set.
  */
 export function conflictOf(operations: readonly ConflictOperation[]): Conflict | undefined {
   if (operations.some(({ verb }) => verb === 'cas')) return undefined
@@ -58,7 +62,7 @@ export function conflictOf(operations: readonly ConflictOperation[]): Conflict |
   }
   const nil = clusters.find(({ put }) => put === undefined)
   const others = clusters.filter((one) => one !== nil)
-  // NIL is there before everything else, so whatever has returned before a get of it contradicts.
+  // NIL precedes every other value, so any operation on another value that returns before a get of NIL is a conflict.
   if (nil !== undefined) {
     const before = earliest(others.map(({ first }) => first))
     if (before !== undefined && before.end < nil.last.call) return { kind: 'nil', done: before, get: nil.last }
@@ -93,7 +97,6 @@ function outOfNowhere({ put, gets }: Cluster): Conflict | undefined {
   return get.end < put.call ? { kind: 'early', get, put } : undefined
 }
 
-/** The first to return. */
 function earliest(members: readonly ConflictOperation[]): ConflictOperation | undefined {
   return members.reduce<ConflictOperation | undefined>(
     (first, one) => (first === undefined || one.end < first.end ? one : first),

@@ -3,25 +3,25 @@ import { readHistory } from '../../../engine/check/readHistory.ts'
 import { faultLines } from '../../../engine/scenario/fault.ts'
 import { type KeyHistory, keyHistories } from './ownOperations.ts'
 
-/** The text of a history, and what a key holds before its first put, as it was typed. */
+/** The text of a history and the initial value of each key, as the user typed them. */
 export interface HistoryText {
   readonly text: string
   readonly initial: string
 }
 
-/** What comes of a history that somebody brought. */
+/** The result of checking a user's history. */
 export type JudgedText =
   | { readonly kind: 'judged'; readonly count: number; readonly histories: readonly KeyHistory[] }
-  /** It cannot be read: a line for each fault, the first ones. */
+  /** The history is invalid. `lines` holds the first validation errors, and `more` counts the others. */
   | { readonly kind: 'refused'; readonly lines: readonly string[]; readonly more: number }
 
-/** What the thread says while it judges. */
+/** A message from the worker that checks a history. */
 export type JudgingReport = JudgedText | { readonly kind: 'progress'; readonly share: number }
 
-/** More faults than these are counted and not shown. */
+/** Further validation errors are shown only as a count. */
 const MAX_FAULTS = 12
 
-/** Reads and judges a history. */
+/** Parses a history and checks it for linearizability. */
 export function judgeText({ text, initial }: HistoryText, progress: (share: number) => void): JudgedText {
   const read = readHistory(text)
   if (!read.ok) {

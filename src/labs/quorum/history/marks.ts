@@ -5,51 +5,54 @@ import { type IntervalLayout, layOutIntervals } from '../../../scene/intervals.t
 import { type HistoryOperation, type Standing, standingOf } from './operations.ts'
 import type { KeyVerdict } from './verdict.ts'
 
-/** An operation as the history draws it. */
+/** An operation in the history figure. */
 export interface OperationMark {
   readonly id: OperationId
   readonly client: Name
   readonly label: string
-  /** The same for those who do not see it, with its steps. */
+  /** The description for screen readers, including the step numbers. */
   readonly title: string
   readonly standing: Standing
   readonly x1: number
   readonly x2: number
-  /** Where its words begin. */
+  /** The x coordinate at which the label starts. */
   readonly words: number
   readonly y: number
-  /** Where the line ends on which an outcome that nobody knows may still come about. */
+  /**
+   * For a put with an unknown outcome: the x coordinate of the end of the line that shows when it may still take
+   * effect.
+   */
   readonly tailTo: number | undefined
-  /** The instant at which it takes effect, and which one in the order it is. */
+  /** The linearization point, and the operation's position in the linearization. */
   readonly point: { readonly x: number; readonly number: number } | undefined
-  /** It is one of those that no order explains. */
+  /** Whether the operation is part of a linearizability violation. */
   readonly violates: boolean
-  /** The last step called it, or returned it. */
+  /** Whether the operation was called or returned in the last step. */
   readonly isNow: boolean
 }
 
-/** The history of one key. */
+/** The shapes for the history of one key. */
 export interface HistoryMarks extends Pick<IntervalLayout, 'width' | 'height' | 'lanes'> {
   readonly operations: readonly OperationMark[]
-  /** Where the cursor is. */
+  /** The x coordinate of the cursor. */
   readonly now: number
 }
 
-/** The height of a row, and what is in it: words, and the bar under them. */
+/** The height of a row, and the vertical offsets of its label and its bar. */
 export const ROW = { height: 38, words: 12, bar: 17, barHeight: 17 } as const
 
-/** More operations than these are not drawn at a time, and so many of them are to come. */
+/** The maximum number of operations that are drawn, and how many of them may be in the future. */
 const MOST = { drawn: 60, ahead: 12 } as const
-/** A pending operation is at least this long, in pixels. */
+/** The minimum width of a pending operation, in pixels. */
 const SHORTEST = 12
 
-/** Fewer operations than these say nothing of what was around those that no order explains. */
+/** At least this many other operations are drawn, to give a violation some context. */
 const LEAST = 8
 
 /**
- * The operations that are drawn: all, or those nearest to the cursor and those that no order explains. Where there are such,
- * they are what the pane is about: only so many others are drawn that these stay in sight, `fit` of them. `operations`
- * are in the order of their calls.
+ * Selects the operations to draw: all of them, or those nearest to the cursor and those in a violation. If there is a
+ * violation, the total is limited to about `fit` operations, so that the violation stays in view. `operations` must be
+ * sorted by call time.
  */
 export function drawnOperations(
   operations: readonly HistoryOperation[],
@@ -68,9 +71,9 @@ export function drawnOperations(
 }
 
 /**
- * Where the operations of a key lie: the same at every step.
+ * Lays out the operations of a key. The layout is the same at every step.
  *
- * @param roomOf width of words, in pixels.
+ * @param widthOf Returns the width of a label, in pixels.
  */
 export function historyLayout(
   operations: readonly HistoryOperation[],
@@ -88,7 +91,7 @@ export function historyLayout(
   return layOutIntervals(intervals, clients, { available, rowHeight: ROW.height })
 }
 
-/** What is drawn of a history after `cursor` steps. */
+/** Returns the shapes of a history after `cursor` steps. */
 export function historyMarks(
   operations: readonly HistoryOperation[],
   layout: IntervalLayout,
@@ -125,7 +128,7 @@ export function historyMarks(
   return { width, height, lanes, operations: marks, now }
 }
 
-/** The instants of an order that explains the history, each within its interval, and numbered as in the order. */
+/** Returns the linearization point of each operation, numbered in linearization order. */
 function pointsOf(
   operations: readonly HistoryOperation[],
   layout: IntervalLayout,

@@ -5,35 +5,35 @@ import { registerValue, returnedOk } from '../../../protocols/quorum/judgement.t
 import { type Asked, type GetResult, type Name, valueText } from '../../../protocols/quorum/messages.ts'
 import { cut, ordinal } from '../words.ts'
 
-/** An operation of a recording as an interval of its history. */
+/** An operation of a recording, as an interval in the history of its key. */
 export interface HistoryOperation {
   readonly id: OperationId
   readonly client: Name
   readonly key: string
-  /** A compare-and-set is only in histories that a user brings. */
+  /** Only user-supplied histories can contain a compare-and-set. */
   readonly verb: 'put' | 'get' | 'cas'
-  /** Which of its client's gets of the key it is, where there are several: "2nd". */
+  /** The get's ordinal, such as "2nd", if its client reads the key more than once. */
   readonly place?: string | undefined
-  /** What was put; what a get returned, `null` for NIL. Of siblings the one that is judged. */
+  /** The value that was written or read, or `null` for NIL. For siblings, this is the value that the checker uses. */
   readonly value: string | null
-  /** The value in a sentence, where that is not itself. */
+  /** The text for the value in a sentence, if it differs from `value`. */
   readonly valueText?: string
-  /** The step in which it was called. */
+  /** The step in which the operation was called. */
   readonly call: number
-  /** The step in which it returned; Infinity where it has not. */
+  /** The step in which the operation returned, or Infinity if it has not returned. */
   readonly end: number
-  /** Whether it returned ok: if not, nobody knows whether a put has taken effect. */
+  /** Whether the operation returned ok. If a put did not, it may or may not have taken effect. */
   readonly ok: boolean
-  /** What was asked: `put v2`, `get`. */
+  /** The request, such as `put v2` or `get`. */
   readonly asked: string
-  /** With what came of it: `put v2 failed`, `get → v1`. */
+  /** The request with its outcome, such as `put v2 failed` or `get → v1`. */
   readonly label: string
 }
 
-/** Values longer than this are cut. */
+/** Longer values are truncated. */
 const VALUE = 12
 
-/** The operations of a recording by key, as far as they have been sorted: a recording grows while it is being made. */
+/** The operations of a recording, grouped by key. The index is extended as the recording grows. */
 interface Index {
   sorted: number
   readonly byKey: Map<string, OperationRecord[]>
@@ -58,12 +58,12 @@ function indexOf(recording: Recording<unknown>): Index['byKey'] {
   return index.byKey
 }
 
-/** The operations on one key as they are recorded, in the order of their calls. */
+/** Returns the recorded operations on one key, in call order. */
 export function recordsOf(recording: Recording<unknown>, key: string): readonly OperationRecord[] {
   return indexOf(recording).get(key) ?? []
 }
 
-/** The operations of a recording on one key, in the order of their calls. */
+/** Returns the operations on one key as history intervals, in call order. */
 export function operationsOf(recording: Recording<unknown>, key: string): HistoryOperation[] {
   const records = recordsOf(recording, key)
   const all = records.map(({ operation }) => operation)
@@ -89,7 +89,7 @@ export function operationsOf(recording: Recording<unknown>, key: string): Histor
   })
 }
 
-/** Which get of its client each is, of those who get more than once. */
+/** Numbers the gets of each client that has more than one get. */
 function placesOfGets(operations: readonly Operation[]): Map<OperationId, string> {
   const gets = new Map<Address, OperationId[]>()
   for (const { id, node, description } of operations) {
@@ -109,12 +109,12 @@ function labelOf(call: string, operation: Operation, ok: boolean, answer: string
   return answer === undefined ? call : `${call} → ${answer}`
 }
 
-/** The keys of a recording's operations, in the order in which they were first asked for. */
+/** Returns the keys of a recording's operations, in order of first use. */
 export function keysOf(recording: Recording<unknown>): string[] {
   return [...indexOf(recording).keys()]
 }
 
-/** How an operation stands after a number of steps. */
+/** The status of an operation at a given step. */
 export type Standing = 'future' | 'pending' | 'ok' | 'unknown'
 
 export function standingOf({ call, end, ok }: HistoryOperation, cursor: number): Standing {

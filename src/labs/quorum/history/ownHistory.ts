@@ -2,26 +2,26 @@ import { looksLikeHistory } from '../../../engine/check/readHistory.ts'
 import { useNotices } from '../../../store/notices.ts'
 import { pack, unpack } from '../../../store/pack.ts'
 
-/** A history that the user brought. */
+/** A history that the user pasted or opened from a file. */
 export interface OwnHistory {
   readonly name: string
   readonly text: string
-  /** What a key holds before its first put, as it was typed; empty for NIL. */
+  /** The initial value of each key, as the user typed it. Empty means NIL. */
   readonly initial: string
 }
 
-/** Longer texts are not tried to be packed, and longer addresses are not written: few programs pass them on. */
+/** The maximum length of a text to compress, and of the resulting URL state. Few programs accept longer URLs. */
 const MOST = { characters: 1_000_000, address: 30_000 } as const
 
-/** What is too large for the address, by what stands there for it. */
+/** Histories that are too large for the URL, by the id that the URL contains instead. */
 const kept = new Map<string, OwnHistory>()
 
-/** What the address says of a text when it is a history. */
+/** Returns the URL state for a text, or undefined if the text does not look like a history. */
 export async function addressOfText(name: string, text: string): Promise<string | undefined> {
   return looksLikeHistory(text) ? addressOf({ name, text, initial: '' }) : undefined
 }
 
-/** What the address says of a history: all of it, or where the page keeps it. */
+/** Returns the URL state for a history: the compressed history, or the id of an in-memory entry if it is too large. */
 export function addressOf(history: OwnHistory): string {
   const { name, text, initial } = history
   const packed = text.length > MOST.characters ? undefined : `~${pack({ v: 1, name, text, initial })}`
@@ -36,7 +36,10 @@ export function addressOf(history: OwnHistory): string {
   return place
 }
 
-/** The history of an address; undefined where there is none, else why it cannot be had. Addresses come from anywhere. */
+/**
+ * Decodes a history from untrusted URL state. Returns undefined if there is none, or an error message if it cannot be
+ * loaded.
+ */
 export function historyAt(rest: string): OwnHistory | string | undefined {
   if (rest === '') return undefined
   if (!/^(?:~|%7E)/i.test(rest)) {

@@ -8,28 +8,28 @@ import type { HistoryOperation } from './operations.ts'
 import type { KeyVerdict } from './verdict.ts'
 import { whyText } from './words.ts'
 
-/** An operation that the user brought, as the figure draws it. */
+/** An operation of a user's history, in the form that the figure draws. */
 export interface OwnOperation extends HistoryOperation {
   readonly source: PlacedOperation
 }
 
-/** The history of one key. */
+/** The operations on one key, with their verdict. */
 export interface KeyHistory {
   readonly key: string
   readonly operations: readonly OwnOperation[]
   readonly verdict: KeyVerdict
 }
 
-/** Configurations that are tried for each key: about a second. */
+/** The search limit for each key, which takes about a second. */
 const BOUND = 50_000
 
-/** After everything that happened. */
+/** A cursor after all operations. */
 const END = Number.MAX_SAFE_INTEGER
 
 /**
- * The histories of all keys, those that no order explains first.
+ * Checks the history of each key. Keys that are not linearizable come first in the result.
  *
- * @param progress hears after each key how much is judged, 0..1.
+ * @param progress Called for each key with the fraction of operations checked so far, from 0 to 1.
  */
 export function keyHistories(
   operations: readonly PlacedOperation[],
@@ -60,12 +60,12 @@ function verdictOn(operations: readonly OwnOperation[], initial: Scalar | null):
   const { verdict, witness } = judgeHistory([...ids.keys()], initial, BOUND)
   const found = witness.map((one) => ids.get(one) as number)
   if (verdict === false) {
-    // The last answer made it so: a put may return later.
+    // The violation occurs at the last response. Puts are ignored, because they may return later.
     const answers = witness.filter(({ given }) => given.do !== 'put')
     const since = Math.max(...answers.map((one) => one.return ?? one.call))
     return { linearizable: false, violation: found, since }
   }
-  // Where nothing happened there is nothing to explain.
+  // A history in which no operation had an effect is trivially linearizable.
   const isEmpty = operations.every(({ source }) => source.isVoid)
   return verdict || isEmpty ? { linearizable: true, order: found } : { linearizable: null, bound: BOUND }
 }
@@ -92,19 +92,19 @@ function ownOperation(source: PlacedOperation, id: number, initial: Scalar | nul
   }
 }
 
-/** Jepsen numbers its processes. */
+/** Jepsen identifies its processes by number. */
 function clientName(client: Scalar | undefined): string {
   if (client === undefined) return 'client'
   return typeof client === 'number' ? `p${client}` : shown(client)
 }
 
-/** A value as people say it; in quotes where it would be taken for another one. */
+/** Formats a value for display. A string is quoted only if it could be mistaken for another type. */
 function shown(value: Scalar | null): string {
   if (value === null) return 'NIL'
   return typeof value === 'string' && scalarFrom(value) === value ? value : contentOf(value)
 }
 
-/** Why no order explains the answers of a key. */
+/** Explains why the history of a key is not linearizable. */
 export function reasonOf({ operations, verdict }: KeyHistory): string {
   if (verdict.linearizable !== false) return ''
   const reason = whyText(verdict.violation, operations)
@@ -116,25 +116,25 @@ export function reasonOf({ operations, verdict }: KeyHistory): string {
     : `${reason} The operation “${failed.asked}” on line ${failed.source.line} does not count, because it failed.`
 }
 
-/** An operation in one sentence, with its line and its times as they were given. */
+/** Describes an operation in one sentence, with its line number and original times. */
 export function operationText({ client, label, source }: OwnOperation): string {
   const { line, given } = source
   const end = given.return === null ? 'outcome unknown' : `returned at ${timeText(given.return)}`
   return `Line ${line}, ${client}: ${label}, called at ${timeText(given.call)}, ${end}`
 }
 
-/** A time as it was given. On its way between threads a long number loses its class, not its text. */
+/** Formats a time as it was written. A `LongNumber` posted from a worker loses its class but keeps its text. */
 export const timeText = (time: number | Pick<LongNumber, 'text'>) =>
   typeof time === 'number' ? String(time) : time.text
 
-/** What is drawn of a key's history; the cursor's line stands where the answers became impossible. */
+/** Returns the shapes of a key's history. The cursor marks the time at which linearizability was violated. */
 export function ownMarks(drawn: readonly OwnOperation[], layout: IntervalLayout, verdict: KeyVerdict): HistoryMarks {
   const byId = new Map(drawn.map((one) => [one.id, one]))
   const marks = historyMarks(drawn, layout, verdict, END, (one) => operationText(one as OwnOperation))
   return {
     ...marks,
     now: verdict.linearizable === false ? layout.x(verdict.since) : 0,
-    // What is known to have failed takes effect at no time.
+    // An operation that is known to have failed cannot take effect later, so it has no tail.
     operations: marks.operations.map((mark) =>
       byId.get(mark.id)?.source.isVoid ? { ...mark, tailTo: undefined } : mark,
     ),

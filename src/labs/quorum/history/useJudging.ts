@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { HistoryText, JudgedText, JudgingReport } from './judgeText.ts'
 
-/** How far the judging of a history is. */
 export type Judging =
   | JudgedText
   | { readonly kind: 'working'; readonly share: number }
@@ -10,7 +9,7 @@ export type Judging =
 
 const BEGUN: Judging = { kind: 'working', share: 0 }
 
-/** Judges a history in a thread of its own, so that the page stays free, however large it is. */
+/** Checks a history in a worker, so that the page stays responsive even for a large history. */
 export function useJudging({ text, initial }: HistoryText): {
   readonly judging: Judging
   readonly cancel: () => void

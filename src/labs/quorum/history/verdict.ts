@@ -4,20 +4,22 @@ import { historyOf, LIVE_BOUND } from '../../../protocols/quorum/history.ts'
 import type { Asked } from '../../../protocols/quorum/messages.ts'
 import { recordsOf } from './operations.ts'
 
-/** What is true of the history of one key. */
+/** The result of checking the history of one key. */
 export type KeyVerdict =
-  /** An order that explains every answer; empty while nothing has returned. */
+  /** `order` is a valid linearization. It is empty until an operation has returned. */
   | { readonly linearizable: true; readonly order: readonly OperationId[] }
-  /** The smallest set of operations that no order explains, and the step whose answer made it so. */
+  /**
+   * `violation` is a minimal set of operations that cannot be linearized. `since` is the step whose response caused it.
+   */
   | { readonly linearizable: false; readonly violation: readonly OperationId[]; readonly since: number }
-  /** The search gave up after so many configurations. */
+  /** The search stopped after `bound` search states. */
   | { readonly linearizable: null; readonly bound: number }
 
 type Violated = Extract<KeyVerdict, { linearizable: false }>
 
-/** What was judged of a recording: it grows, but what it has stays. */
+/** The verdicts computed for a recording. They stay valid as the recording grows. */
 interface Judged {
-  /** By step and key. */
+  /** Keyed by step and key. */
   readonly verdicts: Map<string, KeyVerdict>
   /** The first violation of each key, once it is known. */
   readonly broken: Map<string, Violated>
@@ -34,8 +36,8 @@ function judgedOf(recording: Recording<unknown>): Judged {
 const NOTHING: KeyVerdict = { linearizable: true, order: [] }
 
 /**
- * The verdict on the operations of a key after `cursor` steps. Returns alone are news: a put that begins explains no answer
- * that was given before. What is violated stays so, by the same operations: they are those of the first violation.
+ * Returns the verdict on the operations of a key after `cursor` steps. Only returns can change the verdict, because a
+ * new put cannot explain an earlier response. After a violation, the verdict always reports that first violation.
  */
 export function verdictOf(recording: Recording<unknown>, key: string, cursor: number): KeyVerdict {
   const known = judgedOf(recording).broken.get(key)
@@ -71,7 +73,10 @@ function judge(recording: Recording<unknown>, key: string, step: number): KeyVer
   return verdict ? { linearizable: true, order: ids } : { linearizable: false, violation: ids, since: step }
 }
 
-/** The first of some steps for which something is true: of all after it, too. It is true of the last. */
+/**
+ * Finds the first step that satisfies `isTrue` by binary search. The last step must satisfy it, as must every step
+ * after the first match.
+ */
 function firstWhere(steps: readonly number[], isTrue: (step: number) => boolean): number {
   let [low, high] = [0, steps.length - 1]
   while (low < high) {

@@ -7,7 +7,7 @@ import { cut } from '../words.ts'
 import { type ConflictOperation, conflictOf, type Precedence } from './conflict.ts'
 import type { HistoryOperation, Standing } from './operations.ts'
 
-/** Names and values longer than this are cut in a sentence. */
+/** Longer names and values are truncated in a sentence. */
 const LONGEST = 14
 
 const textOf = ({ value, valueText }: Named) => cut(valueText ?? value ?? 'NIL', LONGEST)
@@ -34,16 +34,16 @@ const done = (one: Named) =>
 
 const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 
-/** Why no order explains the operations of a violation. */
+/** Explains why the operations with the ids in `violation` are not linearizable. */
 export function whyText(violation: readonly OperationId[], operations: readonly HistoryOperation[]): string {
   const set = new Set(violation)
   return violationText(
-    // What did not return ok may take effect at any time.
+    // An operation that did not return ok may take effect at any later time.
     operations.filter(({ id }) => set.has(id)).map((one) => (one.ok ? one : { ...one, end: Infinity })),
   )
 }
 
-/** Why no order explains some operations on one key, in one or two sentences. */
+/** Explains in a few sentences why some operations on one key are not linearizable. */
 export function violationText(operations: readonly ConflictOperation[]): string {
   const conflict = conflictOf(operations)
   switch (conflict?.kind) {
@@ -68,19 +68,21 @@ function crossedText(one: Precedence, other: Precedence): string {
   return `${firstOf(one)} ${firstOf(other)} These two orders contradict each other.`
 }
 
-/** One operation stands between two of another value, the last of which is a get. */
+/**
+ * Explains the case in which an operation lies between two operations on another value, the second of which is a get.
+ */
 function between({ done: before, next: middle }: Precedence, { next: last }: Precedence): string {
   const get = nameOf(last, before, middle)
   return `Value ${textOf(middle)} replaced ${textOf(last)}, because ${done(before)} before ${nameOf(middle, before)} began. Yet ${get} began after both operations and returned ${textOf(last)}.`
 }
 
-/** Says which of two values came first, and why. */
+/** Explains which of two values must be older, and why. */
 function firstOf({ done: before, next }: Precedence): string {
   const later = next.verb === 'put' ? nameOf(next) : `a read of ${textOf(next)} by ${clientText(next)}`
   return `The value ${textOf(before)} must be older than ${textOf(next)}, because ${done(before)} before ${later} began.`
 }
 
-/** An operation with its steps, for those who do not see its interval: "bob: get → NIL, called in step 10, returned in step 16". */
+/** Describes an operation for screen readers: "bob: get → NIL, called at step 10, returned at step 16". */
 export function intervalText(one: HistoryOperation, standing: Standing, places: StepPlaces): string {
   const call = formatStepNumber(places, one.call)
   const asked = `${one.client}: ${standing === 'ok' || standing === 'unknown' ? one.label : one.asked}`

@@ -1,6 +1,6 @@
 import { type HistoryText, type JudgingReport, judgeText } from './judgeText.ts'
 
-/** The thread that judges one history: the first message is its text. */
+/** The worker that checks one history. The first message contains the history's text. */
 self.addEventListener(
   'message',
   ({ data }: MessageEvent<HistoryText>) => {

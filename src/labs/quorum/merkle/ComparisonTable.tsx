@@ -11,7 +11,7 @@ const OUTCOMES = {
   unseen: 'not compared',
 } as const
 
-/** Two compared trees as a table: each node with both hashes. */
+/** The table view of two Merkle trees. It lists each tree node with both hashes. */
 export function ComparisonTable({ shown }: { shown: ShownComparison }) {
   const nodes = treeMarks(shown, 0, 0).trees[0]?.nodes ?? []
   const ordered = nodes.toSorted((a, b) => levelOf(a.path) - levelOf(b.path) || (a.path < b.path ? -1 : 1))

@@ -5,7 +5,7 @@ import styles from './Trees.module.css'
 import { type TreeNode, treeMarks } from './treeMarks.ts'
 import { fullText, spentText } from './words.ts'
 
-/** The Merkle trees of two replicas, face to face, with what their comparison has cost so far. */
+/** Draws the Merkle trees of two replicas facing each other, with the cost of their comparison so far. */
 export function Trees({
   shown,
   zoom,
@@ -13,10 +13,10 @@ export function Trees({
   height,
 }: {
   shown: ShownComparison
-  /** Of the stage. Smaller trees are no smaller in their words. */
+  /** The zoom of the stage. A zoom below 1 does not shrink the text. */
   zoom: number
   width: number
-  /** Of the trees, without the lines above and below them. */
+  /** The height of the trees, excluding the caption. */
   height: number
 }) {
   const scale = Math.max(1, zoom)

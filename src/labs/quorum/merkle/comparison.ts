@@ -5,18 +5,18 @@ import { placementOf } from '../../../protocols/quorum/placement.ts'
 import { leafOf } from '../../../protocols/quorum/sync/merkle.ts'
 import type { Comparison } from '../../../protocols/quorum/sync/messages.ts'
 
-/** How a node of the two trees came out so far: `asked` while its hash is on its way, `unseen` where nobody looks. */
+/** The result of comparing one tree node. `asked`: its hash is in flight. `unseen`: it has not been compared. */
 export type NodeOutcome = 'same' | 'different' | 'asked' | 'unseen'
 
-/** A key of a leaf, with what each replica holds of it. */
+/** A key in a leaf, and whether the two replicas had different values for it. */
 export interface ComparedKey {
   readonly key: string
   readonly differs: boolean
 }
 
-/** A comparison of two replicas, as both sides of it know it. */
+/** The view model of a Merkle tree comparison, combined from the states of both replicas. */
 export interface ShownComparison {
-  /** The replica that began it. */
+  /** The replica that started the comparison. */
   readonly by: Name
   readonly other: Name
   readonly depth: number
@@ -24,26 +24,23 @@ export interface ShownComparison {
   readonly hashes: number
   readonly copies: number
   readonly messages: number
-  /** How many copies a full exchange would send. */
+  /** The number of values that a full exchange would send. */
   readonly keys: number
   outcome(path: string): NodeOutcome
-  /** The hash that a replica has for a node; undefined before it takes part. */
+  /** Returns a replica's hash for a tree node, or undefined if the replica has not joined the comparison yet. */
   hash(path: string, of: Name): string | undefined
   keysOf(leaf: string): readonly ComparedKey[]
 }
 
 type StoredByBoth = (key: string, a: Name, b: Name) => boolean
 
-/** Whether two replicas both store a key: only such keys are compared. */
+/** Returns a function that tests whether two replicas both store a key. Only such keys are compared. */
 export function storedByBoth(config: QuorumConfig): StoredByBoth {
   const replicasOf = placementOf(config)
   return (key, a, b) => [a, b].every((name) => replicasOf(key).includes(name))
 }
 
-/**
- * The comparison that a frame is about: the one that the last step belongs to, else the last one of the selected
- * replica.
- */
+/** Returns the comparison that the last step belongs to, or else the selected replica's latest comparison. */
 export function comparisonAt(
   frame: Frame<unknown>,
   selected: Name | undefined,
@@ -51,7 +48,7 @@ export function comparisonAt(
 ): ShownComparison | undefined {
   const { last } = frame
   const [before, after] = [comparisonsOf(last?.before), comparisonsOf(last?.after)]
-  // Several can be open at a time; a step belongs to the one that it has changed.
+  // Several comparisons can be active at once. A step belongs to the comparison that it changed.
   const news = after.findLast((one) => !before.includes(one))
   const name = news === undefined ? selected : (last?.node as Name)
   const mine = news ?? comparisonsOf(name && frame.state(name)).at(-1)
@@ -87,7 +84,7 @@ function shown(frame: Frame<unknown>, name: Name, mine: Comparison, storeBoth: S
     hashes: latest.spent.hashes,
     copies: latest.spent.copies,
     messages: latest.spent.messages,
-    // At its end a replica knows what the other had; until then the frame does.
+    // A replica knows the number of keys only when the comparison is done. Until then, count the keys in the frame.
     keys: Math.max(...sides.map(({ keys }) => keys), done ? 0 : keys.length),
     outcome(path) {
       const found = sides.map(({ compared }) => compared[path]).find((one) => one !== undefined)

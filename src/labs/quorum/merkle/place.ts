@@ -1,37 +1,42 @@
 import type { Size } from '../../../ui/useSize.ts'
 import type { ShownComparison } from './comparison.ts'
 
-/** Where two compared trees stand on the stage, in pixels. */
+/** The position of the two Merkle trees on the stage, in pixels. */
 export interface TreesPlace {
   readonly shown: ShownComparison
   readonly left: number
-  /** From the foot of the stage. */
+  /** The distance from the bottom of the stage. */
   readonly bottom: number
-  /** Of the trees, without the line above them. */
+  /** The size of the trees, excluding their caption. */
   readonly width: number
   readonly height: number
-  /** How much of the figure's height they take from it. */
+  /** The height that the trees take away from the main figure. */
   readonly over: number
 }
 
-/** How the page shows the stage: for a projection, or with the rail under it as tabs. */
+/** How the page shows the stage: in presenter mode, or with the sidebar as tabs below it. */
 interface Mode {
   readonly zoom: number
   readonly presenting: boolean
   readonly asTabs: boolean
 }
 
-/** From this width on they stand beside the code; from the smaller one on above it. */
+/**
+ * From the width `BESIDE.from`, the trees go beside the code. From the smaller width `ABOVE.from`, they go above it.
+ */
 const BESIDE = { from: 860, left: 488, right: 28, bottom: 108 } as const
 const ABOVE = { from: 560, margin: 40 } as const
-/** Height of trees that stand beside the code, on a low stage too, and above it; of the line above them. */
+/**
+ * The height of the trees beside the code, beside the code on a short stage, and above the code. `head` is the height
+ * of their caption.
+ */
 const HEIGHT = { beside: 176, low: 116, lowBelow: 480, above: 114, head: 30 } as const
 
 /**
- * The place of the trees under the figure.
+ * Positions the trees below the figure.
  *
- * @param foot the height of what stands under the figure without them.
- * @returns undefined where there is no room: the pane of the state has them there.
+ * @param footerHeight The height of the content below the figure, without the trees.
+ * @returns Undefined if the trees do not fit. The state inspector then shows them.
  */
 export function treesPlace(
   shown: ShownComparison,

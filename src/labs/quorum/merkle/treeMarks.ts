@@ -14,11 +14,11 @@ export interface TreeNode {
 export interface TreeEdge {
   readonly from: Point
   readonly to: Point
-  /** It leads to a node that was looked at. */
+  /** Whether the edge leads to a node that was compared. */
   readonly seen: boolean
 }
 
-/** The keys of a leaf, between the two trees. */
+/** The label that lists a leaf's keys, drawn between the two trees. */
 export interface LeafKeys {
   readonly path: string
   readonly at: Point
@@ -26,25 +26,24 @@ export interface LeafKeys {
   readonly differs: boolean
 }
 
-/** Two trees that face each other: roots outside, leaves inside, keys in the middle. */
+/** Two mirrored trees, with the roots on the outside, the leaves on the inside and the keys in the middle. */
 export interface TreeMarks {
   readonly trees: readonly { readonly nodes: readonly TreeNode[]; readonly edges: readonly TreeEdge[] }[]
   readonly keys: readonly LeafKeys[]
   readonly radius: number
 }
 
-/** Trees of so many levels are drawn whole; of deeper ones only the parts that were looked at. */
+/** For deeper trees, only the compared parts are drawn. */
 const WHOLE = 3
-/** The most rows that are drawn. */
 const MOST_ROWS = 16
-/** Width of a letter of the keys, the least room for them, and of the roots at both edges. */
+/** The width of one character of a key, the width reserved for the keys, and the margin beside each root. */
 const LETTER = 7.6
 const MIDDLE = { part: 0.36, least: 90 } as const
 const EDGE = 14
-/** Rows nearer to each other than this have no room for words. */
+/** If the rows are closer together than this, the keys are not shown. */
 const WORDY = 12
 
-/** Where the nodes of both trees stand in a box. */
+/** Lays out both trees in a box of the given size. */
 export function treeMarks(shown: ShownComparison, width: number, height: number): TreeMarks {
   const rows = rowsOf(shown)
   const pitch = height / Math.max(1, rows.length)
@@ -96,7 +95,7 @@ export function treeMarks(shown: ShownComparison, width: number, height: number)
   }
 }
 
-/** The nodes at which the drawing ends, from top to bottom: leaves, and nodes below which nobody looked. */
+/** Returns the deepest drawn nodes from top to bottom: the leaves, and the nodes whose children were not compared. */
 function rowsOf(shown: ShownComparison): string[] {
   const isWhole = shown.depth <= WHOLE
   const rowsUnder = (path: string): string[] => {
@@ -105,12 +104,12 @@ function rowsOf(shown: ShownComparison): string[] {
   }
   const rows = rowsUnder(ROOT)
   if (rows.length <= MOST_ROWS) return rows
-  // What differs is what a comparison is for.
+  // If there are too many rows, prefer those that differ.
   const different = rows.filter((path) => shown.outcome(path) === 'different')
   return (different.length > 0 ? different : rows).slice(0, MOST_ROWS)
 }
 
-/** The height of each node: in the middle of what hangs on it. */
+/** Returns the y coordinate of each node, centered on its children. */
 function heights(rows: ReadonlyMap<string, number>): Map<string, number> {
   const ys = new Map(rows)
   const levels = Math.max(...[...rows.keys()].map(levelOf))

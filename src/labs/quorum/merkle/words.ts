@@ -3,10 +3,10 @@ import type { ShownComparison } from './comparison.ts'
 
 const things = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`
 
-/** "8 hashes and 1 value in 6 messages": what a comparison has sent so far. */
+/** Describes the data that a comparison has sent so far: "8 hashes and 1 value in 6 messages". */
 export function spentText({ hashes, copies, messages }: ShownComparison): string {
   return `${things(hashes, 'hash', 'hashes')} and ${counted(copies, 'value')} in ${counted(messages, 'message')}`
 }
 
-/** What a full exchange would send. */
+/** Describes the number of values that a full exchange would send. */
 export const fullText = ({ keys }: ShownComparison): string => `instead of ${counted(keys, 'value')}`

@@ -9,7 +9,7 @@ import { Plots } from '../plots/Plots.tsx'
 import { StalenessGrid } from '../StalenessGrid.tsx'
 import styles from './OddsPane.module.css'
 
-/** What every choice of W and R would make of the gets. */
+/** Shows the chance of a stale read for every W and R. */
 export function OddsPane() {
   const scenario = useSession((session) => session.opened?.scenario)
   if (scenario === undefined) return null

@@ -28,7 +28,7 @@ import { shownOf } from '../picture/shown.ts'
 import { missedBy, whereText } from '../picture/staleness.ts'
 import { answerText, cut, outcomeText, versionText } from '../words.ts'
 
-/** The state of one replica or client, before and after the event. */
+/** Shows the state of one replica or client before and after the current event. */
 export function QuorumInspector() {
   const opened = useSession((session) => session.opened)
   const name = useSelectedNode() as Name | undefined
@@ -65,18 +65,18 @@ export function QuorumInspector() {
   )
 }
 
-/** Of the trees in the pane, in pixels. */
+/** The size of the Merkle trees in the pane, in pixels. */
 const TREES = { width: 330, height: 150 } as const
 
-/** The trees that a replica compared last, where the stage has no room for them. */
+/** Shows a replica's latest Merkle tree comparison when the stage is too narrow for it. */
 function NarrowTrees({ frame, config, name }: { frame: Frame<unknown>; config: QuorumConfig; name: Name }) {
   const found = comparisonAt(frame, name, storedByBoth(config))
   return found && <Trees shown={found} zoom={1} {...TREES} />
 }
 
-/** What can be done to a node stands in its menu; so much of it has room here. */
+/** The number of items from the node's menu that also appear here as buttons. */
 const BUTTONS = 2
-/** More keys or operations than these make the pane too high. */
+/** More keys or operations than this would make the pane too tall. */
 const MOST = 2
 
 function Replica({ name, state, focus }: { name: Name; state: ReplicaState; focus: Focus }) {

@@ -19,7 +19,10 @@ import { isSliderRun } from '../sliders/sliderRun.ts'
 import styles from './SizesPane.module.css'
 import box from './Verdict.module.css'
 
-/** N with W and R, or with how many followers a leader waits for, and what they promise. A change runs the scenario again. */
+/**
+ * Sliders for N and either W and R or the number of follower acks, with the guarantee that they give. A change reruns
+ * the scenario.
+ */
 export function SizesPane() {
   const opened = useSession((session) => session.opened)
   const isLow = useMedia(LOW_SCREEN)
@@ -75,7 +78,7 @@ function Quorums({ config: { n, w, r } }: { config: QuorumConfig }) {
   )
 }
 
-/** A leader waits for followers, not for quorums. */
+/** A leader waits for follower acks instead of quorums. */
 function Followers({ config }: { config: QuorumConfig }) {
   return (
     <Slider

@@ -2,7 +2,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { type Name, type ReplicaState, valueText } from '../../../protocols/quorum/messages.ts'
 import { isSameCopy } from '../../../protocols/quorum/versions.ts'
 
-/** A change of a replica's copy of a key. */
+/** A change of a replica's value for a key. */
 interface Update {
   readonly step: number
   readonly node: Name
@@ -10,7 +10,7 @@ interface Update {
   readonly value: string
 }
 
-/** The updates of a recording, as far as its steps have been looked at; it grows while it is being made. */
+/** The updates in the first `seen` steps of a recording. The index is extended as more steps are needed. */
 interface Index {
   seen: number
   readonly updates: Update[]
@@ -39,7 +39,9 @@ function updatesOf(frame: Frame<unknown>): readonly Update[] {
   return index.updates
 }
 
-/** The values that each replica's copy of a key has had by a frame, in the order in which it applied them. */
+/**
+ * Returns the values that each replica has stored for a key up to this frame, in the order in which it applied them.
+ */
 export function appliedBy(frame: Frame<unknown>, key: string | undefined): ReadonlyMap<Name, readonly string[]> {
   const applied = new Map<Name, string[]>()
   for (const update of updatesOf(frame)) {
@@ -51,7 +53,8 @@ export function appliedBy(frame: Frame<unknown>, key: string | undefined): Reado
 }
 
 /**
- * The replicas that applied updates in another order than most of the others; all of them where there is no majority.
+ * Returns the replicas that applied updates in a different order from most other replicas. Returns all of them if there
+ * is no majority.
  */
 export function outOfOrder(applied: ReadonlyMap<Name, readonly string[]>): ReadonlySet<Name> {
   const all = [...applied]
@@ -62,7 +65,7 @@ export function outOfOrder(applied: ReadonlyMap<Name, readonly string[]>): Reado
   return new Set(most === 0 ? [] : all.flatMap(([name]) => (conflicts.get(name) === most ? [name] : [])))
 }
 
-/** Whether two updates are in both lists, in opposite orders. */
+/** Whether two updates appear in both lists in opposite orders. */
 function isOpposite(a: readonly string[], b: readonly string[]): boolean {
   const shared = a.filter((value) => b.includes(value))
   return shared.some((value, i) => i > 0 && b.indexOf(value) < b.indexOf(shared[i - 1] as string))

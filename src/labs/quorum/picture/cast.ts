@@ -7,10 +7,12 @@ import { clientsOf } from '../../../protocols/quorum/population.ts'
 import type { Cast } from './row.ts'
 import { sidesOf } from './sides.ts'
 
-/** More clients than these do not fit into a row of boxes. */
 const MOST_BOXES = 4
 
-/** Who stands on the stage for a key, and where: the same at every step of a run, but for a cut by hand. */
+/**
+ * Returns the nodes to show for a key, and their order. The result is the same at every step, unless the user
+ * partitions the network.
+ */
 export function castOf(
   frame: Frame<unknown>,
   config: QuorumConfig,
@@ -43,7 +45,10 @@ export function castOf(
   }
 }
 
-/** Those that were asked last, and who has a copy besides: where a ring places the keys, the scenario does not tell. */
+/**
+ * Returns the replicas of the key's latest operation, and any other node that stores the key. If a ring places the
+ * keys, the scenario alone does not determine the replicas.
+ */
 function replicasAt(frame: Frame<unknown>, config: QuorumConfig, key: string): readonly Name[] {
   const last = frame.operations.findLast(({ description }) => (description as Asked).key === key)
   if (last === undefined) return placementOf(config)(key)
@@ -54,7 +59,7 @@ function replicasAt(frame: Frame<unknown>, config: QuorumConfig, key: string): r
 const plannedCut = (actions: readonly Action[]) =>
   actions.find((action) => action.do === 'partition')?.groups as Name[][] | undefined
 
-/** The clients that put: in the plan, or by hand so far. */
+/** Returns the clients that write, either in the scenario or in user actions so far. */
 export function writersOf(frame: Frame<unknown>, actions: readonly Action[]): ReadonlySet<Name> {
   const byHand = frame.operations.flatMap(({ node, description }) => (isPut(description) ? [node as Name] : []))
   return new Set([...clientsOf(actions).writers, ...byHand])
@@ -62,7 +67,7 @@ export function writersOf(frame: Frame<unknown>, actions: readonly Action[]): Re
 
 const isPut = (description: unknown) => (description as { do: string }).do === 'put'
 
-/** The clients that a row has room for: those that asked last, in their own order. */
+/** Returns the most recently active clients that fit in a row, in their original order. */
 function mostRecent(frame: Frame<unknown>, clients: readonly Name[]): Name[] {
   if (clients.length <= MOST_BOXES) return [...clients]
   const last = (name: Name) => frame.operations.findLastIndex(({ node }) => node === name)
@@ -70,7 +75,7 @@ function mostRecent(frame: Frame<unknown>, clients: readonly Name[]): Name[] {
   return clients.filter((name) => chosen.has(name))
 }
 
-/** The key that the figure shows before anybody has asked for one. */
+/** Returns the key that the figure shows before the first operation. */
 export function firstKey(config: QuorumConfig, actions: readonly Action[]): string | undefined {
   const asked = actions.find(({ key }) => typeof key === 'string')?.key as string | undefined
   return asked ?? Object.keys(config.placement)[0]

@@ -3,12 +3,12 @@ import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { countPairs, missProbability } from '../../../protocols/quorum/subsets.ts'
 import { counted } from '../../../protocols/quorum/words.ts'
 
-/** All pairs of sets are counted one by one up to this N; beyond it the formula says the same. */
+/** Up to this N, all quorum pairs are enumerated. For larger N, the formula gives the same result. */
 const COUNTED = 7
 
 const LIST = new Intl.ListFormat('en-GB')
 
-/** What the promise of overlapping sets depends on besides their sizes, as far as a scenario leaves it open. */
+/** Returns the additional conditions that the W + R > N guarantee needs in this scenario. */
 export function conditionsOf({ config, actions }: Pick<Scenario, 'config' | 'actions'>): string[] {
   const { sloppy, unreachable } = config as QuorumConfig
   return [
@@ -18,7 +18,7 @@ export function conditionsOf({ config, actions }: Pick<Scenario, 'config' | 'act
   ]
 }
 
-/** What the sizes promise, in words; `conditions`: as long as what holds. */
+/** Describes the guarantee that the sizes give, provided that the `conditions` hold. */
 export function verdictText(n: number, w: number, r: number, conditions: readonly string[] = []): string {
   const shared = w + r - n
   if (shared > 0 && conditions.length > 0) return `W + R > N: reads see the latest write if ${LIST.format(conditions)}.`
@@ -26,7 +26,7 @@ export function verdictText(n: number, w: number, r: number, conditions: readonl
   return 'W + R ≤ N: overlap is not guaranteed, so a read can be stale.'
 }
 
-/** Where the chance of the chosen sizes comes from: the pairs of sets as counted, and the formula. */
+/** Explains the chance of a stale read with the count of non-overlapping quorum pairs and the formula. */
 export function missText(n: number, w: number, r: number): string {
   const chance = percentText(missProbability(n, w, r))
   if (n > COUNTED) return `C(N − W, R) / C(N, R) = C(${n - w}, ${r}) / C(${n}, ${r}) = ${chance}`
@@ -34,7 +34,7 @@ export function missText(n: number, w: number, r: number): string {
   return `No overlap in ${apart.toLocaleString('en')} of ${pairs.toLocaleString('en')} quorum pairs: C(${n - w}, ${r}) / C(${n}, ${r}) = ${chance}`
 }
 
-/** A chance in whole percent; less than half of one is not nothing. */
+/** Formats a probability as a whole percentage. A small nonzero value becomes "<1%". */
 export function percentText(probability: number): string {
   if (probability === 0) return '0%'
   const percent = 100 * probability

@@ -4,19 +4,19 @@ import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { QuorumMessage } from '../../../protocols/quorum/messages.ts'
 
 /**
- * The messages of a recording by operation, as far as they have been sorted. Each is named by its place in the
- * recording, which is for good; the record there may be replaced when its message ends.
+ * The first `sorted` messages of a recording, grouped by operation. It stores indices rather than records, because a
+ * record may be replaced when its message arrives or is lost.
  */
 interface Index {
   sorted: number
-  /** Those that replicas exchange by themselves belong to none. */
+  /** Messages that replicas exchange on their own belong to no operation, so their key is undefined. */
   readonly byOperation: Map<OperationId | undefined, number[]>
 }
 
-/** A recording grows while it is being made: only what is new is sorted. */
+/** A recording grows while it is being made, so only its new messages are indexed. */
 const indices = new WeakMap<readonly MessageRecord[], Index>()
 
-/** The messages that an operation has sent by a frame, in the order of their sending. */
+/** Returns the messages that an operation has sent up to this frame, in sending order. */
 export function messagesOf(frame: Frame<unknown>, operation: OperationId): readonly MessageRecord[] {
   const { messages } = frame.recording
   let index = indices.get(messages)

@@ -1,9 +1,9 @@
 import type { outcomeOf } from '../../../protocols/quorum/result.ts'
 
-/** What a request got on its side of a cut: a word with a shape of its own. */
+/** The outcome of a request, shown as a badge in runs with a network partition. */
 export type OutcomeLabel = NonNullable<ReturnType<typeof outcomeOf>>
 
-/** The sign before the word. */
+/** The symbol before the badge's text. */
 export const OUTCOME_SIGNS: Readonly<Record<OutcomeLabel, string>> = {
   stored: '✓',
   fresh: '✓',

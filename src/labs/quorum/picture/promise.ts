@@ -12,17 +12,22 @@ import { listed } from './staleness.ts'
 
 type Sizes = Pick<QuorumConfig, 'scheme' | 'n' | 'w' | 'r' | 'ackAfter'>
 
-/** What the sizes of a scenario promise: on what it rests, and whether there is a promise at all. */
+/**
+ * The guarantee that a scenario's sizes give. `on` is the condition, such as "2 + 2 > 3", and `kept` is whether the
+ * guarantee holds.
+ */
 export interface SizesPromise {
   readonly on: string
   readonly text: string
   readonly kept: boolean
 }
 
-/** Followers that store a put before the leader answers; no more than there are. */
+/** Returns the number of followers that must store a put before the leader replies. It is at most N - 1. */
 export const followersFirst = ({ n, ackAfter }: Pick<Sizes, 'n' | 'ackAfter'>): number => Math.min(ackAfter, n - 1)
 
-/** The promise of the sizes, in the words of who orders the puts; `conditions`: as long as what holds. */
+/**
+ * Describes the guarantee of the sizes under the scenario's replication scheme, provided that the `conditions` hold.
+ */
 export function promiseOf(sizes: Sizes, conditions: readonly string[] = []): SizesPromise {
   const { scheme, n, w, r } = sizes
   if (scheme === 'leader') return leaderPromise(n, followersFirst(sizes))
@@ -34,7 +39,7 @@ export function promiseOf(sizes: Sizes, conditions: readonly string[] = []): Siz
   return { on: `${w} + ${r} ${kept ? '>' : '≤'} ${n}`, text: verdictText(n, w, r, conditions), kept }
 }
 
-/** How the quorums of the displayed put and get turned out. */
+/** Whether the quorums of the displayed put and get actually overlapped. */
 export interface OverlapOutcome {
   /** `disjointButFresh`: a write reached the read quorum after its put had returned. */
   readonly kind: 'putNotOk' | 'overlap' | 'disjointButFresh' | 'disjoint'
@@ -45,8 +50,8 @@ export interface OverlapOutcome {
 }
 
 /**
- * If W + R > N (`kept`), reports only a put that did not return ok, which the guarantee does not cover. Otherwise
- * compares the read quorum with the write quorum of the last put before the get.
+ * If W + R > N (`isGuaranteed`), reports only a put that did not return ok, which the guarantee does not cover.
+ * Otherwise compares the read quorum with the write quorum of the last put before the get.
  */
 export function overlapOutcome(
   { operations }: Frame<unknown>,
@@ -88,7 +93,7 @@ export function formatOverlapOutcome(outcome: OverlapOutcome): string {
 const who = (replies: readonly Reply[]) =>
   replies.length > 2 ? `${replies.length} replicas` : listed(replies.map(({ from }) => from))
 
-/** Letters of a value that have room in two lines. */
+/** A longer value would make the sentence exceed two lines. */
 const LETTERS = 8
 
 const isPut = ({ description }: Operation) => (description as Asked).do === 'put'
@@ -106,7 +111,7 @@ function leaderPromise(n: number, followers: number): SizesPromise {
   return { on, text, kept: false }
 }
 
-/** Why the chances of a stale get are not shown; undefined where they are. */
+/** Explains why the chance of a stale read does not apply to a scheme. Returns undefined for quorums. */
 export function whyNoChances(scheme: QuorumConfig['scheme']): string | undefined {
   if (scheme === 'leader')
     return 'This table applies only to quorums. Here the leader handles every read and write of a key, so there are no read or write quorums.'

@@ -2,42 +2,48 @@ import type { Name } from '../../../protocols/quorum/messages.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { type Side, sideOf } from './sides.ts'
 
-/** What stands on the stage. */
+/** The nodes shown on the stage. */
 export interface Cast {
-  /** The replicas of the key, in the order of its placement. */
+  /** The replicas of the key, in placement order. */
   readonly replicas: readonly Name[]
   /** Nodes that do not store the key. */
   readonly others: readonly Name[]
-  /** All of them from left to right: as the key's placement names them, else the same for every key. */
+  /**
+   * All storage nodes from left to right. They follow the key's explicit placement if it has one, and otherwise the
+   * scenario's order.
+   */
   readonly order: readonly Name[]
-  /** Clients above the replicas: those that put. */
+  /** The clients above the replicas: the writers. */
   readonly top: readonly Name[]
-  /** Clients below the replicas: those that get. */
+  /** The clients below the replicas: those that only read. */
   readonly bottom: readonly Name[]
-  /** Whether a note stands under each replica. */
+  /** Whether each replica has a note below it. */
   readonly noted: boolean
   /**
-   * The sides of a cut, from left to right: of the one in force, else of one to come or past, so that nobody moves when
-   * the network is cut. Empty where it never is.
+   * The sides of the current partition, from left to right. Without a current partition, the sides of a past or future
+   * one are used, so that no node moves when the partition starts. Empty if the run has no partition.
    */
   readonly sides: readonly Side[]
   readonly isCut: boolean
 }
 
-/** A gap between the replicas of the key and the other nodes, and between the sides of a cut, in parts of the spacing. */
+/**
+ * The gap between the key's replicas and the other nodes, and the gap between the sides of a partition, as fractions of
+ * the spacing.
+ */
 const GAP = 0.45
 const CUT_GAP = 0.5
 
-/** The nodes that store in their order, each with its slot; half a slot is the middle of the first. */
+/** The storage nodes in order, each with its slot. A node's center is at its slot plus 0.5. */
 export interface Row {
   readonly names: readonly Name[]
   readonly slotOf: ReadonlyMap<Name, number>
   readonly slots: number
-  /** Between which slots the sides of a cut meet. */
+  /** The slot coordinates of the boundaries between the sides of a partition. */
   readonly cuts: readonly number[]
 }
 
-/** The replicas of the key before the other nodes; each side of a cut by itself, with room for its clients. */
+/** Orders the nodes by partition side. Within each side, the key's replicas come first. */
 export function rowOf({ replicas, order, sides }: Cast): Row {
   const groups = sides.length === 0 ? [undefined] : sides
   const slotOf = new Map<Name, number>()
@@ -55,24 +61,24 @@ export function rowOf({ replicas, order, sides }: Cast): Row {
     for (const name of mine) slotOf.set(name, slots++)
     if (mine.length > 0 && rest.length > 0) slots += GAP
     for (const name of rest) slotOf.set(name, slots++)
-    // Clients that are alone.
+    // Reserve a slot for a side that has only clients.
     if (mine.length + rest.length === 0) slots++
   }
   return { names: [...slotOf.keys()], slotOf, slots, cuts }
 }
 
-/** Where a slot begins. */
+/** Returns the x coordinate of a slot's left edge. */
 export const xOf = (slot: number, { slots }: Row, spacing: number, middle: Point): number =>
   middle.x + (slot - slots / 2) * spacing
 
-/** A part of the stage's width, with the clients that stand in it. */
+/** A horizontal range of the stage, and the clients that belong in it. */
 export interface Zone {
   readonly left: number
   readonly right: number
   holds(name: Name): boolean
 }
 
-/** Each side of a cut has its part of the width; the whole network has all of it. */
+/** Returns one zone for each side of a partition, or a single full-width zone if there is no partition. */
 export function zones(
   { sides }: Cast,
   row: Row,
@@ -91,7 +97,7 @@ export function zones(
   }))
 }
 
-/** Where the nodes that store stand. */
+/** Returns the center of each storage node. */
 export function rowPlaces(row: Row, spacing: number, middle: Point): Map<Name, Point> {
   return new Map(
     row.names.map((name) => [

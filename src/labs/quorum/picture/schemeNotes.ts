@@ -3,15 +3,15 @@ import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { Name, ReplicaState } from '../../../protocols/quorum/messages.ts'
 import { appliedBy, outOfOrder } from './applied.ts'
 
-/** What stands under a replica where puts are ordered by a leader, or by nobody. */
+/** The note below a replica in the leader and unordered schemes. */
 export interface SchemeNote {
   readonly text: string
   readonly leads: boolean
-  /** It applied updates in another order than the others. */
+  /** Whether the replica applied updates in a different order from the others. */
   readonly differs: boolean
 }
 
-/** The replica that leads a key: of the latest term that somebody leads; before anybody has heard of it, the first. */
+/** Returns the leader of a key with the highest term. Until a replica has become leader, returns the first replica. */
 export function leaderAt(
   frame: Frame<unknown>,
   replicas: readonly Name[],
@@ -25,7 +25,7 @@ export function leaderAt(
   return orders.toSorted((a, b) => b.term - a.term)[0] ?? (first === undefined ? undefined : { name: first, term: 1 })
 }
 
-/** The notes under the replicas of a key; none with quorums, where versions say it all. */
+/** Returns the notes below the replicas of a key. The quorum scheme has none, because versions determine the order. */
 export function schemeNotes(
   frame: Frame<unknown>,
   scheme: QuorumConfig['scheme'],
@@ -50,16 +50,19 @@ export function schemeNotes(
   )
 }
 
-/** More updates than these are left out at the beginning. */
+/** Older updates are omitted. */
 const MOST = 3
 
-/** "a → b": what a copy has been. With a leader all have one order; a first value stands in the circle already. */
+/**
+ * Formats a replica's successive values as "a → b". Returns an empty string for a single value, which the circle
+ * already shows.
+ */
 export function changesText(values: readonly string[]): string {
   if (values.length < 2) return ''
   return `${values.length > MOST ? '… ' : ''}${values.slice(-MOST).join(' → ')}`
 }
 
-/** "1 a, 2 b"; "… 4 d, 5 e, 6 f". */
+/** Formats the numbered updates as "1 a, 2 b" or "… 4 d, 5 e, 6 f". */
 export function orderText(values: readonly string[]): string {
   const first = Math.max(0, values.length - MOST)
   const listed = values.slice(first).map((value, i) => `${first + i + 1} ${value}`)

@@ -19,7 +19,7 @@ import type {
 } from '../../../protocols/quorum/messages.ts'
 import { type Copy, covers, type Version, versionsIn } from '../../../protocols/quorum/versions.ts'
 
-/** A put as the figure shows it. */
+/** The view model of a put. */
 export interface ShownPut {
   readonly id: OperationId
   readonly client: Name
@@ -28,12 +28,12 @@ export interface ShownPut {
   readonly version: Version
   readonly status: Status
   readonly need: number
-  /** The acks that it returned ok with; else all that have come. */
+  /** The acks with which the put returned ok. For any other status, all acks received so far. */
   readonly acks: readonly Name[]
   readonly refused: readonly Name[]
 }
 
-/** A get as the figure shows it. */
+/** The view model of a get. */
 export interface ShownGet {
   readonly id: OperationId
   readonly client: Name
@@ -41,20 +41,20 @@ export interface ShownGet {
   readonly status: Status
   readonly need: number
   readonly asked: readonly Name[]
-  /** The answers that it returned with; while it is pending, those so far. */
+  /** The responses with which the get returned. While it is pending, the responses so far. */
   readonly answers: readonly Reply[]
-  /** What it returned; undefined while it is pending. */
+  /** The value that the get returned. Undefined while it is pending. */
   readonly copy: Copy | null | undefined
-  /** What it writes to replicas that lack it, if it does. */
+  /** The read repair that the get performs, if any. */
   readonly repair: Repair | null
 }
 
-/** The operations that a frame is about: the put that the replicas see last, and the get after it. */
+/** The operations that the figure shows: the current or latest put of a key, and the get that follows it. */
 export interface Shown {
   readonly key: string | undefined
   readonly put: ShownPut | undefined
   readonly get: ShownGet | undefined
-  /** Which of them the last step belongs to; the later one where it belongs to none. */
+  /** The operation that the last step belongs to. If it belongs to neither, the later operation. */
   readonly current: 'put' | 'get' | undefined
 }
 
@@ -69,7 +69,7 @@ export function shownOf(frame: Frame<unknown>): Shown {
   const isA = (verb: 'put' | 'get') => (about.description as Asked).do === verb
   const put = isA('put') ? about : last('put')
   const get = isA('get') ? about : last('get')
-  // What a get read before the put began says nothing about that put.
+  // A get that finished before the put started is irrelevant to that put.
   const isOver = get !== about && put !== undefined && get !== undefined && get.id < put.id
   const isStale = isOver && get.returned_us !== undefined
   return {
@@ -80,7 +80,7 @@ export function shownOf(frame: Frame<unknown>): Shown {
   }
 }
 
-/** The operation that the last step belongs to. */
+/** Returns the operation that the last step belongs to. */
 function eventOperation(frame: Frame<unknown>): Operation | undefined {
   const step = frame.last
   if (step === undefined) return undefined
@@ -92,7 +92,7 @@ function eventOperation(frame: Frame<unknown>): Operation | undefined {
   return begun?.node === step.node && begun?.invoked_us === step.time_us ? begun : undefined
 }
 
-/** A key that the replica of a step did not have before. */
+/** Returns a key that the step added to its replica, if any. */
 function gainedKey({ before, after }: Step<QuorumState>): string | undefined {
   if (before?.role !== 'replica' || after?.role !== 'replica') return undefined
   return Object.keys(after.copies).find((key) => !Object.hasOwn(before.copies, key))
@@ -120,7 +120,7 @@ function shownPut(frame: Frame<unknown>, operation: Operation): ShownPut {
     version: asked.version,
     status: result?.status ?? 'pending',
     need: asked.need,
-    // Of a put that failed, what replicas store later belongs to the picture, too.
+    // For a failed put, also show the replicas that stored it later.
     acks: (result?.status === 'ok' ? result.acks : state?.acks) ?? result?.acks ?? [],
     refused: state?.refused ?? [],
   }
@@ -144,12 +144,12 @@ function shownGet(frame: Frame<unknown>, operation: Operation): ShownGet {
   }
 }
 
-/** The replicas of the write set, as far as it is known: those that have acked. */
+/** Returns the replicas that have acknowledged the put so far. */
 export const writeSet = (put: ShownPut | undefined): readonly Name[] => put?.acks ?? []
 
 /**
- * The replicas of the read set: those that answered. A get that asked exactly as many as it needs has its
- * read set from the start.
+ * Returns the replicas that responded to the get. If the get asked exactly R replicas, returns those replicas from the
+ * start.
  */
 export function readSet(get: ShownGet | undefined): readonly Name[] {
   if (get === undefined) return []
@@ -157,14 +157,14 @@ export function readSet(get: ShownGet | undefined): readonly Name[] {
   return isFixed ? get.asked : get.answers.map(({ from }) => from)
 }
 
-/** How a replica's copy stands against the newest put of the key, or against several that do not know of each other. */
+/** How a replica's value compares with the newest put of the key, or with several concurrent newest puts. */
 export type Age =
   | { readonly kind: 'missing' | 'old' }
-  /** The copy holds only some of the latest concurrent versions. */
+  /** The replica holds only some of the latest concurrent versions. */
   | { readonly kind: 'partial'; readonly held: number; readonly latest: number }
   | { readonly kind: 'current'; readonly siblings: number }
 
-/** The age of a copy; undefined where the key has never been put. */
+/** Returns the freshness of a replica's value, or undefined if the key has never been written. */
 export function ageOf(copy: Copy | undefined, latest: readonly Version[]): Age | undefined {
   if (latest.length === 0) return undefined
   if (copy === undefined) return { kind: 'missing' }
@@ -189,7 +189,7 @@ export function formatAge(age: Age | undefined): string {
   }
 }
 
-/** The newest versions that were ever put under a key: one, but for concurrent ones with vector clocks. */
+/** Returns the newest versions written to a key. There are several only if vector clocks detect concurrent writes. */
 export function latestVersions(frame: Frame<unknown>, key: string | undefined): Version[] {
   const puts = frame.operations.filter(({ description }) => {
     const asked = description as Asked
@@ -198,7 +198,7 @@ export function latestVersions(frame: Frame<unknown>, key: string | undefined): 
   return latestPuts(puts).map(versionOf)
 }
 
-/** What a client asked last about a key, as far as the figure can show it. */
+/** Returns the view model of a client's latest operation on a key. */
 export function lastOf(frame: Frame<unknown>, client: Name, key: string | undefined): ShownPut | ShownGet | undefined {
   const last = frame.operations.findLast(
     ({ node, description }) => node === client && (description as Asked).key === key,

@@ -2,16 +2,16 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { connectedComponents } from '../../../engine/network/partition.ts'
 import type { Name } from '../../../protocols/quorum/messages.ts'
 
-/** One side of a cut in force. */
+/** One side of a network partition. */
 export interface Side {
-  /** "A", "B", … in the order of the cut. */
+  /** "A", "B" and so on, in the order of the partition's groups. */
   readonly letter: string
   readonly members: readonly Name[]
 }
 
 /**
- * The sides of the cut in force, in its order; a node that the cut does not name is alone. Empty while the network is
- * whole. Overlapping groups form one side.
+ * Returns the sides of the current partition, or an empty list if there is none. Overlapping groups form one side. A
+ * node that is in no group forms its own side.
  */
 export function sidesOf({
   networkPartition,
@@ -30,6 +30,6 @@ export function sidesOf({
 /** "A" … "Z", then numbers. */
 const letterOf = (index: number): string => (index < 26 ? String.fromCharCode(65 + index) : String(index + 1))
 
-/** The side that a node is on; undefined while the network is whole. */
+/** Returns the side that contains a node, or undefined if there is no partition. */
 export const sideOf = (sides: readonly Side[], name: Name): Side | undefined =>
   sides.find(({ members }) => members.includes(name))

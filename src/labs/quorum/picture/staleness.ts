@@ -17,25 +17,30 @@ import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { messagesOf } from './operationMessages.ts'
 import type { ShownGet } from './shown.ts'
 
-/** A put that a get should have seen: it had returned ok before the get began, and came after that of its answer. */
+/**
+ * A put that a get should have seen: it returned ok before the get began, and it is more recent than the value that the
+ * get returned.
+ */
 export interface MissedPut {
   readonly id: OperationId
   readonly value: string
   readonly version: Version
-  /** The replicas whose acks it returned with. */
+  /** The replicas that had acknowledged the put when it returned. */
   readonly acks: readonly Name[]
-  /** The step that brought the last of these acks. */
+  /** The step in which the last of these acks arrived. */
   readonly returnedStep: number
-  /** Its version looks older than what the get returned, so replicas that had both kept the other: a clock is wrong. */
+  /**
+   * Whether clock skew made the put's version look older than the returned value, so the replicas discarded the put.
+   */
   readonly isDropped: boolean
 }
 
-/** What brings a put's acks: that of a replica, or the answer of the leader. */
+/** The messages that acknowledge a put: a replica's ack or the leader's reply. */
 const REPLIES: ReadonlySet<QuorumMessage['kind']> = new Set(['ack', 'reply'])
 
 /**
- * What a stale get has missed; undefined where it is fresh, or has not returned ok. The clients cannot know it:
- * each sees only its own messages.
+ * Returns the put that a stale get missed, or undefined if the get is fresh or has not returned ok. This needs global
+ * knowledge, because each client sees only its own messages.
  */
 export function missedBy(frame: Frame<unknown>, get: Pick<ShownGet, 'id' | 'key'> | undefined): MissedPut | undefined {
   const operation = get && operationIn(frame.operations, get.id)
@@ -68,11 +73,11 @@ export function missedBy(frame: Frame<unknown>, get: Pick<ShownGet, 'id' | 'key'
   }
 }
 
-/** Without clocks of vectors the version alone says which of two copies stays. */
+/** Without vector clocks, the version order alone decides which of two values a replica keeps. */
 const isOlder = (version: Version, than: Copy | null) =>
   than !== null && version.clock === undefined && compareVersions(version, than.version) < 0
 
-/** Why a get is stale, in a sentence or two. */
+/** Explains in two sentences why a get is stale. */
 export function staleText(get: ShownGet, missed: MissedPut, places: StepPlaces): string {
   const { value, acks, returnedStep, isDropped } = missed
   const step = formatStepNumber(places, returnedStep)
@@ -85,11 +90,11 @@ export function staleText(get: ShownGet, missed: MissedPut, places: StepPlaces):
   return `The write of ${value} completed on ${listed(acks)} at step ${step}. This later read used only ${listed(answered)}, ${reason}.`
 }
 
-/** The same in a few words. */
+/** Explains in a few words why a get is stale. */
 export const whereText = ({ value, isDropped }: MissedPut): string =>
   isDropped ? `${value} has an older timestamp` : `missed the write of ${value}`
 
-/** More names than these are counted. */
+/** Further names are shown only as a count. */
 const MOST = 3
 
 /** "N1", "N1 and N2", "N1, N2 and N3", "N1, N2, N3 and 2 more". */

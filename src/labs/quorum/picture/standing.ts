@@ -5,10 +5,10 @@ import { messagesOf } from './operationMessages.ts'
 import type { ShownGet } from './shown.ts'
 import type { MissedPut } from './staleness.ts'
 
-/** How what a replica holds now stands to a get that has returned. */
+/** The reason why a completed get did not return the value that a replica now holds. */
 export interface Standing {
   readonly kind: 'notAsked' | 'messageLost' | 'answeredLate' | 'updatedSince'
-  /** It held what the get should have returned. */
+  /** Whether the replica had the value that the get should have returned. */
   readonly isMissed: boolean
 }
 
@@ -22,8 +22,8 @@ export const STANDING_LABELS: Readonly<Record<Standing['kind'], string>> = {
 const UPDATED_SINCE: Standing = { kind: 'updatedSince', isMissed: false }
 
 /**
- * What a replica had to do with a get that did not return the copy it holds: the get never asked it, its answer was lost
- * or came too late, or it has got the copy since. Undefined where the get has nothing to do with its copy.
+ * Determines why a get did not return a replica's current value: the get never asked the replica, the response was lost
+ * or too late, or the replica received the value afterward. Returns undefined if there is nothing to explain.
  */
 export function standingOf(
   frame: Frame<unknown>,
@@ -50,7 +50,7 @@ const kindOf = (message: unknown) => (message as QuorumMessage).kind
 
 const isNewer = (copy: Copy, than: Copy | null) => than === null || compareVersions(copy.version, than.version) > 0
 
-/** Whether the write of a put had reached a replica by a step. */
+/** Whether a put's write had reached a replica by the given step. */
 function hadItBy(step: number, frame: Frame<unknown>, { id }: MissedPut, name: Name): boolean {
   return messagesOf(frame, id).some(
     ({ to, message, endStep, lost }) =>
@@ -58,7 +58,7 @@ function hadItBy(step: number, frame: Frame<unknown>, { id }: MissedPut, name: N
   )
 }
 
-/** The step that brought the last of the answers that a get returned with. */
+/** Returns the step in which the last response used by a get arrived. */
 function returnStep(frame: Frame<unknown>, { id, answers }: ShownGet): number {
   const ends = messagesOf(frame, id).flatMap(({ from, message, endStep }) =>
     kindOf(message) === 'answer' && answers.some((one) => one.from === from) ? [endStep] : [],

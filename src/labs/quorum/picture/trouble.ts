@@ -5,14 +5,14 @@ import { whyText } from '../history/words.ts'
 import type { Shown } from './shown.ts'
 import { missedBy, staleText } from './staleness.ts'
 
-/** What is wrong with the answers on the figure, and why. */
+/** A wrong result in the figure, with its explanation. */
 export interface Trouble {
   readonly kind: 'stale' | 'notLinearizable'
   readonly label: string
   readonly why: string
 }
 
-/** That the get on the figure is stale; else that no order explains the answers about its key. */
+/** Reports that the displayed get is stale, or else that the history of its key is not linearizable. */
 export function troubleAt({ frame, recording, cursor }: Opened, { key, get }: Shown): Trouble | undefined {
   const missed = missedBy(frame, get)
   if (missed !== undefined && get !== undefined)

@@ -3,14 +3,14 @@ import type { Judgement } from '../../../protocols/quorum/judgement.ts'
 import type { Asked } from '../../../protocols/quorum/messages.ts'
 import { cut } from '../words.ts'
 
-/** Letters of a key that have room beside a check. */
+/** The number of characters of a key that fit in an invariant's label. */
 const KEY = 6
 
 /**
- * What a check says in place of its name while it is violated: which gets it is about, counted from the start of the
- * run, or which key.
+ * Returns the text that replaces an invariant's name while it is violated. It may identify a read by its position in
+ * the run, or a key.
  *
- * @param where the nodes or keys that the verdict names.
+ * @param where The nodes or keys that the verdict lists.
  */
 export function violationText(property: string, frame: Frame<unknown>, where: readonly unknown[]): string | undefined {
   switch (property) {
@@ -33,7 +33,7 @@ export function violationText(property: string, frame: Frame<unknown>, where: re
 
 const CHECKED_FIELDS = { FreshReads: 'fresh', SetsOverlap: 'overlaps', NoInventedValues: 'known' } as const
 
-/** The positions of the gets that violate a property, counted from 1 among all gets of the run. */
+/** Returns the positions of the gets that violate a property, counted from 1 among all gets of the run. */
 export function violatingGets(property: keyof typeof CHECKED_FIELDS, { operations }: Frame<unknown>): number[] {
   const gets = operations.filter(({ description }) => (description as Asked).do === 'get')
   return gets.flatMap(({ judgement }, i) => {

@@ -8,7 +8,7 @@ import { useCurves } from './useCurves.ts'
 
 const HEIGHT_px = 80
 
-/** How soon gets are answered, and fresh, with the delays of the scenario: two small plots for the rail. */
+/** Two small charts for the sidebar that show read latency and freshness with the scenario's delays. */
 export function Plots({ config, network }: { config: QuorumConfig; network: NetworkConfig }) {
   const { n, w, r } = config
   const legs = legsOf(config, network)
@@ -38,5 +38,5 @@ export function Plots({ config, network }: { config: QuorumConfig; network: Netw
   )
 }
 
-/** What is drawn, for those who read the page by machine. */
+/** Identifies the plotted sizes in a data attribute, for automated tools. */
 const sizesOf = ({ n, w, r }: { n: number; w: number; r: number }) => `${n} ${w} ${r}`

@@ -3,39 +3,41 @@ import { type Sizes, wars } from '../../../experiments/quorum/wars.ts'
 import type { Sample } from '../../../experiments/sample.ts'
 import type { Point } from '../../../ui/chart/picture.ts'
 
-/** What the plots are drawn from. */
+/** The quorum sizes and delays to simulate. */
 export interface PlotsAsked extends Sizes {
   readonly legs: Legs
 }
 
-/** A share of gets over time in milliseconds; to the end of its axis. */
+/** The fraction of gets as a function of time in milliseconds, up to the end of the axis. */
 export type CurvePoints = readonly Point[]
 
-/** What the plots show. */
+/** The simulated curves for read latency (`answered`) and freshness (`fresh`). */
 export interface PlotCurves {
   readonly answered: {
     readonly end_ms: number
-    /** By R: the first answer, the chosen R, all answers. */
+    /** The curves for R = 1, the chosen R, and R = N. */
     readonly byR: readonly { readonly r: number; readonly points: CurvePoints }[]
   }
   readonly fresh: {
     readonly end_ms: number
     readonly chosen: CurvePoints
-    /** W = R = 1. */
+    /** The curve for W = R = 1. */
     readonly least: CurvePoints
   }
 }
 
-/** Puts, each with a get after it, of each curve: fewer than an experiment's, enough for so small a drawing. */
+/**
+ * The number of put and get pairs simulated for each curve. It is lower than in an experiment, but enough for a small
+ * chart.
+ */
 export const PLOT_TRIALS = 20_000
-/** One seed for all of them, so that curves differ by their sizes alone. */
+/** All curves use the same seed, so they differ only because of their quorum sizes. */
 const SEED = 1
-/** Points of a curve. */
 const POINTS = 100
-/** The rest of a slow curve would squeeze all others. */
+/** The axes end near these percentiles, because the tail of a slow curve would compress all other curves. */
 const SEEN = { answered: 0.97, fresh: 0.98 } as const
 
-/** Draws puts and gets with the delays of a scenario, by the WARS model (Bailis et al. 2012, section 4). */
+/** Simulates puts and gets with a scenario's delays, using the WARS model (Bailis et al. 2012, section 4). */
 export async function plotCurves({ n, w, r, legs }: PlotsAsked, trials: number): Promise<PlotCurves> {
   const sampled = (sizes: Sizes) => wars({ ...sizes, legs, remote_ms: 0 }, trials, SEED, async () => {})
   const chosen = await sampled({ n, w, r })
@@ -63,10 +65,13 @@ export async function plotCurves({ n, w, r, legs }: PlotsAsked, trials: number):
   }
 }
 
-/** Where an axis can end, in powers of ten: numbers that are read off at a glance. */
+/** An axis ends at one of these numbers times a power of ten, so that it is easy to read. */
 const ROUND = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10] as const
 
-/** Where an axis ends: past a share of each sample, past the step of delays that are all the same, at a round number. */
+/**
+ * Returns a round number at least 10% above the given percentile of every sample. The margin keeps the step of a
+ * constant delay visible.
+ */
 function endOf(samples: readonly Sample[], share: number): number {
   const least = 1.1 * Math.max(...samples.map((sample) => sample.percentile(share)))
   if (!(least > 0)) return 0
@@ -75,8 +80,8 @@ function endOf(samples: readonly Sample[], share: number): number {
 }
 
 /**
- * The distribution function from 0 to `end_ms`. Its points are percentiles, so a step of it stands upright, however
- * many values are the same.
+ * Returns the cumulative distribution from 0 to `end_ms`. The points are percentiles, so many equal values give a
+ * vertical step.
  */
 function pointsOf(sample: Sample, end_ms: number): CurvePoints {
   const points: Point[] = [[0, sample.share(0)]]
@@ -84,7 +89,7 @@ function pointsOf(sample: Sample, end_ms: number): CurvePoints {
     const x = sample.percentile(i / POINTS)
     if (x > 0 && x <= end_ms) points.push([x, i / POINTS])
   }
-  // A step begins at the height that the curve had before it.
+  // Add a point so that each step starts at the curve's previous height.
   const upright = points.flatMap((point, i): Point[] => {
     const before = points[i - 1]
     const next = points[i + 1]

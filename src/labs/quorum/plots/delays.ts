@@ -4,7 +4,10 @@ import type { Legs } from '../../../experiments/quorum/fits.ts'
 import { delaysOf, FITS } from '../../../experiments/quorum/fits.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 
-/** The delays of a scenario's four legs: its own, or those of its network. Losses are left out. */
+/**
+ * Returns the delays of the four WARS legs. A leg without its own delay uses the network's delay. Message loss is
+ * ignored.
+ */
 export function legsOf({ legs }: Pick<QuorumConfig, 'legs'>, { latency_ms }: NetworkConfig): Legs {
   return {
     W: legs.W ?? latency_ms,
@@ -14,7 +17,7 @@ export function legsOf({ legs }: Pick<QuorumConfig, 'legs'>, { latency_ms }: Net
   }
 }
 
-/** The mean of a delay in milliseconds; infinite for a tail that has none. */
+/** Returns the mean of a delay in milliseconds. It is infinite for a Pareto distribution with alpha ≤ 1. */
 export function meanOf(latency: Latency): number {
   if (typeof latency === 'number') return latency
   switch (latency.kind) {
@@ -31,18 +34,21 @@ export function meanOf(latency: Latency): number {
   }
 }
 
-/** Least and greatest rate that the experiment takes, in 1/ms. */
+/** The range of rates that the experiment accepts, in 1/ms. */
 const RATES = { least: 0.001, most: 1000 } as const
 
-/** Where the same is measured with more trials. */
+/** A link to the experiment that measures the same curves with more trials. */
 export interface MeasuredElsewhere {
-  /** The address of the experiment with its values. */
+  /** The URL of the experiment, including its parameters. */
   readonly href: string
-  /** Whether its delays are those of the scenario; else exponential ones with the same means, as near as it has them. */
+  /**
+   * Whether the experiment uses the scenario's exact delays. Otherwise it uses exponential delays with the closest
+   * allowed means.
+   */
   readonly exact: boolean
 }
 
-/** The experiment on staleness with the sizes and delays of a scenario. */
+/** Returns a link to the staleness experiment with a scenario's sizes and delays. */
 export function measuredElsewhere({ n, w, r }: Pick<QuorumConfig, 'n' | 'w' | 'r'>, legs: Legs): MeasuredElsewhere {
   const names = ['W', 'A', 'R', 'S'] as const
   const fit = FITS.find((name) => name !== 'exponential' && name !== 'WAN' && isFit(name, legs))
@@ -63,7 +69,7 @@ export function measuredElsewhere({ n, w, r }: Pick<QuorumConfig, 'n' | 'w' | 'r
   return { href: `#/quorum/experiments/pbs/${new URLSearchParams(values)}`, exact }
 }
 
-/** Whether the legs are those of a published fit, number by number. */
+/** Whether the delays have the same parameters as one of the published distributions. */
 function isFit(fit: (typeof FITS)[number], legs: Legs): boolean {
   const fitted = delaysOf(fit, { W: 1, A: 1, R: 1, S: 1 }).legs
   return JSON.stringify(numbersOf(fitted)) === JSON.stringify(numbersOf(legs))
@@ -74,7 +80,7 @@ const numbersOf = ({ W, A, R, S }: Legs) =>
     typeof latency === 'number' || latency.kind !== 'mixture' ? sortedFields(latency) : latency.parts.map(sortedFields),
   )
 
-/** The fields in the order of their names, numbers as they are read off; as files may write them either way. */
+/** Sorts the fields by name and rounds numbers to four digits, so that equivalent notations compare as equal. */
 function sortedFields(latency: object | number): unknown {
   if (typeof latency === 'number') return latency
   return Object.entries(latency)

@@ -2,7 +2,7 @@ import type { ChartAxis, Curve, Picture } from '../../../ui/chart/picture.ts'
 import type { CurvePoints } from './curves.ts'
 import type { Drawn } from './useCurves.ts'
 
-/** A little more than 1, so that names have room above curves that reach it. */
+/** The axis extends slightly above 1, so that labels fit above curves that reach 1. */
 const SHARE: ChartAxis = { label: 'Fraction of reads', scale: 'linear', from: 0, to: 1.12, written: [0, 1] }
 
 const time = (end_ms: number | undefined): ChartAxis => ({
@@ -12,13 +12,16 @@ const time = (end_ms: number | undefined): ChartAxis => ({
   to: end_ms ?? 30,
 })
 
-/** How many gets have their R answers within t. Axes alone where nothing is drawn yet. */
+/**
+ * Returns the chart of the fraction of gets that have R responses within time t. It has only axes until a result
+ * exists.
+ */
 export function answeredPicture(drawn: Drawn | undefined): Picture {
   const { answered } = drawn?.curves ?? {}
   const chosen = drawn?.asked.r
   const byR = answered?.byR ?? []
   const own = byR.find(({ r }) => r === chosen)
-  // Answers that take the same time to the microsecond all come at once, and so do all of these gets.
+  // If all responses take exactly the same time, every R gives the same curve, so duplicates are removed.
   const others = byR.filter(({ r, points }) => r !== chosen && !sameCurve(points, own?.points))
   const isAlone = byR.length > 1 && others.length === 0
   const curves: Curve[] = others.map(({ r, points }, i) => ({
@@ -39,7 +42,10 @@ export function answeredPicture(drawn: Drawn | undefined): Picture {
   return { title: 'Reads completed within t ms', x: time(answered?.end_ms), y: SHARE, curves }
 }
 
-/** How many gets that start t after a put has returned are fresh. Axes alone where nothing is drawn yet. */
+/**
+ * Returns the chart of the fraction of gets that are fresh when they start at time t after a put returned. It has only
+ * axes until a result exists.
+ */
 export function freshPicture(drawn: Drawn | undefined): Picture {
   const title = 'Fresh reads t ms after a write'
   const { fresh } = drawn?.curves ?? {}
@@ -49,7 +55,7 @@ export function freshPicture(drawn: Drawn | undefined): Picture {
   const { end_ms } = fresh
   const own: Curve = {
     ...now,
-    // With constant delays the last write arrives with the first ack, as far as none is lost.
+    // With constant delays, every write has arrived before the first ack, unless a write is lost.
     name: w + r > n ? `${sizes}, always` : isAlways(fresh.chosen) ? 'if no write is lost' : sizes,
     points: fresh.chosen,
   }
@@ -64,11 +70,11 @@ export function freshPicture(drawn: Drawn | undefined): Picture {
   return { title, x: time(end_ms), y: SHARE, curves: isLeast ? [own] : [least, own] }
 }
 
-/** The chosen sizes. Their name stands above all curves, for between two others it has no room. */
+/** The style for the chosen sizes. The label goes above all curves, because it does not fit between two of them. */
 const now = { shape: 'line', tone: 'now', mark: 0 } as const
 const beside = { shape: 'line', tone: 'reference' } as const
 
-/** When a curve reaches a share. */
+/** Returns the time at which a curve reaches a fraction. */
 const timeOf = (points: CurvePoints, share: number) => points.find(([, y]) => y >= share)?.[0]
 
 const isAlways = (points: CurvePoints) => points.every(([, y]) => y === 1)

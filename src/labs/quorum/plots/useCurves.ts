@@ -1,18 +1,18 @@
 import { useEffect, useState } from 'react'
 import type { PlotCurves, PlotsAsked } from './curves.ts'
 
-/** A moment in which a slider may have gone on. */
+/** Waits briefly, because the user may still be moving a slider. */
 const PAUSE_ms = 120
 
-/** Curves with what they were asked for. */
+/** The simulated curves, with the request that produced them. */
 export interface Drawn {
   readonly asked: PlotsAsked
   readonly curves: PlotCurves
 }
 
 /**
- * The curves of the plots, drawn in a thread of their own. Until new ones are there, the last ones stay; undefined
- * before there are any.
+ * Simulates the curves in a worker. Returns the previous result until a new one arrives, and undefined before the first
+ * result.
  */
 export function useCurves(asked: PlotsAsked): Drawn | undefined {
   const [drawn, setDrawn] = useState<Drawn>()
@@ -27,7 +27,7 @@ export function useCurves(asked: PlotsAsked): Drawn | undefined {
         end()
         setDrawn({ asked: wanted, curves: data })
       })
-      // Without its thread the plots stay empty; the rest of the page needs nothing of them.
+      // If the worker fails, the charts stay empty. The rest of the page does not depend on them.
       worker.addEventListener('error', (event) => {
         event.preventDefault()
         end()

@@ -1,6 +1,6 @@
 import { PLOT_TRIALS, type PlotsAsked, plotCurves } from './curves.ts'
 
-/** The thread of one pair of plots: the first message is what they are drawn from, the answer their curves. */
+/** The worker for one pair of charts. It receives one request and replies with the curves. */
 self.addEventListener(
   'message',
   ({ data }: MessageEvent<PlotsAsked>) => void plotCurves(data, PLOT_TRIALS).then((curves) => self.postMessage(curves)),

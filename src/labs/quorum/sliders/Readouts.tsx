@@ -7,7 +7,7 @@ import { RuleVerdict } from './RuleVerdict.tsx'
 import { formatMajority, formatMissCount, isMajority } from './text.ts'
 import type { QuorumSizes } from './worstCase.ts'
 
-/** The consequences of the chosen sizes, and the chance of a stale read for every other W and R. */
+/** Shows the consequences of the chosen sizes, and the chance of a stale read for every other W and R. */
 export function Readouts({ sizes, onChoose }: { sizes: QuorumSizes; onChoose(change: Partial<QuorumSizes>): void }) {
   const { n, w, r } = sizes
   const chance = missProbability(n, w, r)

@@ -78,7 +78,7 @@ function Drawing({ sizes, size }: { sizes: QuorumSizes; size: Size }) {
   )
 }
 
-/** The two ends of an arrow as "x,y": first at the client, then at the edge of the replica. */
+/** Returns the two ends of an arrow as "x,y": first at the client, then at the edge of the replica. */
 function arrowEnds(layout: WorstCaseLayout, client: Rect, quorum: readonly number[], replica: number): string[] {
   const { centers, centerY, radius } = layout
   const spacing = Math.min(72, (client.width - 40) / quorum.length)
@@ -93,10 +93,10 @@ function arrowEnds(layout: WorstCaseLayout, client: Rect, quorum: readonly numbe
 
 /** The average width of a character in the label of a quorum, in pixels. */
 const CHARACTER_WIDTH = 8.3
-/** The width of an outline that holds "Write quorum, W = 10". */
+/** The outline width needed for the label "Write quorum, W = 10". */
 const MIN_LABEL_SPAN = 210
 
-/** The longest label that fits on the bottom edge of an outline. */
+/** Draws the longest label that fits on the bottom edge of an outline. */
 function QuorumLabel({ outline, names, size }: { outline: Rect; names: readonly string[]; size: string }) {
   const fits = (text: string) => text.length * CHARACTER_WIDTH + 40 <= outline.width
   const label = names.map((name) => `${name}, ${size}`).find(fits) ?? size

@@ -12,11 +12,11 @@ export interface Rect {
 export interface WorstCaseLayout {
   readonly writer: Rect
   readonly reader: Rect
-  /** Whether a client's name and its call need a line each. */
+  /** Whether a client's name and its call each need their own line. */
   readonly hasTwoLines: boolean
   readonly writeQuorum: Rect
   readonly readQuorum: Rect
-  /** The x of each replica's center. */
+  /** The x coordinate of each replica's center. */
   readonly centers: readonly number[]
   readonly centerY: number
   readonly radius: number

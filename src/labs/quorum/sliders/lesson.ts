@@ -3,7 +3,7 @@ import { setSliderSizes, watchSliderRun } from './sliderRun.ts'
 import { formatSizeChange } from './text.ts'
 import { NEW_VALUE, oppositeSizes, type QuorumSizes, worstCase } from './worstCase.ts'
 
-/** The lesson of a slider run. It suggests the nearest sizes with the opposite outcome. */
+/** Returns the lesson for a slider run. It suggests the nearest sizes with the opposite outcome. */
 export function sliderLesson(sizes: QuorumSizes): Lesson {
   const { isStale } = worstCase(sizes)
   const change = formatSizeChange(sizes, oppositeSizes(sizes))

@@ -6,15 +6,17 @@ import { counted } from '../../../protocols/quorum/words.ts'
 import { namesText, replicaName } from '../explore/pair.ts'
 import { KEY, NEW_VALUE, OLD_VALUE, type QuorumSizes, worstCase } from './worstCase.ts'
 
-/** The built-in scenario that opens on the sliders. Its file is `sliderScenario` for N = 3, W = 2 and R = 2. */
+/**
+ * The built-in scenario that opens on the sliders. Its file equals `buildSliderScenario` for N = 3, W = 2 and R = 2.
+ */
 export const SLIDER_SCENARIO = 'quorum-sliders'
 
 /** The step after which every replica stores the old value: one call, N writes and N acknowledgments. */
 export const setupEndStep = (n: number): number => 2 * n + 1
 
 /**
- * Plays the worst case: the old value is on every replica, the new value reaches only the write quorum, and the read
- * asks the replicas that share the fewest members with it.
+ * Builds the worst case: every replica has the old value, the new value reaches only the write quorum, and the read
+ * quorum overlaps the write quorum as little as possible.
  */
 export function sliderScenario(sizes: QuorumSizes): Scenario {
   const { n, w, r } = sizes

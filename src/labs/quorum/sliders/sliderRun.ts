@@ -11,7 +11,7 @@ import type { QuorumSizes } from './worstCase.ts'
 
 withGeneratedKeySteps.add(SLIDER_SCENARIO)
 
-/** Whether the open run plays the worst case of its sizes. Any other setting or a user action makes this false. */
+/** Whether the open run is the worst case for its sizes. Any other edit or any user action makes this false. */
 export function isSliderRun(opened: Opened): boolean {
   const { scenario, branch } = opened
   if (builtInNameOf(opened) !== SLIDER_SCENARIO || branch !== 0) return false
@@ -20,9 +20,9 @@ export function isSliderRun(opened: Opened): boolean {
 }
 
 /**
- * Replaces the open slider run with the one for other sizes. W and R are lowered to N if necessary.
+ * Replaces the open slider run with the run for other sizes. W and R are lowered to N if necessary.
  *
- * @param cursor the step to show. By default, the step number stays.
+ * @param cursor The step to show. By default, the step number does not change.
  */
 export function setSliderSizes(change: Partial<QuorumSizes>, cursor?: number): void {
   editScenario(

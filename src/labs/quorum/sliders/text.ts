@@ -16,7 +16,7 @@ export function formatHeadline(sizes: QuorumSizes): Sentence {
   return say`${change('A read cannot be stale')}, because the quorums always overlap. Even in the worst case, the read asks ${asked} the new value.`
 }
 
-/** The sizes that differ, such as "W = 2 and R = 1". */
+/** Formats the sizes that differ, such as "W = 2 and R = 1". */
 export const formatSizeChange = (from: QuorumSizes, to: QuorumSizes): string =>
   (['n', 'w', 'r'] as const)
     .filter((name) => to[name] !== from[name])
@@ -33,7 +33,7 @@ export function formatOpposite(sizes: QuorumSizes): string {
     : `With ${changes}, the quorums would overlap at replica ${namesText(overlap)}.`
 }
 
-/** The count behind the chance of a stale read: C(N − W, R) of the C(N, R) read quorums. */
+/** Describes the count behind the chance of a stale read: C(N − W, R) of the C(N, R) read quorums. */
 export function formatMissCount({ n, w, r }: QuorumSizes): string {
   const [misses, all] = [choose(n - w, r), choose(n, r)]
   if (all === 1) return 'The read asks every replica, so it cannot miss the write.'
@@ -49,7 +49,7 @@ export const formatMajority = (sizes: QuorumSizes): string =>
     ? 'Any two write quorums overlap, so only one side of a network partition can accept writes.'
     : 'Two write quorums need not overlap, so both sides of a network partition may accept writes.'
 
-/** The figure for screen readers. */
+/** Describes the figure for screen readers. */
 export function formatFigureLabel(sizes: QuorumSizes): string {
   const { write, read, overlap, isStale, result } = worstCase(sizes)
   const outcome = isStale ? 'They do not overlap' : `They overlap in ${namesText(overlap)}`

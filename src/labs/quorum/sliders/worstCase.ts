@@ -27,7 +27,7 @@ export function worstCase(sizes: QuorumSizes): WorstCase {
   return { write: pair.write, read: pair.read, overlap, isStale, result: isStale ? OLD_VALUE : NEW_VALUE }
 }
 
-/** Nearby sizes with the opposite outcome. R changes if that is enough, then W, then N. */
+/** Returns nearby sizes with the opposite outcome. It changes R if that is enough, and otherwise W or N. */
 export function oppositeSizes({ n, w, r }: QuorumSizes): QuorumSizes {
   if (w + r <= n) return { n, w, r: n - w + 1 }
   if (w < n) return { n, w, r: n - w }

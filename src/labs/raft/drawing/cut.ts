@@ -2,7 +2,10 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { groupsByNode, hasOverlap, type NetworkPartition, separates } from '../../../engine/network/partition.ts'
 import type { Plan, Seat } from './plan.ts'
 
-/** The heights at which a cut runs between rows; where these lines alone would mislead, the number of each node's side. */
+/**
+ * Returns the y coordinates of the partition lines between rows. If the lines alone would be misleading, also returns
+ * each node's group number.
+ */
 export function cutOf(
   cut: NetworkPartition | undefined,
   { seats, top, pitch }: Plan,

@@ -3,19 +3,22 @@ import { type NetworkPartition, separates } from '../../../engine/network/partit
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
 import type { Point } from '../../../scene/geometry.ts'
 
-/** What a run comes to. The plan has room for it from the start, so that nothing moves. */
+/**
+ * The longest log and the highest term in a run. The layout reserves space for them from the start, so that nothing
+ * moves later.
+ */
 export interface Extent {
   readonly entries: number
   readonly term: number
-  /** Clients sit on their side of it. */
+  /** The run's first network partition. Each client is drawn on its own side of the partition. */
   readonly cut?: NetworkPartition | undefined
 }
 
 export interface Seat extends Point {
-  /** Half its height. */
+  /** Half of the node's height. */
   readonly radius: number
   readonly width: number
-  /** A server's number; clients are before the first, or after the last. */
+  /** A server's row index. For a client, -1 (above the first row) or the number of servers (below the last row). */
   readonly row: number
 }
 
@@ -23,7 +26,7 @@ export interface Plan {
   readonly width: number
   readonly height: number
   readonly seats: ReadonlyMap<Address, Seat>
-  /** Where the first row begins, and how high one is. */
+  /** The y coordinate of the top of the first row. */
   readonly top: number
   readonly pitch: number
   readonly isNarrow: boolean
@@ -34,7 +37,10 @@ export interface Plan {
 
 const COUNTS = 112
 
-/** Servers stand around an oval, each level with its log: one straight line shows a cut through both. */
+/**
+ * Places the servers around an oval, each at the height of its log. One straight line can then show a partition through
+ * both the servers and the logs.
+ */
 export function planOf(config: RaftConfig, extent: Extent, width: number, room: number): Plan {
   const { servers, clients } = config
   const isNarrow = width < 520
@@ -93,7 +99,10 @@ export function planOf(config: RaftConfig, extent: Extent, width: number, room: 
   }
 }
 
-/** The indices on screen. Of logs that are too long, a stretch with `index` in it, which moves by half its length. */
+/**
+ * Returns the log indices to show. If the logs are too long, returns a window that contains `index` and scrolls in
+ * steps of half its length.
+ */
 export function indicesAround({ columns }: Plan, index: number): number[] {
   const stride = Math.ceil(columns / 2)
   const before = Math.ceil(Math.max(0, index - columns) / stride) * stride

@@ -11,14 +11,14 @@ import type { Picture } from '../picture/picture.ts'
 import { cutOf } from './cut.ts'
 import type { Plan, Seat } from './plan.ts'
 
-/** How far a way bows to its right, the best first: question and answer pass each other. */
+/** How far a path may curve to its right, in order of preference. The curve keeps a request and its reply apart. */
 const BOWS = [14, 44, -44, 80, -80, 120, -120]
 const PROBES = [0.15, 0.3, 0.4, 0.5, 0.6, 0.7, 0.85]
 const MOST_WORDED = 4
 
 function wayOf({ seats, x: { heads } }: Plan, sender: Address, receiver: Address): Curve {
   const ends = [seats.get(sender), seats.get(receiver)] as [Seat, Seat]
-  // A client is reached at its left end, away from the logs.
+  // Messages connect to the left end of a client, away from the logs.
   const [a, b] = ends.map((seat) => ({ ...seat, x: seat.x - seat.width / 2 + seat.radius })) as [Seat, Seat]
   const others = [...seats.values()].filter((seat) => !ends.includes(seat))
   const [middle, length] = [lerp(a, b, 0.5), distance(a, b) || 1]
@@ -30,13 +30,16 @@ function wayOf({ seats, x: { heads } }: Plan, sender: Address, receiver: Address
   return ways.find((way) => PROBES.every((t) => isFree(pointAt(way, t)))) ?? (ways[0] as Curve)
 }
 
-/** A way as far as the last of these lines that it would cross. */
+/** Truncates a path at the last of the given horizontal lines that it crosses. */
 function upTo(lines: readonly number[], way: Curve): Curve {
   const parts = lines.map((y) => (y - way.from.y) / (way.to.y - way.from.y)).filter((t) => t > 0 && t < 1)
   return parts.length > 0 ? section(way, 0, Math.max(...parts)) : way
 }
 
-/** The messages on their way, the most important last. A heartbeat is a dot unless the step is about it. */
+/**
+ * Lays out the in-flight messages, the most important last. A heartbeat is drawn as a dot unless it is the subject of
+ * the step.
+ */
 export function trafficOf({ frame }: Picture, plan: Plan, hasBeats: boolean): DrawnMessage[] {
   const { lines } = cutOf(frame.networkPartition, plan)
   const shown = shownMessages(frame)

@@ -8,11 +8,11 @@ import styles from './figure.module.css'
 
 const CUT_WIDTH = 112
 
-/** What holds for all: the cut, that timers are held, and how to read a log. */
+/** Draws the annotations for the whole cluster: the network partition, the "timers frozen" label and the log legend. */
 export function Conditions({ picture: { frame }, plan }: { picture: Picture; plan: Plan }) {
   const { lines, sides } = cutOf(frame.networkPartition, plan)
   const { width, height, x, isNarrow } = plan
-  // Between low rows the name of a cut would touch their words: it then stands under the logs.
+  // If the rows are short, the partition label would touch their text, so it goes below the logs instead.
   const isNamed = !isNarrow && plan.pitch >= 68
   const held = isHeld(frame)
   const free = width - x.logs - (held ? 120 : 0)

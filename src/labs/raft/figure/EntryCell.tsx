@@ -6,7 +6,7 @@ import type { Size } from '../../../ui/useSize.ts'
 import { membersWords } from '../picture/words.ts'
 import styles from './figure.module.css'
 
-/** An entry of a log: its term, and its command where that has room. */
+/** Draws one log entry with its term and, if there is space, its command. */
 export function EntryCell({
   entry: { term, command },
   is,

@@ -12,7 +12,9 @@ interface RowProps {
   readonly indices: readonly number[]
 }
 
-/** The logs under each other, index by index. Where they are too long, the end of that of `about` is in sight. */
+/**
+ * Draws the logs in rows, aligned by index. If they are too long, the end of the log of `focusedServer` stays visible.
+ */
 export function Logs({ picture, plan, about }: { picture: Picture; plan: Plan; about?: Address | undefined }) {
   const { servers } = picture
   const { x, cell, top, pitch } = plan
@@ -100,7 +102,7 @@ function Entries({ seen: { s, log, kept, deleted, committedBefore }, plan: { x, 
         .filter((index) => index > saved)
         .map((index) => {
           const [entry, gone] = [log[index - 1], deleted[index - 1 - kept]]
-          // An entry shares its place with the one that it has just replaced.
+          // A new entry shares its cell with the entry that it has just replaced.
           const box = {
             x: endOf(index - 1),
             y,

@@ -7,7 +7,7 @@ import { displayedRole, type Picture, type Seen } from '../picture/picture.ts'
 import { isCampaigning, requestsOf } from '../picture/words.ts'
 import styles from './figure.module.css'
 
-/** Servers with their timers, and clients with their last request. */
+/** Draws the servers with their election timers, and the clients with their latest request. */
 export function Nodes({
   picture: { servers, config, frame },
   plan,
@@ -78,7 +78,7 @@ function ServerMark({ seen, seat, isChosen }: { seen: Seen; seat: Seat; isChosen
   const { name, s, isUp, left } = seen
   const { radius } = seat
   const role = displayedRole(seen)
-  // The name keeps its line whether or not something stands below it.
+  // The name stays at the same height whether or not there is a second line below it.
   const hasTwoLines = radius >= 28
   const below = hasTwoLines && (role === 'leader' ? 'leads' : left && `${left.ms} ms`)
   const size = radius > 20 && name.length < 4 ? 17 : 13

@@ -16,7 +16,7 @@ import { Rail } from './Rail.tsx'
 import { FILES, type Stories, storiesOf } from './runs.ts'
 import { sentenceOf } from './words.ts'
 
-/** Figure 8 of the paper, from four runs: two endings, each with the own-term line and without it. */
+/** Figure 8 of the Raft paper, built from four runs: two endings, each with and without the current-term rule. */
 export function Figure8Page({ rest, keep }: PageProps) {
   const [place, change] = useAddressState(rest, keep, readPlace, formatPlace)
   useAddressFaults(rest, readAddress)

@@ -5,7 +5,10 @@ import { panelOf } from './picture.ts'
 import { ENDINGS, type Stories } from './runs.ts'
 import { consequenceOf, copiesText, ENTRY, fateOf } from './words.ts'
 
-/** The line does not choose between (d) and (e), a crash does: so there are four outcomes. */
+/**
+ * The table of outcomes. The timing of a crash, not the current-term rule, decides between (d) and (e), so there are
+ * four outcomes.
+ */
 export function Outcomes({ stories, place }: { stories: Stories; place: Place }) {
   const c = panelOf(stories.in, 'c')
   return (

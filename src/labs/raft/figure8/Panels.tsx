@@ -8,7 +8,7 @@ import { captionOf, ENTRY, fateOf, ROLE_LABELS } from './words.ts'
 const rowText = ({ log, role, commitIndex }: Row) =>
   `${termsOf({ log }).join(' ')} (${role === 'follows' ? '' : `${ROLE_LABELS[role]}, `}commitIndex ${commitIndex})`
 
-/** One part of the figure: a stop on the track, and the logs as they stand at its end. */
+/** One panel of the figure: a button that selects it, and the logs at the end of that part. */
 export function PanelFigure({ panel, isChosen, onChoose }: { panel: Panel; isChosen: boolean; onChoose(): void }) {
   const { part, rows, isLost } = panel
   return (

@@ -27,7 +27,7 @@ export function Rail({ story, part }: { story: Story; part: Part }) {
   )
 }
 
-/** The rule of commitment, with what each of its lines came to. */
+/** Shows the pseudocode of the commit rule, with the result of each line. */
 function Counting({ run, part }: { run: Run; part: Part }) {
   const notes = countingIn(run, part)
   const lines = raft

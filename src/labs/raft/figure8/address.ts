@@ -11,7 +11,7 @@ export interface Place {
   readonly line: Line
 }
 
-/** `part=d&line=out`. */
+/** Parses the page's part of the URL, such as `part=d&line=out`. */
 export function readAddress(rest: string): { readonly place: Place; readonly faults: readonly string[] } {
   const query = new Query(rest)
   const place = { part: query.oneOf('part', PARTS) ?? 'a', line: query.oneOf('line', namesOf(LINES)) ?? 'in' }

@@ -5,7 +5,7 @@ import type { RaftMessage, Server } from '../../../protocols/raft/state.ts'
 import type { Part } from './address.ts'
 import { countingStep, frameOf, type Run, type Story } from './runs.ts'
 
-/** The entry whose fate the figure is about. */
+/** The log entry that Figure 8 follows, which is either overwritten or committed in the end. */
 export const DISPUTED = { index: 2, term: 2 } as const
 
 const BEFORE = { a: 'a', b: 'a', c: 'b', d: 'c', e: 'c' } as const
@@ -14,7 +14,7 @@ export interface Row {
   readonly name: string
   readonly role: 'leads' | 'down' | 'follows'
   readonly log: Server['log']
-  /** The terms of the entries that it has deleted since the part before. */
+  /** The terms of the entries that the server has deleted since the previous panel. */
   readonly deleted: readonly number[]
   readonly commitIndex: number
 }
@@ -24,11 +24,14 @@ export interface Panel {
   readonly rows: readonly Row[]
   readonly leader: string
   readonly term: number
-  /** Of the disputed entry: who has it, and whether anybody has ever counted it as committed. */
+  /**
+   * The servers that store `FIGURE8_ENTRY`. `wasCommitted` is true if any server has ever treated that entry as
+   * committed.
+   */
   readonly holders: readonly string[]
   readonly wasCommitted: boolean
   readonly isLost: boolean
-  /** Whether its client has an answer. */
+  /** Whether the client that wrote the entry has received a reply. */
   readonly isAnswered: boolean
 }
 
@@ -69,7 +72,6 @@ export interface Ballot {
   }[]
 }
 
-/** The last election of a run. */
 export function ballotOf({ recording }: Run): Ballot {
   const asked = recording.messages.findLast(({ message }) => (message as RaftMessage).kind === 'requestVote')
   if (asked === undefined) throw new Error('The run has no election')
@@ -91,6 +93,6 @@ export function ballotOf({ recording }: Run): Ballot {
   }
 }
 
-/** What the leader's code found when it last counted copies, by the end of a part. */
+/** Returns the pseudocode notes from the leader's last replica count, up to the end of the given part. */
 export const countingIn = ({ recording }: Run, part: Part): readonly Note[] =>
   countingStep(recording, part)?.notes ?? []

@@ -17,15 +17,18 @@ export const FILES = ['raft-figure-8', 'raft-figure-8-lost', 'raft-figure-8-kept
 export interface Run {
   readonly scenario: Scenario
   readonly recording: Recording<RaftState>
-  /** Opens it where the leader of (c) counts a majority, and commits or does not. */
+  /**
+   * A link that opens the run at the step where the leader of panel (c) counts a majority and decides whether to
+   * commit.
+   */
   readonly link: string
 }
 
-/** The two ways in which the figure ends; they are the same up to (c). */
+/** The runs for the two endings of the figure. They are identical up to panel (c). */
 export type Story = Readonly<Record<Ending, Run>>
 export type Stories = Readonly<Record<Line, Story>>
 
-/** @param scenarios those of `FILES`. */
+/** @param scenarios The scenarios named in `FIGURE8_SCENARIOS`, in that order. */
 export function storiesOf(scenarios: readonly Scenario[]): Stories {
   const [d, lost, e] = scenarios.map((scenario, i) => runOf(scenario, FILES[i])) as [Run, Run, Run]
   return {
@@ -50,7 +53,10 @@ function runOf(scenario: Scenario, builtIn?: string): Run {
   return { scenario, recording, link: `#${path}` }
 }
 
-/** The paper draws each part just before the next one begins, or its leader crashes. */
+/**
+ * Returns the cursor at which a part ends. The paper shows each part just before the next part begins or its leader
+ * crashes.
+ */
 export function endOf({ steps }: Recording<RaftState>, part: Part): number {
   const first = steps.findIndex(({ milestone }) => milestone?.id === `(${part})`)
   const next = steps.findIndex(
@@ -64,7 +70,7 @@ export function frameOf(story: Story, part: Part): Frame<RaftState> {
   return recording.frame(endOf(recording, part))
 }
 
-/** Where the leader last counted copies, by the end of a part. */
+/** Returns the last step in which the leader counted replicas, up to the end of the given part. */
 export const countingStep = (recording: Recording<RaftState>, part: Part): Step<RaftState> | undefined =>
   recording.steps
     .slice(0, endOf(recording, part))

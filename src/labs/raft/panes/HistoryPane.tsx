@@ -3,7 +3,7 @@ import { requestsOf } from '../picture/words.ts'
 import { usePicture } from '../usePicture.ts'
 import styles from './panes.module.css'
 
-/** What the clients have asked and heard, and whether one machine could have answered so. */
+/** Lists the clients' requests and replies, and reports whether this history is linearizable. */
 export function HistoryPane() {
   const frame = usePicture()?.frame
   if (frame === undefined) return null

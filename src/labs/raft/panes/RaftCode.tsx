@@ -1,7 +1,10 @@
 import { useSession } from '../../../store/session.ts'
 import { CodePane } from '../../../ui/CodePane.tsx'
 
-/** In a step without code, it shows the procedure that the scenario is about: a client request or an election. */
+/**
+ * The pseudocode pane. If a step runs no code, the pane shows the scenario's main procedure: a client request or an
+ * election.
+ */
 export function RaftCode() {
   const startsWithWrite = useSession(({ opened }) => opened?.scenario.actions[0]?.do === 'put')
   return <CodePane idleProcedure={startsWithWrite ? 'serve' : 'timeout'} />

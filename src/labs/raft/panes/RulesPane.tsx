@@ -10,7 +10,10 @@ const RULES = [
   { line: 'commit.ownTerm', words: 'Commit only current-term entries', guards: 'LeaderCompleteness' },
 ] as const
 
-/** The lines that safety rests on, at hand whichever procedure the listing shows. */
+/**
+ * Lists the pseudocode lines that safety depends on, so that the user can disable them whichever procedure the listing
+ * shows.
+ */
 export function RulesPane() {
   const opened = useSession((session) => session.opened)
   if (opened === undefined) return null
@@ -23,7 +26,7 @@ export function RulesPane() {
   const askWithout = (gone: string, property: string) => {
     const { ask, close } = useCanBreak.getState()
     close()
-    // The others are put back, or the answer might be about one of them.
+    // Re-enable the other rules. Otherwise the counterexample might be caused by one of them.
     for (const { line, text, holds } of rules) if (holds === (line === gone)) setForm(line, text, holds ? 'out' : 'own')
     ask(property)
   }

@@ -11,7 +11,7 @@ import { RaftActions } from '../RaftActions.tsx'
 import { usePicture } from '../usePicture.ts'
 import styles from './panes.module.css'
 
-/** What the selected node knows, by the names of figure 2 of the paper. */
+/** Shows the selected node's state, using the variable names from Figure 2 of the Raft paper. */
 export function StatePane() {
   const picture = usePicture()
   const selected = useSelectedNode()
@@ -37,7 +37,7 @@ export function StatePane() {
     </Field>
   )
   const members = (s: Server) => membersWords(configurationOf(s, config.servers))
-  // The row is left out while every server has always been a member.
+  // The "members" row is omitted as long as every server has always been a member.
   const hasOtherMembers = config.members !== undefined || seen?.log.some(({ command }) => command.do === 'configure')
   const followers = Object.keys(seen?.s.nextIndex ?? {}).filter((one) => one !== name)
   return (

@@ -41,7 +41,7 @@ const EVIDENCE: Readonly<Record<string, Evidence>> = {
 const isAnsweredGet = ({ description, result }: Operation): boolean =>
   (description as Asked).do === 'get' && (result as Outcome | undefined)?.status === 'ok'
 
-/** What violates a property in a frame, as a clause in the past tense. */
+/** Describes how a frame violates a property, as a clause in the past tense. */
 export function breachWords(property: string, shown: Frame<unknown>): string | undefined {
   const frame = shown as Frame<RaftState>
   if (property === 'Linearizable') {

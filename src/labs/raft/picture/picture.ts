@@ -5,24 +5,27 @@ import { configurationOf, votersOf, wholeLog } from '../../../protocols/raft/log
 import { isSameEntry } from '../../../protocols/raft/past.ts'
 import type { Configuration, Entry, RaftState, RaftTimer, Server } from '../../../protocols/raft/state.ts'
 
-/** A server as an onlooker sees it. */
+/** The data needed to draw one server. */
 export interface Seen {
   readonly name: string
   readonly s: Server
   readonly isUp: boolean
-  /** With what its snapshot stands for. */
+  /** The whole log, including the entries that the snapshot has replaced. */
   readonly log: readonly Entry[]
-  /** So many entries are as they were before the last step; `deleted` stood behind them. */
+  /** The number of leading entries that the last step did not change. The entries in `deleted` used to follow them. */
   readonly kept: number
   readonly deleted: readonly Entry[]
   readonly committedBefore: number
   readonly configuration: Configuration
   readonly isMember: boolean
-  /** Of its election timeout. `part` is of the longest there can be, so that the shortest arc runs out first. */
+  /**
+   * The time until the election timeout, or undefined if no election timer is running. `part` is a fraction of the
+   * longest possible timeout, so the server with the shortest arc times out first.
+   */
   readonly left: { readonly ms: number; readonly part: number } | undefined
 }
 
-/** A server's role, or the reason why it takes no part. */
+/** A server's role, or the reason why it does not participate. */
 export type DisplayedRole = Server['role'] | 'nonmember' | 'stopped' | 'crashed'
 
 export function displayedRole({ s, isUp, isMember }: Seen): DisplayedRole {

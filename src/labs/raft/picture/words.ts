@@ -20,7 +20,7 @@ export const roleWords = (seen: Seen): string => ROLE_LABELS[displayedRole(seen)
 export const isCampaigning = ({ s, isUp }: Seen): boolean =>
   isUp && (s.role === 'candidate' || s.role === 'precandidate')
 
-/** Its role; until it knows how the election ended, its vote. */
+/** Returns a server's role. For a follower that has voted and does not know the leader yet, returns its vote. */
 export function standingWords(seen: Seen): string {
   const { role, leaderId, votedFor } = seen.s
   return seen.isUp && role === 'follower' && leaderId === null && votedFor !== null
@@ -34,7 +34,9 @@ export const membersWords = ({ members, old }: Configuration): string =>
 export const machineWords = ({ machine }: Server): string =>
   machine.values.map((one) => one.join('=')).join(', ') || 'empty'
 
-/** The majority that a server is after: a candidate's votes, or the copies of a leader's last entry. */
+/**
+ * Describes a server's progress toward a majority: the votes for a candidate, or the replicas of a leader's last entry.
+ */
 export function countOf(seen: Seen, { servers }: Picture): { count: string; of: string } | undefined {
   const { s, log, configuration, isUp } = seen
   if (isCampaigning(seen))
@@ -48,7 +50,7 @@ export function countOf(seen: Seen, { servers }: Picture): { count: string; of: 
   return { count: tally(configuration, holds, ', '), of: `have entry ${log.length}` }
 }
 
-/** What the clients have asked and heard, in the order of asking. */
+/** Returns the clients' requests and their replies, in the order in which the requests were sent. */
 export function requestsOf({ operations }: Frame<RaftState>) {
   return operations.map((operation) => {
     const { node, description, result, invoked_us, returned_us } = operation

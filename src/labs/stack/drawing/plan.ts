@@ -18,21 +18,24 @@ export interface Seat extends Rect {
 
 export interface Row {
   readonly layer: Layer
-  /** The top of its title. */
+  /** The y coordinate of the top of the row's title. */
   readonly head: number
-  /** Of its cells. */
+  /** The y coordinate of the row's cells. */
   readonly y: number
   readonly height: number
-  /** The level under the cells on which messages travel. */
+  /** The y coordinate below the cells along which messages travel. */
   readonly street: number
   readonly seats: readonly Seat[]
 }
 
 export interface Plan {
-  /** Where masters and clients sit: left and right of a row, in a line above it, or, without room for either, nowhere. */
+  /**
+   * The position of the masters and clients: to the left and right of their row, in a line above it, or hidden if
+   * neither fits.
+   */
   readonly seating: 'beside' | 'above' | 'none'
   readonly width: number
-  /** Of all columns. */
+  /** The left edge of the first column. `right` is the right edge of the last column. */
   readonly left: number
   readonly right: number
   readonly columns: ReadonlyMap<string, Rect>
@@ -40,7 +43,7 @@ export interface Plan {
 }
 
 const SEAT = 22
-/** Between the columns and the seats, for messages that change layers. */
+/** The gap between the columns and the master or client boxes. Messages between layers travel through it. */
 export const ALLEY = 18
 
 const SPACES = {
@@ -49,7 +52,9 @@ const SPACES = {
   none: { left: 100, right: 0, above: 0, street: 4 },
 } as const
 
-/** Machines as columns, layers as rows. It depends on no step, so nothing in it moves. */
+/**
+ * Lays out the machines as columns and the layers as rows. The layout does not depend on the step, so nothing moves.
+ */
 export function planOf(config: StackConfig, width: number, room: number): Plan {
   const height = Math.min(room, 580)
   const names = machinesOf(config)
@@ -60,7 +65,7 @@ export function planOf(config: StackConfig, width: number, room: number): Plan {
   const gap = (right - left) / names.length > 80 ? 8 : 3
   const pitch = (right - left + gap) / names.length
   const usual = (height - top) / LAYERS.length - above - street
-  // The bars of Mesos have more use for height than the ring has.
+  // Move some height from the Chord row to the Mesos row, whose bars need it more.
   const spare = Math.max(0, Math.min(14, usual - 44))
   let next = top
   const rows = LAYERS.map((layer): [Layer, Row] => {

@@ -2,7 +2,10 @@ import type { Step } from '../../../engine/record/step.ts'
 import type { WorkerState } from '../../../protocols/mapreduce/state.ts'
 import type { Rect } from './plan.ts'
 
-/** The most that one machine comes to hold. Cells have places for them from the start, so that nothing moves. */
+/**
+ * The largest number of tasks and blocks on any one machine during the run. Cells reserve space for them from the
+ * start, so that nothing moves.
+ */
 export interface Extent {
   readonly tasks: number
   readonly blocks: number
@@ -17,7 +20,10 @@ export function extentOf(steps: readonly Step<unknown>[]): Extent {
 
 const GAP = 2
 
-/** Places for so many things in a cell, filled from the bottom, in the grid that suits words `aspect` times as wide as high. */
+/**
+ * Lays out `count` tiles in a cell, from the bottom up. It chooses the grid that best fits labels with the given aspect
+ * ratio.
+ */
 export function tilesIn(cell: Rect, count: number, aspect: number): Rect[] {
   const grids = Array.from({ length: count }, (_, i) => ({
     across: i + 1,

@@ -12,13 +12,16 @@ import type { Picture } from '../picture/picture.ts'
 import { layerOf, MASTERS, machineOf } from '../picture/places.ts'
 import { ALLEY, cellOf, middleOf, type Plan, type Row } from './plan.ts'
 
-/** Capsules have the size of the figure's words, and so fit between two rows. */
+/** Scales capsules to the font size of the figure, so that they fit between two rows. */
 export const CAPSULE_ZOOM = 13 / 15
 const MOST_WORDED = 3
-/** A capsule may reach so far from the columns towards the masters. */
+/** The distance that a capsule may extend beyond the columns toward the masters. */
 const OVERHANG = 38
 
-/** From a node to a street. At a cell it is `aside` of the middle: what leaves and what arrives are two lines. */
+/**
+ * Returns the path from a node to a horizontal message line. At a cell, the path is offset from the center by
+ * `offsetX`, so that outgoing and incoming messages use separate lines.
+ */
 function driveway({ config }: Picture, plan: Plan, node: Address, row: Row, street: number, aside: number): Point[] {
   const machine = machineOf(node, config)
   const seat = row.seats.find((one) => one.node === node)
@@ -45,7 +48,7 @@ function driveway({ config }: Picture, plan: Plan, node: Address, row: Row, stre
   ]
 }
 
-/** A message takes the street under the upper one of its two rows. */
+/** Returns the paths at both ends of a message. The message travels along the line below the upper of its two rows. */
 function drivewaysOf(picture: Picture, plan: Plan, { from, to, message }: MessageRecord): [Point[], Point[]] {
   const [a, b] = [plan.rows[layerOf(from, message)], plan.rows[layerOf(to, message)]]
   const street = Math.min(a.street, b.street)
@@ -56,7 +59,10 @@ interface Parked extends Point {
   readonly width: number
 }
 
-/** The free place nearest to the middle of its way that leaves the arrow's head in sight. Only the first may lie beyond its ends. */
+/**
+ * Finds the free position nearest to the middle of a message's path that keeps the arrowhead visible. Only the first
+ * capsule may lie beyond the ends of its path.
+ */
 function parkingFor(
   width: number,
   start: Point,
@@ -82,7 +88,7 @@ function parkingFor(
 const lengthOf = (corners: readonly Point[]) =>
   corners.reduce((sum, at, i) => sum + distance(corners[i - 1] ?? at, at), 0)
 
-/** The messages on their way, the most important last. */
+/** Lays out the messages in flight, with the most important message last. */
 export function trafficOf(picture: Picture, plan: Plan, hasBeats: boolean): DrawnMessage<Bends>[] {
   const { frame } = picture
   const parked: Parked[] = []

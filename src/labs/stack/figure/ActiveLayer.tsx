@@ -4,10 +4,10 @@ import styles from './figure.module.css'
 
 const OVERHANG = 8
 
-/** A band across the row of the layer in which the step happens. */
+/** Highlights the row of the layer in which the current step happens. */
 export function ActiveLayer({ layer, plan }: { layer: Layer; plan: Plan }) {
   const { head, y, height, street } = plan.rows[layer]
-  // The street is in the middle of the space under the cells.
+  // The message line is in the middle of the space below the cells.
   const bottom = 2 * street - (y + height)
   return (
     <rect

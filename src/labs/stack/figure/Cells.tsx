@@ -41,7 +41,7 @@ const BARS = [
   ['mem_gb', 'GB'],
 ] as const
 
-/** CPU and memory to scale, filled from the bottom. A narrow cell has CPU alone. */
+/** Draws a machine's CPU and memory as bars that fill from the bottom. A narrow cell shows only the CPU. */
 export function Rooms(props: CellProps) {
   const {
     cell,
@@ -105,7 +105,7 @@ export function Blocks(props: CellProps) {
   ))
 }
 
-/** The word that the store is busy with, and above it the others. */
+/** Draws the word that the store is currently reading or writing, and lists the machine's other words above it. */
 export function Words({ cell, machine: { name, isUp, words, before, inherited }, picture: { request } }: CellProps) {
   const word = [...words.keys()].find((one) => !before.words.has(one)) ?? request?.word
   if (word === undefined) return null

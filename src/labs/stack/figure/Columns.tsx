@@ -18,7 +18,7 @@ interface Props {
   readonly chosen?: Address | undefined
 }
 
-/** The machines, with what each layer has on them. */
+/** Draws each machine as a column, with one cell for each layer. */
 export function Columns({ picture, plan, extent, chosen }: Props) {
   const { machines, active } = picture
   return (
@@ -82,7 +82,7 @@ export function Columns({ picture, plan, extent, chosen }: Props) {
   )
 }
 
-/** From a block up through its machine's room to the map that reads it. */
+/** Draws an arrow from a block, through the machine's Mesos resources, to the map task that reads the block. */
 function Reading({ picture, plan, extent }: Props) {
   const { chain, machines } = picture
   const machine = machines.find(({ name }) => name === chain?.machine)

@@ -9,7 +9,9 @@ import { TITLES } from '../picture/places.ts'
 import { zoomInto } from '../zoom/zoomInto.ts'
 import styles from './figure.module.css'
 
-/** The names of the layers. Where the run has the page for itself, each opens its layer in that layer's own lab. */
+/**
+ * Shows the names of the layers. Each name opens that layer in its own lab, except in embedded and side-by-side runs.
+ */
 export function Heads({ plan: { rows, seating }, corner, zoom }: { plan: Plan; corner: Point; zoom: number }) {
   const leadsOn = use(OnSide) === undefined && !isEmbedded
   return LAYERS.map((layer) => {

@@ -18,7 +18,10 @@ const DOES: Readonly<Record<Layer, string>> = {
   quorum: 'stores the counts',
 }
 
-/** What stands beside the machines: masters and clients, what each layer knows of a failure, and the store's request. */
+/**
+ * Draws the items beside the machines: masters, clients, each layer's crash detection status, and the store's current
+ * request.
+ */
 export function Margins({ picture, plan, chosen }: { picture: Picture; plan: Plan; chosen: Address | undefined }) {
   const { frame, active, request } = picture
   const costs = costsOf(picture)

@@ -5,7 +5,7 @@ import type { Picture } from '../picture/picture.ts'
 import type { CellProps } from './Cells.tsx'
 import styles from './figure.module.css'
 
-/** A node stands low in its cell: pointers that pass it go over it. */
+/** A node sits at the bottom of its cell, so that other nodes' pointers can pass above it. */
 function placeIn(cell: Rect) {
   const ry = Math.max(8, Math.min(18, cell.height / 2 - 5, cell.width / 2 - 5))
   return { cx: middleOf(cell), cy: cell.y + cell.height - ry, rx: Math.max(14, ry), ry }
@@ -27,7 +27,7 @@ export function RingNode({ cell, machine: { name, isUp, ring, before }, picture:
   )
 }
 
-/** Each live node's pointer to its successor. The last one closes the ring over all the others. */
+/** Draws each live node's successor pointer. The last pointer passes above all other nodes to close the ring. */
 export function Successors({ picture: { machines }, plan }: { picture: Picture; plan: Plan }) {
   const top = plan.rows.chord.y
   return machines.map(({ name, isUp, ring, before }, i) => {

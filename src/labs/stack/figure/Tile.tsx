@@ -16,7 +16,10 @@ export type Tone =
   | 'read'
   | 'due'
 
-/** One thing in a cell, with the first of its wordings that fits. Without `round` it is a block, with a cut corner. */
+/**
+ * Draws one item in a cell, labeled with the first of its `wordings` that fits. Without `round`, it has the clipped
+ * corner of an HDFS block.
+ */
 export function Tile({
   box,
   tone,

@@ -11,7 +11,10 @@ import { usePicture } from '../usePicture.ts'
 import styles from './panes.module.css'
 import { StatePane } from './StatePane.tsx'
 
-/** How each layer stands; once a machine has died, who noticed when, why so late, and what it costs. */
+/**
+ * Shows the status of each layer. After a crash, shows when each layer detected it, why that took so long, and what the
+ * layer lost.
+ */
 export function LayersPane() {
   const picture = usePicture()
   const showsNode = useView(({ selected, presenting }) => selected !== undefined && !presenting)

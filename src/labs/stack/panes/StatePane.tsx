@@ -9,7 +9,9 @@ import { cellWords, standings } from '../picture/words.ts'
 import { StackActions } from '../StackActions.tsx'
 import { usePicture } from '../usePicture.ts'
 
-/** What a cell is called, and the fields that "Why?" asks about: of a node on a machine, and of a master. */
+/**
+ * For each layer: the field's title, and the state fields that "Why?" traces for a node on a machine and for a master.
+ */
 const FIELDS: Readonly<Record<Layer, readonly [title: string, own: string, masters?: string]>> = {
   mapreduce: ['Tasks', 'maps', 'workers'],
   mesos: ['Resources', 'tasks', 'agents'],
@@ -18,7 +20,7 @@ const FIELDS: Readonly<Record<Layer, readonly [title: string, own: string, maste
   quorum: ['Counts', 'copies'],
 }
 
-/** What the selected node holds. Its own lab shows all of its state. */
+/** Summarizes the selected node's data. The layer's own lab shows the full state. */
 export function StatePane() {
   const picture = usePicture()
   const node = useSelectedNode() ?? CLIENT

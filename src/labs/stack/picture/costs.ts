@@ -11,18 +11,18 @@ import { counted, total } from './words.ts'
 
 type Failure = NonNullable<Picture['failure']>
 
-/** What a failure has meant for a layer so far. Nothing of it tells what is to come. */
+/** The effect of a crash on one layer up to the current step. It reveals nothing about later steps. */
 export interface Cost {
   readonly layer: Layer
   readonly noticed: Step<unknown> | undefined
-  /** For how long it has taken the dead machine for alive. */
+  /** The time for which the layer has considered the crashed machine alive, in seconds. */
   readonly blind_s: number
   readonly isBlind: boolean
   readonly when: string
   readonly why: string
   readonly lost: string | undefined
   readonly mended: string | undefined
-  /** After how long its check held again, where it has lost something. */
+  /** The time until the layer's property held again, if the layer lost something. */
   readonly whole: string | undefined
 }
 
@@ -58,7 +58,7 @@ export function costsOf(picture: Picture): Cost[] {
   })
 }
 
-/** The first step from `start` on at which the layer's check comes to hold. */
+/** Returns the first step from `start` at which the layer's property becomes true again. */
 function wholeAt({ recording, cursor }: Frame<unknown>, layer: Layer, start: number): Step<unknown> | undefined {
   const place = stackProperties.properties.findIndex(({ name }) => name === WHOLE[layer])
   const holds = (index: number) => recording.step(index)?.verdicts[place]?.holds
@@ -114,7 +114,7 @@ function repairs({ frame, config }: Picture, failure: Failure): Record<Layer, st
   const goesWithout = (layer: Layer) =>
     !taken(back, frame.cursor) && taken(noticed.get(layer), frame.cursor) !== undefined
   const copied = (layer: Layer, what: 'blocks' | 'words') => {
-    // What is copied once the layer is whole is for another failure.
+    // Replicas that are copied after the layer has recovered belong to a different crash.
     const end = wholeAt(frame, layer, died.index + 1)
     const { machines } = pictureOf(end ? new Frame(frame.recording, end.index) : frame, config, failure)
     const count = total(machines, ({ inherited }) => inherited[what].length)

@@ -9,13 +9,13 @@ import { MAPREDUCE, MESOS } from '../../../protocols/stack/names.ts'
 import { ringId } from '../../../protocols/stack/parts.ts'
 
 export interface HeldTask {
-  /** `m0.1`, an attempt at the task `m0`. */
+  /** The attempt's id. For example, `m0.1` is an attempt at the task `m0`. */
   readonly id: string
   readonly task: string
   readonly is: 'running' | 'again' | 'done' | 'lost'
 }
 
-/** What the layers have on a machine; of a dead one, what they had. */
+/** The data that all layers have on a machine. For a crashed machine, the data that they had. */
 export interface Holdings {
   readonly name: string
   readonly isUp: boolean
@@ -23,13 +23,13 @@ export interface Holdings {
   readonly rooms: readonly RunningTask[]
   readonly offered: Resources
   readonly blocks: readonly string[]
-  /** Copies that the namenode has ordered. */
+  /** The blocks that the namenode has scheduled to be copied to this machine. */
   readonly coming: readonly string[]
   readonly ring: ChordState
   readonly words: ReadonlyMap<string, string>
 }
 
-/** The task that an attempt or a room is for. */
+/** Returns the task that an attempt or a Mesos task belongs to. */
 export const taskName = (id: string): string => id.replace(/\.\d+$/, '')
 
 export function holdingsOf(world: World<unknown>, name: string): Holdings {
@@ -40,7 +40,7 @@ export function holdingsOf(world: World<unknown>, name: string): Holdings {
     name,
     isUp: lives,
     tasks: Object.values({ ...maps, ...reduces }).map(({ id, attempt, phase }) => {
-      // A map's output lies on its machine alone, a reduce's in HDFS.
+      // A map task's output is only on its own machine, but a reducer's output is in HDFS.
       const isDone = phase === 'done' && (lives || id in reduces)
       const isLost = !lives || phase === 'failed' || phase === 'killed'
       return {

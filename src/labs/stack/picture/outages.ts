@@ -4,18 +4,21 @@ import { countsOn, LAYERS, type Layer } from '../../../protocols/stack/layers.ts
 import { isMachine, MAPREDUCE } from '../../../protocols/stack/names.ts'
 import { layerOf, MASTERS } from './places.ts'
 
-/** The time for which a machine is dead. */
+/** A period during which a machine is down. */
 export interface Outage {
   readonly machine: string
   readonly died: Step<unknown>
   back: Step<unknown> | undefined
-  /** The step since which a layer does without it. The last such step: a ring may take a dead node back on hearsay. */
+  /**
+   * For each layer, the step at which it stopped using the machine. The latest such step counts, because a Chord node
+   * may re-add a dead node based on another node's outdated state.
+   */
   readonly noticed: Map<Layer, Step<unknown>>
 }
 
 const known = new WeakMap<Recording<unknown>, { read: number; readonly outages: Outage[] }>()
 
-/** Those of a recording, in order. Each step is read once, however often the recording grows. */
+/** Returns the outages of a recording, in order. Each step is scanned only once, even as the recording grows. */
 export function outagesOf(recording: Recording<unknown>): readonly Outage[] {
   const found = known.get(recording) ?? { read: 0, outages: [] }
   known.set(recording, found)
@@ -40,7 +43,7 @@ function follow({ machine, died, noticed }: Outage, step: Step<unknown>, recordi
     else if (!noticed.has(layer)) noticed.set(layer, step)
 }
 
-/** A step, if it has been taken. */
+/** Returns the step if it is at or before the cursor. */
 export const taken = (step: Step<unknown> | undefined, cursor: number): Step<unknown> | undefined =>
   step !== undefined && step.index <= cursor ? step : undefined
 

@@ -8,9 +8,9 @@ import { layerOf, machineOf } from './places.ts'
 import { type Chain, chainOf, type Request, requestOf } from './subjects.ts'
 
 export interface Machine extends Holdings {
-  /** Before the last step. */
+  /** The machine's contents before the last step. */
   readonly before: Holdings
-  /** The blocks and words that it has taken over from the dead machine. */
+  /** The blocks and words that this machine has taken over from the crashed machine. */
   readonly inherited: { readonly blocks: readonly string[]; readonly words: readonly string[] }
 }
 
@@ -18,11 +18,11 @@ export interface Picture {
   readonly frame: Frame<unknown>
   readonly config: StackConfig
   readonly machines: readonly Machine[]
-  /** Where the last step happened. */
+  /** The layer and machine on which the last step happened. */
   readonly active: { readonly layer: Layer | undefined; readonly machine: string | undefined }
   readonly chain: Chain | undefined
   readonly request: Request | undefined
-  /** The failure that is told, with the world at its beginning. */
+  /** The crash that is being described, with the world at the time of the crash. */
   readonly failure: (Outage & { readonly world: Frame<unknown>; readonly lost: Holdings }) | undefined
 }
 
@@ -50,7 +50,7 @@ export function pictureOf(frame: Frame<unknown>, config: StackConfig, outage?: O
     chain,
     failure,
     active: {
-      // A crash or a recovery hits all layers of a machine at once.
+      // A crash or a recovery affects all layers of a machine at once.
       layer:
         last?.node == null || last.kind === 'crash' || last.kind === 'recover'
           ? undefined

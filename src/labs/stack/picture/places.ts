@@ -55,7 +55,7 @@ const OF_HDFS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
   'beat',
 ])
 
-/** Workers and the client are in two layers: the message or timer says in which one they act. */
+/** Workers and the client belong to both MapReduce and HDFS, so the message or timer determines the layer. */
 export function layerOf(node: Address, input?: unknown): Layer {
   if (typeof node === 'number') return 'chord'
   if (QUORUM.inner(node) !== undefined) return 'quorum'

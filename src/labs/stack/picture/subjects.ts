@@ -8,11 +8,11 @@ import { HADOOP, STORE } from '../../../protocols/stack/names.ts'
 import { taskName } from './holdings.ts'
 import { machineOf } from './places.ts'
 
-/** The task that a step is about, with what it stands on in the layers below. */
+/** The task that a step concerns, with the machine and the block that it uses in the lower layers. */
 export interface Chain {
   readonly task: string
   readonly machine: string
-  /** Of a map. */
+  /** The input block of a map task. */
   readonly block: string | undefined
 }
 
@@ -44,13 +44,13 @@ export function chainOf(frame: Frame<unknown>, config: StackConfig): Chain | und
   }
 }
 
-/** The put or get that a step is about; else the one under way, or the last one. */
+/** The put or get that a step concerns. If there is none, the request in progress or the latest request. */
 export interface Request {
   readonly verb: 'put' | 'get'
   readonly word: string
-  /** Where the word belongs now, its owner first. */
+  /** The machines that should currently store the word, starting with its owner. */
   readonly homes: readonly string[]
-  /** Who has acked or answered in time, and how many must. */
+  /** The replicas that acknowledged or responded in time. `need` is the quorum size. */
   readonly heard: readonly string[]
   readonly need: number
   readonly answer: string | undefined

@@ -13,7 +13,7 @@ export const callWords = ({ verb, word }: Request): string => `${verb}("${word}"
 export const answerWords = ({ answer, heard, need }: Request): string =>
   answer === undefined ? `${heard.length} of ${need}` : `→ ${answer}`
 
-/** What a layer has on a machine. */
+/** Describes the data that one layer has on a machine. */
 export function cellWords(
   layer: Layer,
   { name, tasks, rooms, offered, blocks, coming, ring, words }: Holdings,
@@ -33,7 +33,7 @@ export function cellWords(
 
 type Lines = readonly [first: string, second: string]
 
-/** How each layer stands. Where a step is about a task, the upper three read as one sentence. */
+/** Returns two lines of status for each layer. If the step concerns a task, the top three layers describe that task. */
 export function standings(picture: Picture): Readonly<Record<Layer, Lines>> {
   const { frame, config, machines, request } = picture
   const {

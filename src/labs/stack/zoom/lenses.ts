@@ -8,7 +8,7 @@ import type { Opened } from '../../../store/opened.ts'
 import { TITLES } from '../picture/places.ts'
 import { partOf, projector } from './projector.ts'
 
-/** Quorum's sizes and odds are left out: they set and sample a store that runs alone. */
+/** The quorum lab's Sizes and Staleness panes are omitted, because they configure and simulate a standalone store. */
 const SHOWN: Readonly<Record<Layer, Pick<Lens, 'panes'> & { readonly alsoChecks?: string }>> = {
   mapreduce: { panes: ['Code', 'Word', 'Master'] },
   mesos: { panes: ['Code', 'Shares', 'State'], alsoChecks: 'NoAgentOverCapacity' },
@@ -36,7 +36,7 @@ export const LENSES: readonly Lens[] = LAYERS.map((id): Lens => {
   }
 })
 
-/** A node goes down with its machine, and comes back with it. */
+/** A node crashes and recovers together with its machine. */
 function actionsAt(address: Address, { frame }: Opened): ReturnType<Lens['actionsAt']> {
   const node = machinesIn(frame).find((machine) => nodesOn(machine).includes(address))
   if (node === undefined) return []

@@ -19,10 +19,13 @@ import { layerOf } from '../picture/places.ts'
 
 export const partOf = (layer: Layer): PartName => (layer === 'hdfs' ? 'mapreduce' : layer)
 
-/** The messages and timers of HDFS under a job. */
+/** Whether a message or timer of the MapReduce part belongs to HDFS. */
 const isOfHdfs = (input: unknown): boolean => layerOf(CLIENT, input) === 'hdfs' || Object(input).kind === 'datanodeTick'
 
-/** Makes of the stack's run one that a layer's lab can draw. Views remember by identity, so what stays is made once. */
+/**
+ * Returns a function that converts the stack's run to a run that one layer's lab can draw. Views memoize by object
+ * identity, so each unchanged part is created only once.
+ */
 export function projector(layer: Layer): (whole: Opened) => Opened {
   const name = partOf(layer)
   const lab = PROTOCOLS[name]
@@ -58,20 +61,20 @@ export function projector(layer: Layer): (whole: Opened) => Opened {
   }))
 }
 
-/** The client's `submit` is the user's, not the hand-over of that name. */
+/** The client's `submit` command is a user action, not the handover with the same name. */
 function handoverWords({ kind, node, input }: StepEvent): string | undefined {
   const label = kind === 'command' && node !== CLIENT ? handoverLabel(input as Handover) : undefined
   return label && `${node} receives “${label}”`
 }
 
-/** What the views of a lab read of its scenario. It is never run, and stays one of the stack. */
+/** Returns the scenario that the layer's lab views read. It is never run, and its `lab` is still the stack. */
 function layerScenario(whole: Scenario, layer: Layer): Scenario {
   const own = { ...partScenario(whole, partOf(layer)), lab: whole.lab, summary: whole.summary }
   if (layer === 'hdfs') {
     const timeout_s = (whole.config as StackConfig).parts.mapreduce.datanode_timeout_s
     return { ...own, config: { ...(own.config as object), input: undefined, timeout_s } }
   }
-  // The store has a writer's place from the start.
+  // A placeholder put makes the quorum figure show the store as a writer from the start.
   return layer === 'quorum' ? { ...own, actions: [{ do: 'put', client: STORE }] } : own
 }
 

@@ -6,7 +6,7 @@ import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
 import type { Picture } from '../picture.ts'
 import { type Plan, type Spot, wayBetween } from './plan.ts'
 
-/** The messages on their way, in pixels of the screen. */
+/** Lays out the messages in flight, in screen pixels. */
 export function capsulesOf({ frame }: Picture, { nodes }: Plan, zoom: number): DrawnMessage[] {
   const onScreen = (name: string): Spot => {
     const { x, y, width, height } = nodes.get(name) as Spot

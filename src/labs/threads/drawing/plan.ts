@@ -2,30 +2,33 @@ import { MEMORY } from '../../../protocols/threads/state.ts'
 import type { Survey } from '../../../protocols/threads/survey.ts'
 import { type Box, type Curve, lerp, type Point } from '../../../scene/geometry.ts'
 
-/** A mark by its middle. */
+/** The center and size of a shape. */
 export interface Spot extends Point {
   readonly width: number
   readonly height: number
 }
 
-/** Where things stand, for the whole of a run. */
+/** The positions of all shapes. They stay the same for the whole run. */
 export interface Plan {
-  /** The threads, and memory as a whole. */
+  /** The threads, and the shared memory as a whole. */
   readonly nodes: ReadonlyMap<string, Spot>
   readonly cells: ReadonlyMap<string, Spot>
-  /** Of the philosophers. */
+  /** Present only for the dining philosophers. */
   readonly table?: Table
 }
 
 export interface Table extends Point {
-  /** From the middle to a philosopher. */
+  /** The distance from the center of the table to a philosopher. */
   readonly radius: number
   readonly seats: number
 }
 
 export const SEAT = 22
 
-/** Seat 0 is at the top, the others follow counter-clockwise: who looks at the table has the next one at the right hand. */
+/**
+ * Returns a point at a seat's angle. Seat 0 is at the top and the others follow counterclockwise, so the next seat is
+ * on each philosopher's right.
+ */
 export function atTable({ x, y, seats }: Table, seat: number, radius: number): Point {
   const angle = (2 * Math.PI * seat) / seats
   return { x: x - radius * Math.sin(angle), y: y - radius * Math.cos(angle) }
@@ -72,12 +75,15 @@ export function planOf({ code, memory }: Survey, room: Box): Plan {
     }
   }
   const band = { x: middle.x, y: bottom - 48, width: room.width, height: 96 }
-  // Above the threads run the arrows of who waits for whom.
+  // Leave space above the threads for the wait-for arrows.
   const threads = row(code.threads, top + Math.min(60, height * 0.13) + 35, 120, 70)
   return { nodes: new Map([...threads, [MEMORY, band]]), cells: new Map(row(shared, bottom - 66, 72, 42)) }
 }
 
-/** From the edge of one mark to that of another above or below it; ways in opposite directions keep apart. */
+/**
+ * Returns a line between the edges of two shapes in different rows. Lines in opposite directions are offset from each
+ * other.
+ */
 export function wayBetween(a: Spot, b: Spot): Curve {
   const down = Math.sign(b.y - a.y)
   const port = (own: Spot, other: Spot, side: number) => ({
@@ -88,7 +94,10 @@ export function wayBetween(a: Spot, b: Spot): Curve {
   return { from, control: lerp(from, to, 0.5), to }
 }
 
-/** An edge of the wait-for graph: over the row of threads, the higher the longer, or straight to another row. */
+/**
+ * Returns an edge of the wait-for graph. Within a row, it is an arc whose height grows with its length. Between rows,
+ * it is straight.
+ */
 export function waitWay(a: Spot, b: Spot, room: Box): Curve {
   if (a.y !== b.y) return wayBetween(a, b)
   const y = a.y - a.height / 2 - 2

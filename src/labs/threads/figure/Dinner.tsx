@@ -6,17 +6,17 @@ import type { Picture } from '../picture.ts'
 import styles from './figure.module.css'
 import { threadClass, WaitArrow } from './marks.tsx'
 
-/** A fork that points down, 40 long. */
+/** The path of a fork that points down and is 40 units long. */
 const FORK = 'M0 -20V20M-6 20V9a6 6 0 0 1 12 0V20'
 
-/** The philosophers at their table. The arrows around it are the wait-for graph. */
+/** Draws the philosophers at their table. The arrows around the table are the wait-for graph. */
 export function Dinner({ picture, table, chosen }: { picture: Picture; table: Table; chosen?: unknown }) {
   const { survey, used } = picture
   const { radius, seats } = table
   const names = survey.code.threads
   const top = radius - SEAT - 6
   const scale = Math.min(1.1, top / 130)
-  /** So many pixels along a circle, in seats. */
+  /** Converts a distance along a circle from pixels to seats. */
   const along = (pixels: number, circle: number) => (pixels / circle / (2 * Math.PI)) * seats
   const { deadlocked } = survey
   return (

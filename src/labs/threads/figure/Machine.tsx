@@ -14,7 +14,7 @@ const around = ({ width, height }: Spot, more = 0) => ({
   height: height + 2 * more,
 })
 
-/** Threads above what they share, with who holds what, who waits for whom, and what the last line did. */
+/** Draws the threads above their shared objects, with the held locks, the wait-for graph and the last memory access. */
 export function Machine({
   picture,
   plan,

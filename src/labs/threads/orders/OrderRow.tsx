@@ -8,7 +8,7 @@ import { turnsOf } from '../picture.ts'
 import { takeOrder } from '../scheduling.ts'
 import styles from './Orders.module.css'
 
-/** The lines of an order, as a run of it has them. */
+/** Runs an interleaving and returns one tile for each line that it executes. */
 function tilesOf(scenario: Scenario, order: readonly Address[]) {
   const code = Code.of(setupOf(scenario))
   const recorder = new Recorder(threads, { ...scenario, actions: order.map((node) => ({ do: 'run', node })) })
@@ -19,7 +19,7 @@ function tilesOf(scenario: Scenario, order: readonly Address[]) {
   })
 }
 
-/** One order, a tile for each line. Once the run on screen has gone another way, it steps back. */
+/** Draws one interleaving, with a tile for each line. The row is dimmed once the current run has diverged from it. */
 export function OrderRow({
   scenario,
   order,
@@ -28,7 +28,7 @@ export function OrderRow({
 }: {
   scenario: Scenario
   order: readonly Address[]
-  /** Who has run so far. */
+  /** The threads that have run so far, in order. */
   taken: readonly string[]
   isShown: boolean
 }) {

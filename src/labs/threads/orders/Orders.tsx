@@ -17,7 +17,7 @@ function amount(count: bigint): string {
   return count < 1e18 ? count.toLocaleString('en') : `about ${Number(count).toExponential(1).replace('e+', ' × 10^')}`
 }
 
-/** Every order in which the threads can run, by what comes of it. */
+/** Lists all interleavings of the threads, grouped by result. */
 export function Orders() {
   const opened = useSession((session) => session.opened)
   return opened?.scenario.lab === 'threads' && <Counted opened={opened} />

@@ -6,7 +6,7 @@ import styles from './Orders.module.css'
 const [WIDTH, HEIGHT, MARGIN, PITCH] = [340, 170, 10, 6]
 const MOST_DOTS = 27
 
-/** All states that can be reached, in columns by the fewest lines that lead to them. */
+/** Draws all reachable states as dots, in columns by the smallest number of lines needed to reach them. */
 export const StateDots = memo(function StateDots({ all: { levels, states } }: { all: AllOrders }) {
   const each = Math.ceil(Math.max(...levels.map((level) => level.states)) / MOST_DOTS)
   const xOf = (level: number) => MARGIN + (level * (WIDTH - 2 * MARGIN)) / Math.max(1, levels.length - 1)

@@ -4,18 +4,18 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { setupOf } from '../../../protocols/threads/code.ts'
 import { ordersOf } from '../../../protocols/threads/orders.ts'
 
-/** More orders are counted, and one of each result is offered. */
+/** With more interleavings than this, they are only counted, and one example of each result is offered. */
 const MOST_LISTED = 24
-/** Some seconds of work; the experiment goes further. */
+/** This many states take a few seconds. The experiment has a higher limit. */
 export const MOST_STATES = 80_000
-/** Small programs are done before they are first drawn. */
+/** This many states are searched immediately, so that small programs finish before the first render. */
 const AT_ONCE = 150
 const SLICE_ms = 12
 
-/** What was counted, by the program that it is of. */
+/** The finished results, keyed by the program's setup. */
 const known = new Map<string, AllOrders>()
 
-/** The stage and a phone's pane work on one search. */
+/** The stage and the pane on a phone share one search. */
 let latest: { readonly key: string; readonly search: ReturnType<typeof ordersOf> } | undefined
 
 function searchOf(key: string, scenario: Scenario): ReturnType<typeof ordersOf> {
@@ -26,7 +26,10 @@ function searchOf(key: string, scenario: Scenario): ReturnType<typeof ordersOf> 
   return search
 }
 
-/** All orders of a scenario's program, counted between frames for as long as somebody looks; meanwhile, how far that is. */
+/**
+ * Counts all interleavings of a scenario's program in short time slices, while the component is mounted. Until the
+ * result is ready, `states` reports the progress.
+ */
 export function useOrders(scenario: Scenario): {
   readonly all: AllOrders | undefined
   readonly states: number

@@ -5,10 +5,10 @@ import type { Picture } from '../picture.ts'
 import styles from './Trace.module.css'
 import { type TraceRow, traceRows, watchedVariable } from './traceRows.ts'
 
-/** Heights in em, as in the style sheet. */
+/** Heights in em. They must match the style sheet. */
 const [ROW_HEIGHT, HEAD_HEIGHT] = [2.2, 4.6]
 
-/** The interleaving so far, one line per row. The latest lines that fit are shown. */
+/** Shows the interleaving so far, one line per row. Only the latest lines that fit are shown. */
 export function Trace({ picture }: { picture: Picture }) {
   const box = useRef<HTMLElement>(null)
   const size = useSize(box)

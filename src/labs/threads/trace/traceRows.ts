@@ -4,23 +4,23 @@ import { endOfLine, type Picture, turnsOf } from '../picture.ts'
 
 /** A line that a thread has run. */
 export interface TraceRow {
-  /** The position in the interleaving, from 1 on. */
+  /** The position in the interleaving, starting at 1. */
   readonly number: number
   readonly thread: string
   readonly text: string
   /** The value that the line computed, or "blocked". */
   readonly result: string | undefined
-  /** The value of the watched variable after the line. */
+  /** The value of the program's only shared variable after the line. */
   readonly watched: number | undefined
 }
 
-/** The name of the program's shared variable, if it has exactly one. */
+/** Returns the name of the program's shared variable, if it has exactly one. */
 export function watchedVariable({ survey }: Picture): string | undefined {
   const variables = Object.entries(survey.code.shared).filter(([, { kind }]) => kind === 'variable')
   return variables.length === 1 ? variables[0]?.[0] : undefined
 }
 
-/** The last `count` lines that the threads have run up to the frame. */
+/** Returns the last `count` lines that the threads have run up to the frame. */
 export function traceRows(picture: Picture, count: number): TraceRow[] {
   const { recording, cursor } = picture.frame
   const variable = watchedVariable(picture)

@@ -3,10 +3,13 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { type Crowd, DATA_CENTRE } from '../../../experiments/tiers/crowd.ts'
 import { configWith, type TiersConfig, USERS } from '../../../protocols/tiers/config.ts'
 
-/** Questions to shards in one crowd: a second or two of work. */
+/** The maximum number of shard reads in one load test. They take one or two seconds. */
 const MOST_WORK = 500_000
 
-/** The crowd of the cloud as it stands: without a hedge, and with one where the scenario has it. */
+/**
+ * Returns the load tests for the system in its current state: one without hedging, and one with hedging if the scenario
+ * uses it.
+ */
 export function crowdsOf({ network, seed, without = [], ...scenario }: Scenario, world: World<unknown>): Crowd[] {
   const config = scenario.config as TiersConfig
   const down = world.addresses.filter((name) => world.status(name) !== 'up' && !USERS.some((user) => user === name))
@@ -22,7 +25,7 @@ export function crowdsOf({ network, seed, without = [], ...scenario }: Scenario,
   }))
 }
 
-/** The two examples of Dean and Barroso 2013, "The Tail at Scale". */
+/** The two examples from Dean and Barroso 2013, "The Tail at Scale". */
 export const publishedCrowds = (seed: number): Crowd[] =>
   [
     { fanOut: 100, slow: 0.01, requests: 10_000 },

@@ -5,10 +5,10 @@ import { isEmbedded } from '../../../store/embedded.ts'
 import { OnSide, type SideName } from '../../../store/versus/side.ts'
 import { newsOf, type Played } from './news.ts'
 
-/** The crowds of the cloud on screen, of the published figures, or of one of two clouds that are compared. */
+/** Identifies a set of load tests: for the open run, for the published examples, or for one side of a comparison. */
 export type Whose = 'own' | 'published' | SideName
 
-/** Whose crowds the figure shows. */
+/** Returns the set of load tests that the figure shows. */
 export const useWhose = (): Whose => use(OnSide) ?? 'own'
 
 const NONE: Played = { state: 'stopped', tallies: [] }
@@ -20,12 +20,12 @@ export const useCrowds = create<Record<Whose, Played>>(() => ({
   B: NONE,
 }))
 
-/** A moment in which a slider may have gone on. */
+/** Waits briefly, because the user may still be moving a slider. */
 const PAUSE_ms = 120
 const TURN_ms = 12
 const endings = new Map<Whose, () => void>()
 
-/** Plays crowds in a thread of their own, in the place of those that were played. */
+/** Runs load tests in a worker, replacing any earlier load tests in this slot. */
 export function play(whose: Whose, crowds: readonly Crowd[]): void {
   stop(whose)
   useCrowds.setState({ [whose]: { state: 'playing', tallies: [] } })
@@ -36,7 +36,7 @@ export function play(whose: Whose, crowds: readonly Crowd[]): void {
   endings.set(whose, () => clearTimeout(timer))
 }
 
-/** A run that is one HTML file has no script to start a thread from. */
+/** Runs in short time slices, because a run exported as one HTML file has no script from which to start a worker. */
 function playInTurns(whose: Whose, news: Iterator<Played, undefined>): void {
   const { value } = news.next()
   if (value === undefined) return
@@ -59,7 +59,7 @@ function startThread(whose: Whose): Worker {
   return worker
 }
 
-/** What was counted so far stays. */
+/** Stops the load tests and keeps their results so far. */
 export function stop(whose: Whose, state: Played['state'] = 'stopped'): void {
   endings.get(whose)?.()
   useCrowds.setState((old) => (old[whose].state === 'playing' ? { [whose]: { ...old[whose], state } } : old))

@@ -5,7 +5,7 @@ export interface Played {
   readonly tallies: readonly Tally[]
 }
 
-/** Plays crowds side by side, and says after each turn of real time what has come of them. */
+/** Runs several load tests together, and yields their results so far after each slice of real time. */
 export function* newsOf(crowds: readonly Crowd[], turn_ms: number): Generator<Played, undefined> {
   const playing = crowds.map(startCrowd)
   const tallies = () => playing.map((one) => one.tally())

@@ -12,7 +12,7 @@ import { DelugeRail } from './DelugeRail.tsx'
 import { Sources } from './Sources.tsx'
 import { sentenceOf } from './words.ts'
 
-/** The data deluge (S1): when one machine no longer holds the data, and no longer reads it in a day. */
+/** The data deluge (S1). Shows when one machine can no longer store the data, or read it within a day. */
 export function DelugePage({ rest, keep }: PageProps) {
   const [place, change] = useAddressState(rest, keep, readPlace, formatPlace)
   useAddressFaults(rest, readAddress)

@@ -2,7 +2,7 @@ import { Section } from '../../../ui/sheet/Sheet.tsx'
 import { START } from './address.ts'
 import { yearly } from './growth.ts'
 
-/** What of the values that the page opens with is published, and what is assumed. */
+/** Explains which of the page's default values are published figures and which are assumptions. */
 export function Sources() {
   return (
     <>

@@ -8,7 +8,7 @@ export interface Place extends Growth {
   readonly show: keyof typeof FIGURES
 }
 
-/** `Sources.tsx` says where these come from. */
+/** `DataGrowthSources.tsx` explains where these values come from. */
 export const START: Place = {
   show: 'pass',
   year: 2020,
@@ -21,7 +21,7 @@ export const START: Place = {
   rate_percent: Math.round(yearly(100 / 4.4, 20)),
 }
 
-/** 1, 2, 5, 10, … from one power of ten to another. */
+/** Returns 1, 2, 5, 10, … from one power of ten to another. */
 const oneTwoFive = (from: number, to: number) =>
   wholeNumbers(from, to)
     .flatMap((power) => [1, 2, 5].map((digit) => Number(`${digit}e${power}`)))
@@ -29,7 +29,7 @@ const oneTwoFive = (from: number, to: number) =>
 
 export type ValueName = Exclude<keyof Place, 'show'>
 
-/** What each value can be: the stops of its slider. */
+/** The allowed values of each slider. */
 export const STOPS: Readonly<Record<ValueName, readonly number[]>> = {
   year: YEARS,
   machines: oneTwoFive(0, 4),

@@ -5,7 +5,7 @@ import { firstYearShort, increase, MOORE_percent, standingIn } from './growth.ts
 
 const at = (place: Partial<Place>) => formatPlace({ ...START, ...place })
 
-/** Why one machine does not do. */
+/** The key steps that show why one machine is not enough. */
 export const delugeBeats: PageBeats = {
   beats: [
     {

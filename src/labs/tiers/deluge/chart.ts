@@ -12,7 +12,7 @@ const line = (name: string, tone: Tone, mark: number, of: (year: number) => numb
   points: YEARS.map((year) => [year, of(year)]),
 })
 
-/** The chosen figure over the years, with the chosen year upright in it. */
+/** Returns the selected chart over all years, with a vertical line at the selected year. */
 export function pictureOf(place: Place): Picture {
   const { title, y, curves } = figureOf(place)
   const { year } = place

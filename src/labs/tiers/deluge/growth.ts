@@ -1,12 +1,15 @@
 import { wholeNumbers } from '../../../ui/sheet/query.ts'
 
-/** The year that the chart of slide 37 counts from. */
+/** The base year of the chart on slide 37. */
 export const FIRST_YEAR = 2010
 export const LAST_YEAR = 2030
 export const YEARS = wholeNumbers(FIRST_YEAR, LAST_YEAR)
 export const DAY_s = 86_400
 
-/** Data, and machines with one disk each, in the first year; each grows by so many percent a year. */
+/**
+ * The data size, disk capacity and read speed in the first year, each with its annual growth in percent. Each machine
+ * has one disk.
+ */
 export interface Growth {
   readonly data_tb: number
   readonly data_percent: number
@@ -17,29 +20,29 @@ export interface Growth {
   readonly machines: number
 }
 
-/** How things stand in one year. */
+/** The projected values for one year. */
 export interface Standing {
   readonly data_bytes: number
   readonly disk_bytes: number
   readonly rate_bytes_s: number
-  /** Reading everything once, on one machine. */
+  /** The time for one machine to read all the data, in seconds. */
   readonly alone_s: number
-  /** The same, where each of the machines reads an equal part. */
+  /** The time to read all the data if each machine reads an equal part, in seconds. */
   readonly together_s: number
-  /** The fewest machines that hold the data, and that read it within a day. */
+  /** The number of machines needed to store the data. `toRead` is the number needed to read it within a day. */
   readonly toHold: number
   readonly toRead: number
 }
 
-/** So many times as much as in the first year. */
+/** Returns the growth factor from the first year to `year`. */
 export const increase = (percent: number, year: number): number => (1 + percent / 100) ** (year - FIRST_YEAR)
 
-/** The percent a year that make so many times as much in so many years. */
+/** Returns the annual growth in percent that multiplies a value by `times` in `years` years. */
 export const yearly = (times: number, years: number): number => 100 * (times ** (1 / years) - 1)
 
 export const MOORE_percent = yearly(2, 2)
 
-/** A quotient that is whole must not cost a machine more for an error in its last digit. */
+/** Rounds up, but ignores floating-point error, so that an exact integer does not add a machine. */
 const machinesFor = (quotient: number) => Math.ceil(quotient * (1 - 1e-12))
 
 export function standingIn(growth: Growth, year: number): Standing {
@@ -58,6 +61,8 @@ export function standingIn(growth: Growth, year: number): Standing {
   }
 }
 
-/** The first year in which so many machines are too few; undefined where they do until the last one. */
+/**
+ * Returns the first year in which this many machines are not enough, or undefined if they suffice until the last year.
+ */
 export const firstYearShort = (growth: Growth, need: 'toHold' | 'toRead', machines: number): number | undefined =>
   YEARS.find((year) => standingIn(growth, year)[need] > machines)

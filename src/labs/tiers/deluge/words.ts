@@ -2,7 +2,7 @@ import { bytesText, roundedText, timeText } from '../../../ui/amounts.ts'
 import type { Place } from './address.ts'
 import { FIRST_YEAR, firstYearShort, increase, LAST_YEAR, MOORE_percent, standingIn } from './growth.ts'
 
-/** What the chosen figure says of the chosen year. */
+/** Returns the headline for the selected chart and year. */
 export function sentenceOf(place: Place): string {
   const { show, year } = place
   const { data_bytes, disk_bytes, alone_s } = standingIn(place, year)

@@ -3,29 +3,29 @@ import { type TiersConfig, USERS } from '../../../protocols/tiers/config.ts'
 import { BALANCER, copiesOf, DATABASE, INDEX, JOBS, upTo, WEBS } from '../../../protocols/tiers/names.ts'
 import type { Point } from '../../../scene/geometry.ts'
 
-/** Where a node stands, by its middle. */
+/** The center and size of a node. */
 export interface Seat extends Point {
   readonly width: number
   readonly height: number
-  /** From the users, 0, to the second tier, 4. */
+  /** The node's position along a request's path, from 0 (users) to 4 (second tier). */
   readonly depth: number
 }
 
-/** Where everything stands. No step has a say in it. */
+/** The positions of everything in the figure. They do not depend on the step. */
 export interface Plan {
   readonly width: number
   readonly height: number
-  /** No room for long words. */
+  /** Whether the figure is too narrow for long labels. */
   readonly isNarrow: boolean
-  /** Nor for the caches. */
+  /** Whether the figure is too narrow for the cache bars as well. */
   readonly isTiny: boolean
-  /** The rows are high enough for words. */
+  /** Whether the rows are tall enough for text. */
   readonly isWorded: boolean
   readonly seats: ReadonlyMap<Address, Seat>
   readonly pitch: number
-  /** The line between the tiers. */
+  /** The y coordinate of the line between the tiers. */
   readonly border: number
-  /** Left edges of the columns; misses go down the shaft. */
+  /** The left edges of the columns. `shaft` is the vertical line along which cache misses travel to the second tier. */
   readonly x: Readonly<Record<'shards' | 'caches' | 'shaft' | 'waits', number>>
   rowOf(shard: number): number
 }

@@ -8,10 +8,10 @@ import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
 import type { Picture } from '../picture/picture.ts'
 import type { Plan, Seat } from './plan.ts'
 
-/** Of more messages the least important are left out: their bars show them. */
+/** With more messages than this, the least important are omitted. The reply time bars still show them. */
 const MOST = 24
 
-/** An answer goes back the way that its question came. */
+/** Returns the path of a message. A reply follows its request's path in reverse. */
 export function wayBetween(plan: Plan, from: Address, to: Address): Bends {
   const [a, b] = [plan.seats.get(from) as Seat, plan.seats.get(to) as Seat]
   return {
@@ -23,7 +23,7 @@ function inwards({ x, pitch, border }: Plan, a: Seat, b: Seat): Point[] {
   const start = { x: a.x + a.width / 2 + 1, y: a.y }
   const end = { x: b.x - b.width / 2 - 2, y: b.y }
   const top = b.y - b.height / 2 - 2
-  // Between two rows a way passes other copies and their words.
+  // The path runs between two rows, to avoid the other replicas and their labels.
   const aisle = (copy: Seat) => copy.y + Math.min(pitch / 2, 20)
   if (b.depth === 3) {
     if (end.x < x.shards + 10) return [start, { x: x.shards - 20, y: b.y }, end]
@@ -59,7 +59,10 @@ function inwards({ x, pitch, border }: Plan, a: Seat, b: Seat): Point[] {
   ]
 }
 
-/** The messages on their way, the most important last: that one has its words. `place` gives pixels of the screen. */
+/**
+ * Lays out the messages in flight. The most important message comes last, and only that message gets a label.
+ * `toScreen` converts a point to screen pixels.
+ */
 export function capsuleMarks(
   { frame }: Picture,
   plan: Plan,

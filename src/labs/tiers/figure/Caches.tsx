@@ -7,7 +7,10 @@ import styles from './figure.module.css'
 
 const WIDTH = 44
 
-/** Beside each shard: how full the cache of each copy is, what this request found there, and how often it was asked. */
+/**
+ * Shows beside each shard how full each replica's cache is, the result for the current request, and the number of
+ * reads.
+ */
 export function Caches({ picture: { frame, config, waits, load }, plan }: { picture: Picture; plan: Plan }) {
   const height = Math.min(16, plan.pitch * 0.6) / config.replicas
   const hasWords = plan.isWorded && !plan.isNarrow

@@ -2,7 +2,7 @@ import { BALANCER, WEBS } from '../../../protocols/tiers/names.ts'
 import type { Plan } from '../drawing/plan.ts'
 import styles from './figure.module.css'
 
-/** What the columns and the tiers are. */
+/** Draws the labels of the columns and the two tiers. */
 export function Headings({
   plan: { x, border, seats, isNarrow, isTiny, isWorded },
   shards,

@@ -16,7 +16,7 @@ const WIRES = [
   { from: JOBS, to: INDEX },
 ]
 
-/** The nodes of both tiers, and the ways that the request has gone between them. */
+/** Draws the nodes of both tiers, and the paths that the current request has taken between them. */
 export function Nodes({
   picture: { frame, sent, active },
   plan,

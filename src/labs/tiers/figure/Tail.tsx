@@ -16,7 +16,9 @@ interface Scale {
   readonly span_ms: number
 }
 
-/** Thousands of requests on the axis of the one above them, without and with a hedge. */
+/**
+ * Draws the latencies of the load test, without and with hedging, on the same time axis as the single request above.
+ */
 export function Tail({
   picture: { config, frame },
   plan,
@@ -74,7 +76,7 @@ export function Tail({
   )
 }
 
-/** What matters most first. */
+/** Returns the summary lines, with the most important line first. */
 function wordsOf(
   { slow, answered, lost, hits, misses }: Tally,
   name: string,
@@ -93,7 +95,10 @@ function wordsOf(
   ]
 }
 
-/** A dot for each percentile; the very slowest request stands for no hundredth. They stay `below` the words. */
+/**
+ * Draws one dot per percentile, except for the maximum. Near the right edge, the dots leave `below` pixels free for the
+ * summary text.
+ */
 function Dots({
   tally,
   height,

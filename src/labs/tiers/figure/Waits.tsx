@@ -6,7 +6,7 @@ import styles from './figure.module.css'
 /** The width that the column heading and the total need side by side. */
 const BOTH_HEADINGS_WIDTH = 230
 
-/** How long the web server has waited for each answer, in the row of its shard. */
+/** Draws the time that the web server has waited for each reply, in the row of the reply's shard. */
 export function Waits({
   picture: { waits, operation, elapsed_ms },
   plan,

@@ -7,10 +7,10 @@ import { useCloud } from '../useCloud.ts'
 import { Playing } from './Playing.tsx'
 import styles from './panes.module.css'
 
-/** Of more shards only the first and the last have their number. */
+/** With more shards than this, only the first and the last are labeled. */
 const MOST_NAMED = 12
 
-/** What thousands of requests do to caches, shards and the second tier. */
+/** Shows the effect of thousands of requests on the caches, the shards and the second tier. */
 export function LoadPane() {
   const cloud = useCloud()
   const tally = useCrowds(({ own }) => own.tallies.at(-1))

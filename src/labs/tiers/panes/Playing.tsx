@@ -4,7 +4,7 @@ import { numberText } from '../../../ui/chart/picture.ts'
 import { play, stop, useCrowds, type Whose } from '../crowd/crowds.ts'
 import styles from './panes.module.css'
 
-/** Starts and stops crowds, and says how far they are. */
+/** A button that starts or stops load tests, with their progress. */
 export function Playing({ whose, crowds, label }: { whose: Whose; crowds: readonly Crowd[]; label: string }) {
   const { state, tallies } = useCrowds((all) => all[whose])
   const sent = tallies.reduce((sum, one) => sum + one.sent, 0)

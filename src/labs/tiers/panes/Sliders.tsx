@@ -44,12 +44,12 @@ const OTHER_SETTINGS: readonly Setting[] = [
   { name: 'skew', letter: 's', words: 'Popularity skew', stops: [0, 0.5, 1, 1.5, 2, 3], text: String },
 ]
 
-/** The one slider that stays in view beside a run. */
+/** The only slider that stays visible beside a run. */
 export const FanOutSlider = () => <Sliders settings={[FAN_OUT]} />
 
 export const OtherSliders = () => <Sliders settings={OTHER_SETTINGS} />
 
-/** Each change runs the one request and the thousands again. */
+/** A change reruns both the single request and the load test. */
 function Sliders({ settings }: { settings: readonly Setting[] }) {
   const cloud = useCloud()
   if (cloud === undefined) return null

@@ -12,7 +12,7 @@ import { useCloud } from '../useCloud.ts'
 import { Playing } from './Playing.tsx'
 import styles from './panes.module.css'
 
-/** The share of slow requests, run beside formula: of this cloud, and of the two published examples. */
+/** Compares the predicted and measured fraction of slow requests, for this scenario and the two published examples. */
 export function TailPane() {
   const cloud = useCloud()
   const { own, published } = useCrowds()

@@ -1,4 +1,4 @@
 import { CodePane } from '../../../ui/CodePane.tsx'
 
-/** In a step without code, it shows how a web server answers a request. */
+/** If a step runs no code, the pane shows the procedure with which a web server answers a request. */
 export const TiersCode = () => <CodePane idleProcedure="answer" />

@@ -1,4 +1,4 @@
-/** `Map.groupBy`, which Node 20 lacks: the build draws thumbnails there. */
+/** A replacement for `Map.groupBy`. The build draws thumbnails in Node 20, which lacks that function. */
 export function grouped<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>()
   for (const item of items) {

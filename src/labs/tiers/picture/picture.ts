@@ -8,21 +8,21 @@ import { countsOf } from '../../../protocols/tiers/result.ts'
 import { focusOf } from '../../../scene/focus.ts'
 import { grouped } from './grouped.ts'
 
-/** A web server's wait for one answer; times count from when the user asked. */
+/** The period during which a web server waits for one reply. Times are measured from the user's request. */
 export interface Wait {
   readonly shard: number
   readonly asked: Address
   readonly from_ms: number
-  /** The answer, the reply without it, or now. */
+  /** The end of the wait: when the reply arrived, when the server responded without it, or the current time. */
   readonly to_ms: number
   readonly outcome: 'answered' | 'waiting' | 'unused'
-  /** A hedge, or a try after a timeout. */
+  /** Whether this is a hedged request or a retry after a timeout. */
   readonly isAgain: boolean
-  /** `old`: a hit of a version that the database had replaced. */
+  /** The result at the replica. `old` is a cache hit on a version that the database had already replaced. */
   readonly found: 'hit' | 'old' | 'miss' | 'put' | 'lost' | undefined
 }
 
-/** What is so at a step, of the one request or update that the step belongs to. */
+/** The view model of a frame. It covers the one request or update that the current step belongs to. */
 export interface Picture {
   readonly frame: Frame<TiersState>
   readonly config: TiersConfig
@@ -92,5 +92,5 @@ function foundBy({ recording }: Frame<TiersState>, record: MessageRecord): Wait[
   return message.kind === 'part' && message.version < (versions[message.key] ?? 0) ? 'old' : FOUND[message.kind]
 }
 
-/** By what a copy sends first. */
+/** The first message that a replica sends reveals the result of its cache lookup. */
 const FOUND: Partial<Record<TiersMessage['kind'], Wait['found']>> = { part: 'hit', find: 'miss', ack: 'put' }

@@ -11,7 +11,7 @@ export const TITLES: Readonly<Record<TiersState['role'], string>> = {
   jobs: 'Background jobs',
 }
 
-/** The result of a web server's message to a replica. */
+/** The labels for the result of a web server's message to a replica. */
 export const FOUND_LABELS = { hit: 'hit', old: 'stale', miss: 'miss', put: 'put', lost: 'lost' } as const
 
 export const percentText = (share: number): string => (Number.isFinite(share) ? `${(100 * share).toFixed(1)}%` : '–')
@@ -31,7 +31,7 @@ export interface StateField {
   readonly value: string | number
 }
 
-/** The state of a node, field by field. */
+/** Returns the fields that the inspector shows for a node. */
 export function fieldsOf(state: TiersState, { cacheSize }: TiersConfig): readonly StateField[] {
   switch (state.role) {
     case 'user':

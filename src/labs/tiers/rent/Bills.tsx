@@ -2,7 +2,10 @@ import styles from './Bills.module.css'
 import { type Costs, total_ct } from './costs.ts'
 import { moneyText } from './words.ts'
 
-/** Three ways to pay, to scale: what is owned is solid, what is rented striped. */
+/**
+ * Compares the costs of owning, renting and the cheapest mix. The owned part of each bar is solid, and the rented part
+ * is striped.
+ */
 export function Bills({ costs: { owned, owning, renting, cheapest, turnedAway } }: { costs: Costs }) {
   const rows = [
     { way: 'own', name: `Own ${owned}${turnedAway > 0 ? ' (too few)' : ''}`, bill: owning },

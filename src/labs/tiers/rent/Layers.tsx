@@ -1,7 +1,7 @@
 import styles from './Layers.module.css'
 import { isSeveral, LAYER_LABELS, providedText, SERVICES, yoursText } from './services.ts'
 
-/** Five stacks side by side, from all that is one's own to all that is the provider's. */
+/** Draws five service models side by side, from fully self-managed to fully managed by the provider. */
 export function Layers() {
   return (
     <section className={styles.layers}>

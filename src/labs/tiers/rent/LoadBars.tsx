@@ -5,7 +5,10 @@ import { readPlace } from './address.ts'
 import { costsOf } from './costs.ts'
 import { type Load, MOST_MACHINES } from './loads.ts'
 
-/** A load under the line of what is owned: what is hatched under it idles, what is red above it is turned away. */
+/**
+ * Draws a load against the line of owned machines. The hatched area below the line is idle capacity, and the red bars
+ * above it are rejected requests.
+ */
 export function LoadBars({
   load,
   owned,

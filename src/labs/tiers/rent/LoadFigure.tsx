@@ -16,7 +16,7 @@ const LABEL_px = 26
 const CARD = { width: 250, height: 92 }
 const NARROW_CARD = { width: 130, height: 48 }
 
-/** The load to draw on, and the line of the owned machines to drag. */
+/** A chart on which the user can draw the load and drag the line of owned machines. */
 export function LoadFigure({
   load,
   costs,
@@ -85,7 +85,7 @@ export function LoadFigure({
             : `${spanOf(load).slots[pointed]}: ${machinesText(load[pointed] ?? 0)}`}
         </span>
         <LoadPad load={load} slot={pointed ?? load.indexOf(peak)} onPoint={setPointed} onStroke={onStroke} />
-        {/* The keys have the slider of the rail for this. */}
+        {/* Keyboard users change this value with the slider in the sidebar. */}
         <div className={styles.track} onPointerDown={drag} onPointerMove={drag} aria-hidden="true">
           <span className={styles.handle} style={{ top: y(owned) }} title="Drag to change the number of machines owned">
             <i />

@@ -7,11 +7,11 @@ import { type Load, MOST_MACHINES, type Pen, spanOf } from './loads.ts'
 
 const upTo = (most: number, value: number) => Math.max(0, Math.min(most, value))
 
-/** The machines at the pointer's height, in an element that is as high as the plot. */
+/** Converts the pointer's height to a number of machines. The element must have the same height as the plot. */
 export const machinesAt = (event: PointerEvent<HTMLElement>): number =>
   upTo(MOST_MACHINES, Math.round(MOST_MACHINES * (1 - pointIn(event).y / event.currentTarget.offsetHeight)))
 
-/** Lies over the bars and takes strokes: of a mouse, a finger, or the keys. */
+/** An overlay on the bars that lets the user draw the load with a mouse, a finger or the keyboard. */
 export function LoadPad({
   load,
   slot,
@@ -19,7 +19,7 @@ export function LoadPad({
   onStroke,
 }: {
   load: Load
-  /** The one that the keys change. */
+  /** The time slot that the keyboard edits. */
   slot: number
   onPoint(slot: number | undefined): void
   onStroke(from: Pen, to: Pen): void
@@ -67,7 +67,7 @@ export function LoadPad({
       onLostPointerCapture={() => {
         last.current = undefined
       }}
-      // Without the focus, the arrows still go on through the lecture after a stroke.
+      // Do not take the focus, so that the arrow keys still move through the lecture after drawing.
       onMouseDown={(event) => event.preventDefault()}
       onPointerLeave={() => onPoint(undefined)}
       onFocus={() => onPoint(slot)}

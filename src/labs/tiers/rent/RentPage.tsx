@@ -22,7 +22,7 @@ const TITLES = {
   year: { shop: 'Gift shop', startup: 'Start-up' },
 } satisfies Record<string, Partial<Record<LoadName, string>>>
 
-/** Utility computing (K1): machines owned for the peak against machines rented for the load. */
+/** Utility computing (K1). Compares owning enough machines for the peak with renting machines as needed. */
 export function RentPage({ rest, keep }: PageProps) {
   const [place, change] = useAddressState(rest, keep, readPlace, formatPlace)
   useAddressFaults(rest, readAddress)

@@ -5,14 +5,14 @@ import { LOADS, type Load, MOST_MACHINES, nameOf, spanOf } from './loads.ts'
 export const FIGURES = { load: 'Load', even: 'Break-even', layers: 'Layers' } as const
 
 export interface Place extends Plan {
-  /** A projection has room for one figure; the page shows all. */
+  /** The figure to show in presenter mode, which has space for only one. The normal page shows all of them. */
   readonly show: keyof typeof FIGURES
 }
 
 export const START: Place = { load: LOADS.sale, owned: 'peak', own_ct: 4, rent_ct: 10, show: 'load' }
 export const DEAREST_ct = 20
 
-/** A name, or 24 or 12 numbers with points between them. */
+/** Parses a preset's name, or 24 or 12 numbers separated by dots. */
 function readLoad(text: string): Load | undefined {
   const name = namesOf(LOADS).find((one) => one === text)
   if (name !== undefined) return LOADS[name]

@@ -6,7 +6,7 @@ import { SERVICES } from './services.ts'
 
 const at = (place: Partial<Place>) => formatPlace({ ...START, ...place })
 
-/** When it pays to rent. */
+/** The key steps that show when renting is cheaper than owning. */
 export const rentBeats: PageBeats = {
   beats: [
     {

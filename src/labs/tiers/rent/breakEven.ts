@@ -3,7 +3,7 @@ import { wholeNumbers } from '../../../ui/sheet/query.ts'
 import type { Costs, Plan } from './costs.ts'
 import { moneyText } from './words.ts'
 
-/** What an hour costs of a machine that is needed for a share of the time, owned and rented. */
+/** Returns a chart of the hourly cost of an owned and a rented machine, as a function of utilization. */
 export function breakEvenPicture({ own_ct, rent_ct }: Plan, { use, owned }: Costs): Picture {
   const percents = wholeNumbers(0, 10).map((tenth) => tenth * 10)
   const now: Curve = {

@@ -1,36 +1,36 @@
 import { type Load, spanOf } from './loads.ts'
 
-/** A load, the machines that are bought for it, and the prices of a machine for an hour. */
+/** A load, the number of machines bought for it, and the hourly prices of a machine. */
 export interface Plan {
   readonly load: Load
   readonly owned: number | 'peak'
-  /** Paid whether it works or not. */
+  /** The hourly cost of an owned machine in cents. It is paid even when the machine is idle. */
   readonly own_ct: number
   readonly rent_ct: number
 }
 
-/** What is paid for machines of one's own, and for rented ones. */
+/** The costs of the owned machines and of the rented machines, in cents. */
 export interface Bill {
   readonly own_ct: number
   readonly rent_ct: number
 }
 
-/** What comes of a plan. Hours are machine-hours, shares go from 0 to 1. */
+/** The results of a capacity plan. Hours are machine-hours, and fractions range from 0 to 1. */
 export interface Costs {
   readonly peak: number
   readonly mean: number
   readonly owned: number
   readonly paid_h: number
   readonly idle_h: number
-  /** The share of the paid hours in which the owned machines work. */
+  /** The utilization: the fraction of paid hours in which the owned machines are busy. */
   readonly use: number
-  /** The share of the requests that the owned machines have no room for. */
+  /** The fraction of requests that exceed the capacity of the owned machines. */
   readonly turnedAway: number
   readonly owning: Bill
   readonly renting: Bill
-  /** So many owned and the rest rented: no other number costs less. */
+  /** The cheapest mix: own this many machines and rent the rest. */
   readonly cheapest: Bill & { readonly owned: number }
-  /** The use at which owning costs as much as renting for the same work; above 1 owning never pays. */
+  /** The utilization at which owning costs the same as renting. If it is above 1, owning is never cheaper. */
   readonly breakEven: number
 }
 
@@ -46,7 +46,7 @@ export function costsOf({ load, owned: wanted, own_ct, rent_ct }: Plan): Costs {
   const needed_h = above_h(0)
   const paid_h = owned * span_h
   const used_h = needed_h - above_h(owned)
-  // One more machine is worth owning as long as it works in more than own / rent of the slots.
+  // Another machine is worth owning if it is busy in more than the fraction own_ct / rent_ct of the time slots.
   const best = load.toSorted((a, b) => b - a)[Math.floor((load.length * own_ct) / rent_ct)] ?? 0
   return {
     peak,

@@ -3,10 +3,10 @@ import type { Size } from '../../../ui/useSize.ts'
 import { type Load, MOST_MACHINES } from './loads.ts'
 
 /**
- * The middle of a card that lies between the bars and the owned line, as near to the middle of the plot as it can;
- * undefined where it would cover something.
+ * Returns the center of a card between the bars and the line of owned machines, as close to the middle of the plot as
+ * possible. Returns undefined if the card fits nowhere.
  *
- * @param floor machines up to which something else is drawn.
+ * @param floor The number of machines up to which the plot contains other content.
  */
 export function idlePlace(load: Load, owned: number, floor: number, plot: Size, card: Size): Point | undefined {
   const band = plot.width / load.length

@@ -1,9 +1,9 @@
-/** The machines that are needed in each hour of a day, or in each month of a year. */
+/** The number of machines needed in each hour of a day, or in each month of a year. */
 export type Load = readonly number[]
 
 export const MOST_MACHINES = 100
 
-/** The loads to choose from. They are made up: each has the shape that its name says. */
+/** The preset loads. They are invented examples with typical shapes. */
 export const LOADS = {
   sale: [3, 2, 2, 1, 1, 2, 3, 4, 5, 5, 6, 6, 6, 5, 5, 6, 6, 7, 9, 22, 100, 24, 7, 3],
   office: [4, 3, 3, 3, 3, 4, 8, 22, 55, 76, 80, 78, 60, 72, 77, 70, 54, 30, 14, 9, 7, 6, 5, 4],
@@ -17,13 +17,13 @@ export type LoadName = keyof typeof LOADS
 export const nameOf = (load: Load): LoadName | undefined =>
   (Object.keys(LOADS) as LoadName[]).find((name) => LOADS[name].join() === load.join())
 
-/** The time that a load covers, in slots of equal length. */
+/** The period that a load covers, divided into slots of equal length. */
 export interface Span {
   readonly name: 'day' | 'year'
   readonly slot: string
   readonly slot_h: number
   readonly slots: readonly string[]
-  /** The word before the name of a slot. */
+  /** The preposition before a slot's name. */
   readonly when: string
 }
 
@@ -44,13 +44,15 @@ const YEAR: Span = {
 
 export const spanOf = (load: Load): Span => (load.length === YEAR.slots.length ? YEAR : DAY)
 
-/** Where the pen is. */
+/** A point on the load chart at which the user is drawing. */
 export interface Pen {
   readonly slot: number
   readonly machines: number
 }
 
-/** A load with a straight stroke drawn into it: a fast hand passes over slots. */
+/**
+ * Returns the load with a straight line drawn between two points. The line fills any slots that a fast pointer skipped.
+ */
 export function stroked(load: Load, from: Pen, to: Pen): Load {
   return load.map((old, slot) => {
     const along = slot === to.slot ? 1 : (slot - from.slot) / (to.slot - from.slot)

@@ -9,20 +9,20 @@ export const LAYER_LABELS = {
 
 export type Layer = keyof typeof LAYER_LABELS
 
-/** A way to run software. */
+/** A model for running software, such as IaaS or PaaS. */
 export interface Service {
   readonly name: string
   readonly example: string
-  /** From the top down. */
+  /** The layers from top to bottom. */
   readonly layers: readonly Layer[]
-  /** So many of them, from the top, are the user's to run; the provider runs the others. */
+  /** The number of top layers that the user manages. The provider manages the others. */
   readonly yours: number
 }
 
 const VIRTUAL: readonly Layer[] = ['app', 'guestOs', 'hypervisor', 'hardware']
 const PLATFORM: readonly Layer[] = ['app', 'platform', 'guestOs', 'hypervisor', 'hardware']
 
-/** The examples are those of the slides. */
+/** The examples come from the slides. */
 export const SERVICES: readonly Service[] = [
   {
     name: 'Traditional',
@@ -36,7 +36,7 @@ export const SERVICES: readonly Service[] = [
   { name: 'Software as a service', example: 'SaaS: Gmail, Salesforce', layers: PLATFORM, yours: 0 },
 ]
 
-/** Whether one machine has several of it side by side. */
+/** Whether one machine runs several instances of this layer side by side. */
 export const isSeveral = (layer: Layer): boolean => layer === 'app' || layer === 'guestOs'
 
 const formatLayers = (layers: readonly Layer[]): string =>

@@ -3,10 +3,10 @@ import { machinesText } from '../machinesText.ts'
 import type { Costs } from './costs.ts'
 import { type Load, spanOf } from './loads.ts'
 
-/** A little is not rounded to nothing, nor nearly all to all. */
+/** Formats a percentage, with extra digits near the ends so that it is not rounded to 0% or 100%. */
 export function shareText(share: number): string {
   const isNearAnEnd = share < 0.01 || (share > 0.99 && share < 1)
-  // Both halves would be rounded up, and use and idleness add up to 101.
+  // If both percentages ended in .5 and were rounded up, utilization and idle time would add up to 101%.
   const isHalf = (share * 100).toFixed(2).endsWith('.50')
   return `${Number((share * 100).toFixed(isNearAnEnd || isHalf ? 2 : 0))}%`
 }

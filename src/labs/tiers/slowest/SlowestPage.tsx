@@ -33,7 +33,7 @@ const pathOf = (scenario: Scenario) =>
 export function SlowestPage({ rest, keep }: PageProps) {
   const [chosenFanOut, setFanOut] = useAddressState(rest, keep, readFanOut, formatFanOut)
   useAddressFaults(rest, readAddress)
-  // Simulating the sample must not hold up the slider.
+  // Deferred, so that simulating the sample does not block the slider.
   const fanOut = useDeferredValue(chosenFanOut)
   const requests = useMemo(() => sampleRequests(fanOut), [fanOut])
   const example = exampleOf(requests)

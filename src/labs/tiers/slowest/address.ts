@@ -1,9 +1,8 @@
 import { Query } from '../../../ui/sheet/query.ts'
 
-/** The stops of the slider. */
 export const FAN_OUTS: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200]
 
-/** The example of Dean and Barroso 2013, "The Tail at Scale". */
+/** The example from Dean and Barroso 2013, "The Tail at Scale". */
 const DEFAULT_FAN_OUT = 100
 
 export function readAddress(rest: string): { readonly fanOut: number; readonly faults: readonly string[] } {

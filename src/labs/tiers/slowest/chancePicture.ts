@@ -8,7 +8,7 @@ const MAX_FAN_OUT = Math.max(...FAN_OUTS)
 
 const pointAt = (fanOut: number): [number, number] => [fanOut, 100 * slowByFormula({ slow: SLOW_PROBABILITY, fanOut })]
 
-/** The chance of a slow request for every fan-out, with the chosen fan-out marked. */
+/** Returns a chart of the chance of a slow request for every fan-out, with the chosen fan-out marked. */
 export function chancePicture(fanOut: number): Picture {
   return {
     title: 'Chance of a slow request',

@@ -2,7 +2,7 @@ import { slowByFormula } from '../../../experiments/tiers/crowd.ts'
 import { oddsText } from '../../../protocols/tiers/parameters.ts'
 import { SLOW_PROBABILITY } from './sample.ts'
 
-/** The chance that at least one of `fanOut` replies is slow, such as "63%". */
+/** Formats the chance that at least one of `fanOut` replies is slow, such as "63%". */
 export const formatSlowChance = (fanOut: number): string =>
   `${Math.round(100 * slowByFormula({ slow: SLOW_PROBABILITY, fanOut }))}%`
 

@@ -7,19 +7,21 @@ import { tiers } from '../../../protocols/tiers/protocol.ts'
 import { SLOW_ms } from '../../../protocols/tiers/times.ts'
 import { pictureOf } from '../picture/picture.ts'
 
-/** The probability that one reply is slow. */
 export const SLOW_PROBABILITY = 0.01
 
 const SAMPLE_SIZE = 20
 
-/** Twenty requests can stray far from the exact chance. The seeds from this one on stay close to it at every fan-out. */
+/**
+ * A sample of 20 requests can differ a lot from the exact chance. The seeds starting here stay close to it at every
+ * fan-out.
+ */
 const FIRST_SEED = 59
 
-/** One simulated request. Times count from the moment when the user sent it. */
+/** One simulated request. Times are measured from the moment when the user sent it. */
 export interface SampledRequest {
-  /** From 1 on. */
+  /** The request's position in the sample, starting at 1. */
   readonly number: number
-  /** The scenario that plays exactly this request. */
+  /** The scenario that reproduces exactly this request. */
   readonly scenario: Scenario
   readonly replies_ms: readonly number[]
   readonly slowest_ms: number
@@ -42,7 +44,7 @@ export function sampleRequests(fanOut: number): SampledRequest[] {
   })
 }
 
-/** The request that is worth watching: the first slow one, or the first one if none is slow. */
+/** Returns the first slow request, or the first request if none is slow. */
 export const exampleOf = (requests: readonly SampledRequest[]): SampledRequest =>
   (requests.find(({ isSlow }) => isSlow) ?? requests[0]) as SampledRequest
 

@@ -6,7 +6,7 @@ import { type Place, type Relation, relationOf } from './relations.ts'
 import styles from './Stacks.module.css'
 import { RELATIONS } from './words.ts'
 
-/** The stacks side by side, equal layers at equal heights. */
+/** Draws the stacks side by side, with matching layers at the same height. */
 export function StacksFigure({ place, onChoose }: { place: Place; onChoose(part: Part): void }) {
   return (
     <div className={styles.stacks} data-flows>
@@ -58,7 +58,7 @@ function Mark({ relation }: { relation: Relation | undefined }) {
   return Icon && <Icon className={styles.mark} size={13} strokeWidth={2.5} aria-hidden="true" />
 }
 
-/** What the looks of the boxes mean. */
+/** Explains the styles of the component boxes. */
 export function Legend() {
   return (
     <ul className={styles.legend} aria-label="Legend">

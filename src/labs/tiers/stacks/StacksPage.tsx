@@ -12,7 +12,10 @@ import { Legend, StacksFigure } from './StacksFigure.tsx'
 import { StacksTables } from './StacksTables.tsx'
 import { listText, needsText, sentenceOf } from './words.ts'
 
-/** The stacks of big data (S2): what a part does, what it stands on, and what stops without it. */
+/**
+ * Big data stacks (S2). Shows each component's purpose, its dependencies, and the components that stop working without
+ * it.
+ */
 export function StacksPage({ rest, keep }: PageProps) {
   const [place, change] = useAddressState(rest, keep, readPlace, formatPlace)
   useAddressFaults(rest, readAddress)

@@ -7,7 +7,7 @@ function readParts(text: string): readonly Part[] | undefined {
   return ids.every(partOf) ? PARTS.filter(({ id }) => ids.includes(id)) : undefined
 }
 
-/** `part=spark&without=mesos.s3`. */
+/** Parses URL state such as `part=spark&without=mesos.s3`. */
 export function readAddress(rest: string): { readonly place: Place; readonly faults: readonly string[] } {
   const query = new Query(rest)
   const part = query.read('part', partOf) ?? (partOf('mr') as Part)

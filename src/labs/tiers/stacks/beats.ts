@@ -5,7 +5,7 @@ import { counterpartsOf, standsOn, stopped } from './relations.ts'
 
 const ids = (parts: readonly Part[]) => parts.map(({ id }) => id)
 
-/** Three layers, filled twice. */
+/** The key steps that introduce the three layers, and then the Hadoop and Berkeley stacks. */
 export const stacksBeats: PageBeats = {
   beats: [
     {

@@ -5,7 +5,7 @@ import { PARTS } from './parts.ts'
 import { cellsOf } from './plan.ts'
 import { relationOf } from './relations.ts'
 
-/** Where each stack and each layer begins and how far it reaches, as shares of the picture. */
+/** The start and size of each stack and each layer, as fractions of the thumbnail. */
 const ACROSS = { generic: [0.05, 0.1], hadoop: [0.19, 0.3], bdas: [0.53, 0.43] } as const
 const DOWN = { processing: [0.1, 0.42], resources: [0.55, 0.13], storage: [0.71, 0.2] } as const
 const FILLS = {

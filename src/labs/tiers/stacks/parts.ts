@@ -1,25 +1,25 @@
 export const LAYERS = ['processing', 'resources', 'storage'] as const
 export type Layer = (typeof LAYERS)[number]
 
-/** Slides 42, 43 and 44. */
+/** The stacks on slides 42, 43 and 44. */
 export const STACKS = { generic: 'Generic', hadoop: 'Hadoop', bdas: 'BDAS' } as const
 export type Stack = keyof typeof STACKS
 
-/** A box of a slide. */
+/** A component of a stack, which is one box on the slides. */
 export interface Part {
-  /** Its word in the address, and in `plan.ts`. */
+  /** The component's name in the URL and in `componentGrid.ts`. */
   readonly id: string
   readonly name: string
   readonly stack: Stack
   readonly layer: Layer
-  /** A sentence, without the name that it begins with. */
+  /** A sentence about the component's purpose, without its subject. */
   readonly does: string
-  /** Parts of the two stacks that have the same job are counterparts. */
+  /** Components in different stacks that have the same job are equivalent. */
   readonly job?: string
-  /** It needs one part of each of these lists. */
+  /** The dependencies. The component needs at least one component from each list. */
   readonly needs?: readonly (readonly string[])[]
   readonly isThirdParty?: true
-  /** Where a lab runs it. */
+  /** A link to the lab that runs this component. */
   readonly way?: { readonly words: string; readonly path: string }
 }
 

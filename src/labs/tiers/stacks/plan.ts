@@ -1,6 +1,6 @@
 import type { Layer, Part, Stack } from './parts.ts'
 
-/** Where the boxes lie in each layer, row by row. */
+/** The grid of components in each layer, row by row. */
 const PLAN: Readonly<Record<Stack, Readonly<Record<Layer, readonly string[]>>>> = {
   generic: { processing: ['processing'], resources: ['resources'], storage: ['storage'] },
   hadoop: {
@@ -19,7 +19,7 @@ const PLAN: Readonly<Record<Stack, Readonly<Record<Layer, readonly string[]>>>> 
   },
 }
 
-/** The cells that a box covers, of those that its layer has. */
+/** The grid cells that a component covers, and the size of its layer's grid. */
 export type Cells = Readonly<Record<'row' | 'column' | 'high' | 'wide' | 'rows' | 'columns', number>>
 
 export function cellsOf({ id, stack, layer }: Part): Cells {

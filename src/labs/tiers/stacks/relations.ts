@@ -1,12 +1,12 @@
 import { PARTS, type Part, partOf } from './parts.ts'
 
-/** The part that is chosen, and those that are taken away. */
+/** The selected component and the removed components. */
 export interface Place {
   readonly part: Part
   readonly without: readonly Part[]
 }
 
-/** For each of its needs, the parts that can meet it. */
+/** Returns, for each dependency, the components that can satisfy it. */
 export const needsOf = ({ needs = [] }: Part): readonly (readonly Part[])[] =>
   needs.map((ids) => ids.flatMap((id) => partOf(id) ?? []))
 
@@ -14,20 +14,23 @@ export function works(part: Part, without: readonly Part[]): boolean {
   return !without.includes(part) && needsOf(part).every((any) => any.some((one) => works(one, without)))
 }
 
-/** Whether a part can stand on another, directly or through others. */
+/** Whether a component can depend on another, directly or indirectly. */
 export function standsOn(part: Part, base: Part): boolean {
   return needsOf(part)
     .flat()
     .some((one) => one === base || standsOn(one, base))
 }
 
-/** What does the same job in the other stack; of a generic layer, all that is in it. */
+/**
+ * Returns the components with the same job in the other stack. For a generic layer, returns all components in that
+ * layer.
+ */
 export function counterpartsOf({ stack, layer, job }: Part): readonly Part[] {
   const others = PARTS.filter((other) => other.stack !== stack && other.layer === layer)
   return stack === 'generic' ? others : others.filter((other) => job !== undefined && other.job === job)
 }
 
-/** What is still there, but has nothing to stand on. */
+/** Returns the remaining components that no longer work because a dependency was removed. */
 export const stopped = (without: readonly Part[]): readonly Part[] =>
   PARTS.filter((part) => !without.includes(part) && !works(part, without))
 

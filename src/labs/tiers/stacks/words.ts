@@ -9,14 +9,14 @@ export const RELATIONS: Readonly<Record<Relation, string>> = {
   stopped: 'stops working',
 }
 
-/** `Hive, Pig and Impala`; empty where there are none. */
+/** Formats a list such as `Hive, Pig and Impala`. Returns an empty string for an empty list. */
 export const listText = (parts: readonly Part[], type: Intl.ListFormatType = 'conjunction'): string =>
   new Intl.ListFormat('en-GB', { type }).format(new Set(parts.map(({ name }) => name)))
 
 export const needsText = (needs: readonly (readonly Part[])[]): string =>
   needs.map((any) => listText(any, 'disjunction')).join(needs.some((any) => any.length > 1) ? ', and ' : ' and ')
 
-/** More names than these are counted. */
+/** More components than this are shown as a count instead of by name. */
 const MOST_NAMES = 5
 
 export function sentenceOf({ part, without }: Place): string {

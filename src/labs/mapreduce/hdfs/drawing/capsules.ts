@@ -9,11 +9,11 @@ import type { DatanodeMark } from './disks.ts'
 import type { HdfsLayout } from './layout.ts'
 import { type Ends, endsOf } from './ports.ts'
 
-/** In pixels before zoom. */
+/** The dimensions of a message capsule, in pixels before zoom. */
 const CAPSULE = { height: 28, character: 9.05, padding: 24, gap: 8, lane: 33 } as const
 const DOT = 11
 
-/** Where on the straight part of its way a capsule may rest, the best place first. */
+/** The positions that a capsule may take, as fractions of the horizontal segment of its path, best first. */
 const RESTS = [0.5, 0.4, 0.6, 0.25, 0.75, 0.1, 0.9, 0, 1]
 
 interface Flying extends Ends {
@@ -25,8 +25,8 @@ interface Flying extends Ends {
 }
 
 /**
- * The messages on their way. All go through the corridor between the namenode and the racks: each capsule has a place
- * in it that no other one touches; where there is none, it is a dot.
+ * Lays out the messages in flight. All of them pass through the corridor between the namenode and the racks. Each
+ * capsule gets a position there that touches no other capsule. If no position is free, the message is drawn as a dot.
  */
 export function capsulesOf(
   frame: Frame<unknown>,
@@ -50,11 +50,11 @@ export function capsulesOf(
         isRoutine: ['heartbeat', 'ping', 'pong'].includes(message.kind) && look.tone !== 'told',
       }
     })
-  // Heartbeats step aside for what the sentence speaks of.
+  // Heartbeats are hidden while the narration is about a message in flight.
   const hasTold = flying.some(({ look }) => look.tone === 'told')
   const shown = flying.filter(({ isRoutine }) => !isRoutine || (layers.heartbeats && !hasTold))
   const drawn = [1, 2, 3].map((lanes) => inLanes(shown, lanes, layout))
-  // Fewer lanes are calmer; more of them hold more words.
+  // Pick the arrangement that shows the most labels. On a tie, fewer lanes look less cluttered.
   const words = (messages: readonly DrawnMessage<Bends>[]) => messages.filter(({ small }) => !small).length
   return drawn.reduce((a, b) => (words(b) > words(a) ? b : a)).reverse()
 }
@@ -68,7 +68,7 @@ function inLanes(
   const ys = Array.from({ length: lanes }, (_, i) => corridor.top + (i + 0.5) * pitch)
   const hasRoom = pitch >= CAPSULE.lane * zoom || lanes === 1
   const taken: { x: number; y: number; width: number }[] = []
-  // The parts of ways that go up and down, which capsules should leave free.
+  // The vertical segments of the paths, which capsules should not cover.
   const upright = flying.map(({ id, from, to }) => ({
     id,
     xs: [(from.at(-1) as Point).x, (to[0] as Point).x],
@@ -101,7 +101,7 @@ function inLanes(
   })
 }
 
-/** Which part of the whole way lies before a place on its part number `part`. */
+/** Converts a position on segment number `part` into a fraction of the whole path. */
 function restOn(corners: readonly Point[], part: number, rest: number): number {
   const lengths = corners.slice(1).map(({ x, y }, i) => {
     const before = corners[i] as Point

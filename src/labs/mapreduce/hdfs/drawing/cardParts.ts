@@ -6,41 +6,44 @@ export interface Layers {
   readonly daemons: boolean
 }
 
-/** What runs on a slave: a tasktracker and a datanode, over the local file system (lecture row H4). */
+/**
+ * The boxes for the software on a worker machine: a tasktracker and a datanode above the local file system (lecture row
+ * H4).
+ */
 export interface Daemons {
   readonly tasktracker: Box
   readonly datanode: Box
   readonly files: Box
-  /** Whether their names fit; else they are TT and DN. */
+  /** Whether the full daemon names fit. Otherwise they are abbreviated to TT and DN. */
   readonly isNamed: boolean
-  /** Where "Linux file system" stands; undefined where there is no room for it. */
+  /** The position of the "Linux file system" label. Undefined if the label does not fit. */
   readonly label: Point | undefined
 }
 
-/** Where things stand on the card of a datanode. */
+/** The positions of the elements on a datanode's card. */
 export interface CardParts {
-  /** Its name: on the left, or on top where the card is narrow. */
+  /** The box for the datanode's name. It is on the left, or at the top of a narrow card. */
   readonly id: Box
   /** Whether the word "datanode" fits above the name. */
   readonly hasRole: boolean
-  /** Size of its letters. */
+  /** The font size of the name. */
   readonly letter: number
-  /** There is room for the name and a number. */
+  /** Whether the card is so small that only the name and a block count fit. */
   readonly isTiny: boolean
-  /** How full its disk is, under the name. */
+  /** The position of the disk usage label, below the name. */
   readonly fill: Point | undefined
   readonly disk: Box
   readonly daemons: Daemons | undefined
-  /** Height of the line of heartbeats; undefined where there is no room for it. */
+  /** The y coordinate of the heartbeat line. Undefined if the line is hidden or does not fit. */
   readonly beatY: number | undefined
 }
 
-/** Width of "Linux file system", before zoom. */
+/** The width of the label "Linux file system", before zoom. */
 const FILE_SYSTEM = 112
 /** Width of the label "datanode" with its padding, before zoom. */
 const ROLE_WIDTH = 70
 
-/** @param longest the longest name of a datanode: all cards are alike. */
+/** @param longest the longest datanode name, so that all cards get the same layout. */
 export function cardParts(card: Box, longest: string, zoom: number, layers: Layers): CardParts {
   const isTiny = card.width < 80 * zoom
   const isSmall = card.width < 150 * zoom
@@ -85,10 +88,10 @@ export function cardParts(card: Box, longest: string, zoom: number, layers: Laye
   }
 }
 
-/** The two daemons side by side over the file system, which the blocks are in. */
+/** Places the two daemons side by side above the file system box, which contains the blocks. */
 function withDaemons({ x, y, width, height }: Box, zoom: number): { daemons: Daemons; disk: Box } {
   const gap = 4 * zoom
-  // The tasktracker's box also names its task.
+  // The tasktracker's box gets the extra width, because it also names its task.
   const datanodeWidth = Math.min((width - gap) / 2, ROLE_WIDTH * Math.max(1, zoom))
   const trackerWidth = width - gap - datanodeWidth
   const row = Math.min(22 * zoom, height * 0.45)

@@ -7,7 +7,7 @@ import { wrapText } from './wrap.ts'
 /** The byte that fills the end of a block when a record does not fit. */
 const PADDING = '\0'
 
-/** A line on the client's card. */
+/** A line of text on the client's card. */
 export interface ClientLine {
   readonly text: string
   readonly look: 'title' | 'ink' | 'plain' | 'data'
@@ -16,7 +16,10 @@ export interface ClientLine {
   readonly size: number
 }
 
-/** What was asked of the file system last, and what a read has returned: as much of it as the card has room for. */
+/**
+ * Returns the lines that describe the latest file system request and the data that a read returned, truncated to fit
+ * the card.
+ */
 export function clientLines({ client, letters, zoom }: HdfsLayout, use: Use | undefined): ClientLine[] {
   const isLine = client.height < 30
   const inset = (client.width < 150 * zoom || isLine ? 9 : 14) * zoom

@@ -6,22 +6,22 @@ import type { Seating } from '../picture/seating.ts'
 import { type CardParts, cardParts, type Layers } from './cardParts.ts'
 import type { CardPlace, HdfsLayout } from './layout.ts'
 
-/** A block as a sheet; without a label where it is too small for one. */
+/** A block drawn on a disk. It has no label if it is too small for one. */
 export interface SheetMark extends Box, DiskBlock {
   readonly label: string | undefined
 }
 
-/** A datanode with what is on its disk. */
+/** A datanode's card with the blocks on its disk. */
 export interface DatanodeMark extends CardPlace, CardParts {
   readonly picture: DatanodePicture
   readonly sheets: readonly SheetMark[]
-  /** Free places beside them, where the disk is so small that they can be counted. */
+  /** The empty slots beside the blocks. They are drawn only if there are few enough to count. */
   readonly free: readonly Box[]
-  /** How many blocks there are, where there are too many to draw. */
+  /** The number of blocks. Set only if there are too many to draw. */
   readonly count: number | undefined
 }
 
-/** Sizes of a block on a disk, the largest first. */
+/** The possible sizes of a block on a disk, largest first. */
 const SHEETS = [
   { width: 74, height: 80, gap: 7, label: (block: BlockId) => block },
   { width: 50, height: 54, gap: 5, label: (block: BlockId) => block },
@@ -32,13 +32,15 @@ const SHEETS = [
   { width: 11, height: 12, gap: 3, label: () => undefined },
 ] as const
 
-/** A size at which fewer blocks fit would change with the next one. */
+/**
+ * A block size must fit at least this many blocks. Otherwise the size would change as soon as another block arrives.
+ */
 const FEWEST = 3
 
-/** More free places than this say no more than that there is room. */
+/** With more free slots than this, none are drawn, because their exact number no longer matters. */
 const MOST_FREE = 24
 
-/** All datanodes, with blocks of one size: the largest at which the fullest disk fits. */
+/** Lays out all datanodes with one block size: the largest size at which the blocks of the fullest disk fit. */
 export function placeDatanodes(
   { cards, zoom }: HdfsLayout,
   datanodes: readonly DatanodePicture[],

@@ -10,18 +10,18 @@ import { type DatanodeMark, placeDatanodes } from './disks.ts'
 import type { HdfsLayout } from './layout.ts'
 import { type NamenodeMap, placeFiles, seatFiles } from './map.ts'
 
-/** A line of what is to be copied. */
+/** One row of the re-replication queue. */
 export interface QueueRow {
   readonly lack: Lacking
   readonly y: number
 }
 
-/** Everything that is drawn of HDFS at one frame. */
+/** Everything that the HDFS figure draws for one frame. */
 export interface HdfsDrawing {
   readonly picture: HdfsPicture
   readonly layout: HdfsLayout
   readonly layers: Layers
-  /** The block that stands out: the user's choice, else that of the event. */
+  /** The highlighted block: the block that the user selected, or else the block in the current event. */
   readonly block: string | undefined
   readonly map: NamenodeMap
   readonly queue: { readonly rows: readonly QueueRow[]; readonly rowHeight: number }

@@ -3,7 +3,10 @@ import type { Size } from '../../../../ui/useSize.ts'
 import { BEFORE_CODE } from '../../drawing/layout.ts'
 import type { RackPicture } from '../picture/picture.ts'
 
-/** A datanode in its rack, with the free ways beside it, by which messages reach those that are not on top. */
+/**
+ * The position of a datanode in its rack. `left` and `right` are the x coordinates of the gaps through which messages
+ * reach cards below the top row.
+ */
 export interface CardPlace extends Box {
   readonly name: string
   readonly isOnTop: boolean
@@ -15,16 +18,19 @@ export interface RackPlace extends Box {
   readonly name: string
 }
 
-/** Where everything stands: who uses the file system beside the namenode, the racks below, messages between them. */
+/**
+ * The positions on the HDFS stage: the client beside the namenode, the racks below, and a corridor for messages between
+ * them.
+ */
 export interface HdfsLayout {
   readonly size: Size
   readonly zoom: number
-  /** There is little height: everything stands closer together. */
+  /** Whether the stage is short and needs tighter spacing. */
   readonly isLow: boolean
   readonly letters: { readonly title: number; readonly text: number; readonly small: number }
   readonly client: Box
   readonly namenode: Box
-  /** The parts of the namenode: where every copy is, and what is to be copied. */
+  /** The two areas of the namenode's box: the block locations and the re-replication queue. */
   readonly map: Box
   readonly queue: Box
   readonly corridor: { readonly top: number; readonly bottom: number }
@@ -33,10 +39,9 @@ export interface HdfsLayout {
 }
 
 const PHONE = 560
-/** What the actions take under the drawing; on a phone they stand closer to it. */
+/** The height reserved for the action buttons below the figure. It is smaller on a phone. */
 const ACTIONS = { phone: 56, other: 68 } as const
 
-/** The size at which the card of a datanode looks best. */
 const CARD = { width: 280, height: 92 } as const
 
 export function layOut(
@@ -80,7 +85,7 @@ function sideBySide({ x, y, width, height }: Box, zoom: number): Pick<HdfsLayout
   }
 }
 
-/** On a phone the client is a line over the namenode. */
+/** On a phone, the client is a single line above the namenode. */
 function stacked({ x, y, width, height }: Box): Pick<HdfsLayout, 'client' | 'namenode'> {
   const line = 24
   const between = 5
@@ -98,7 +103,7 @@ function partsOf({ x, y, width, height }: Box, zoom: number): Pick<HdfsLayout, '
   }
 }
 
-/** The racks side by side, each as wide as its columns of datanodes. */
+/** Places the racks side by side. Each rack is as wide as its columns of datanodes. */
 function placeRacks(
   area: Box,
   racks: readonly Pick<RackPicture, 'name' | 'datanodes'>[],
@@ -108,7 +113,7 @@ function placeRacks(
   const pad = (isPhone ? 5 : 10) * zoom
   const between = (isPhone ? 8 : 22) * zoom
   const label = 24 * zoom
-  // Ways to the lower datanodes go between the racks.
+  // Messages to the lower datanodes pass between the racks.
   const beside = pad + 0.45 * between
   const gap = (isPhone ? 5 : 8) * zoom
   const columnsFor = (rows: number) => racks.map(({ datanodes }) => Math.ceil(datanodes.length / rows))

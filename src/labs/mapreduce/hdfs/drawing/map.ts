@@ -9,7 +9,9 @@ export interface CopyMark extends Box, CopyPlace {
   readonly label: string
 }
 
-/** A block in the namenode's map: a sheet with the datanodes that have it, or a small square. */
+/**
+ * A block in the namenode's metadata. It is drawn as a document icon with its replica locations, or as a small square.
+ */
 export interface MapBlock extends Box {
   readonly block: BlockPicture
   readonly label: string | undefined
@@ -19,7 +21,7 @@ export interface MapBlock extends Box {
 export interface MapFile extends Point {
   readonly file: FilePicture
   readonly name: string
-  /** "3 copies", "leased to w1"; or how many blocks, where they are not drawn. */
+  /** A caption such as "3 replicas" or "leased to w1", or the number of blocks if they are not drawn. */
   readonly words: string
   readonly wordsX: number
   readonly blocks: readonly MapBlock[]
@@ -27,15 +29,18 @@ export interface MapFile extends Point {
 
 export interface NamenodeMap {
   readonly files: readonly MapFile[]
-  /** How many files have no room. */
+  /** The number of files that do not fit. */
   readonly more: number
   readonly moreAt: Point
 }
 
-/** Space between the edge of a part of the namenode and its words. */
+/** Returns the padding between the edge of the namenode's box and its text. */
 export const insetOf = ({ map, zoom }: HdfsLayout) => (map.width < 320 * zoom ? 10 : 18) * zoom
 
-/** Lays out the files: with the places of each copy, as small squares, or counted, whatever has room first. */
+/**
+ * Lays out the files in the most detailed form that fits: with replica locations, with blocks as small squares, or with
+ * block counts only.
+ */
 export function placeFiles(layout: HdfsLayout, files: readonly FilePicture[], wanted: number): NamenodeMap {
   const { map, zoom, letters } = layout
   const inset = insetOf(layout)
@@ -46,7 +51,7 @@ export function placeFiles(layout: HdfsLayout, files: readonly FilePicture[], wa
     width: map.width - 2 * inset,
     height: map.height - head - (layout.isLow ? 2 : 6) * zoom,
   }
-  // A copy more than wanted stands beside the others where there is no room for it under them.
+  // A surplus replica goes into the same row as the others if a second row does not fit.
   const most = Math.max(0, ...files.flatMap(({ blocks }) => blocks.map(({ places }) => places.length)))
   return (
     withCopies(area, files, wanted, Math.min(wanted, 3), layout) ??
@@ -57,7 +62,7 @@ export function placeFiles(layout: HdfsLayout, files: readonly FilePicture[], wa
   )
 }
 
-/** What is there now, each where it is throughout the run; undefined where that leaves a block without a place. */
+/** Lays out the current files in slots that stay fixed for the whole run. Returns undefined if a block has no slot. */
 export function seatFiles(
   layout: HdfsLayout,
   { files, wanted }: HdfsPicture,
@@ -87,7 +92,7 @@ export function seatFiles(
   return marks.length === 0 ? undefined : { ...whole, files: marks, more: 0 }
 }
 
-/** Each block with the datanodes that have it under it; undefined where there is no room for that. */
+/** Lays out each block with its replica locations below it. Returns undefined if that does not fit. */
 function withCopies(
   area: Box,
   files: readonly FilePicture[],
@@ -97,7 +102,7 @@ function withCopies(
 ): NamenodeMap | undefined {
   const names = files.flatMap(({ blocks }) => blocks.flatMap(({ places }) => places.map((place) => place.datanode)))
   const usual = Math.min(wanted, 3)
-  // A longer row than usual closes up, and gets no more room for the words over it.
+  // A row with more replicas than normal uses less padding, and reserves no width for the file's caption.
   const isTight = inRow > usual
   const padding = (isTight ? 4 : 9) * zoom
   const chip = padding + Math.max(19 * zoom, ...names.map((name) => textWidth(name, letters.small)))
@@ -150,10 +155,13 @@ function withCopies(
   return { files: marks, more: 0, moreAt: area }
 }
 
-/** Bold digits are so much wider than the usual letters. */
+/** Bold text is wider than regular text by this factor. */
 const BOLD = 1.06
 
-/** Many files of one block, as a job has them: a line each, with so many `places`; undefined where there is no room. */
+/**
+ * Lays out many single-block files, as a job produces them, with one line per file and up to `places` replica
+ * locations. Returns undefined if that does not fit.
+ */
 function inColumns(
   area: Box,
   files: readonly FilePicture[],
@@ -210,13 +218,13 @@ function inColumns(
   return { files: marks, more: 0, moreAt: area }
 }
 
-/** Sizes of blocks without their places, the largest first. */
+/** The possible sizes of blocks that are drawn without replica locations, largest first. */
 const SQUARES = [
   { width: 30, height: 24, gap: 4, isNamed: true },
   { width: 12, height: 13, gap: 3, isNamed: false },
 ] as const
 
-/** Each file with its name and its blocks beside it if they fit, else how many there are. */
+/** Lays out each file as its name followed by its blocks, or by the number of blocks if they do not fit. */
 function inLines(area: Box, files: readonly FilePicture[], { letters, zoom, isLow }: HdfsLayout): NamenodeMap {
   const textHeight = letters.text + (isLow ? 5 : 8) * zoom
   const most = Math.max(1, Math.floor(area.height / textHeight))

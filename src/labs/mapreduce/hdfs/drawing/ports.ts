@@ -4,26 +4,31 @@ import type { Point } from '../../../../scene/geometry.ts'
 import type { DatanodeMark } from './disks.ts'
 import type { HdfsLayout } from './layout.ts'
 
-/** The corners of a way outside the corridor: from the sender to it, and from there to the receiver. */
+/**
+ * The corners of a message's path outside the corridor: from the sender to the corridor, and from the corridor to the
+ * receiver.
+ */
 export interface Ends {
   readonly from: readonly Point[]
   readonly to: readonly Point[]
 }
 
-/** Part of the corridor, from left to right. */
+/** A horizontal range of the corridor. */
 type Span = readonly [left: number, right: number]
 
-/** What comes and what goes stand a little apart. */
+/** Incoming and outgoing paths are offset from each other, so that they do not overlap. */
 const APART = 5
-/** Racks are further apart than this. */
+/** Two paths closer than this share the same gap. Racks are always further apart. */
 const BESIDE = 12
-/** So much further a message goes to have a way for itself. */
+/** A message takes a detour of up to this length to avoid sharing a gap with another message. */
 const DETOUR = 100
 
 /**
- * How a message leaves its sender for the corridor between namenode and racks, and how it reaches its receiver.
+ * Returns how a message gets from its sender to the corridor between the namenode and the racks, and from there to its
+ * receiver.
  *
- * @param busy where ways between the racks are taken already; those of this message are added.
+ * @param busy the x coordinates of the gaps that other messages already use. This function adds the gaps of this
+ * message.
  */
 export function endsOf(
   { block, ...ends }: { from: Address; to: Address; block: string | undefined },
@@ -49,7 +54,7 @@ export function endsOf(
       return datanodePort(datanode, isReceiver, block, spanOf(isReceiver ? from : to), zoom, busy)
     }
     if (client.y < namenode.y) {
-      // Past the namenode, under which the corridor is.
+      // The client is above the namenode, so the path goes around the namenode to reach the corridor.
       const middle = client.y + client.height / 2
       const [edge, corner] = [
         { x: client.x, y: middle },
@@ -59,7 +64,7 @@ export function endsOf(
     }
     return [{ x: client.x + client.width * (isReceiver ? 0.4 : 0.6), y: client.y + client.height }]
   }
-  // The namenode is nearly as wide as the corridor: its end is over the other one.
+  // The namenode is nearly as wide as the corridor, so its end of the path is directly above the other end.
   const above = (x: number): readonly Point[] => [{ x: within(x, over), y: namenode.y + namenode.height }]
   const start = from === NAMENODE ? undefined : portOf(from, false)
   const end = to === NAMENODE ? undefined : portOf(to, true)
@@ -70,8 +75,8 @@ export function endsOf(
 }
 
 /**
- * On top of its card, over the block if that is there. Who stands under another one is reached from the side that is
- * nearer to the other end.
+ * Returns the connection points of a datanode. A card in the top row is reached from above, at the block if the card
+ * shows it. A lower card is reached from the side that is nearer to the other end.
  */
 function datanodePort(
   { x, y, width, height, isOnTop, left, right, sheets }: DatanodeMark,

@@ -1,4 +1,7 @@
-/** A text in lines of a width, at spaces and line breaks where there are some; the last of `most` lines ends in an ellipsis. */
+/**
+ * Wraps a text to `width` pixels, at spaces and line breaks if possible. If it needs more than `maxLines` lines, the
+ * last line ends with an ellipsis.
+ */
 export function wrapText(text: string, width: number, character: number, most = 9): string[] {
   const fits = Math.max(4, Math.floor(width / character))
   const lines: string[] = []

@@ -2,10 +2,11 @@ import { textWidth } from '../../../../scene/fitText.ts'
 import type { DatanodeMark } from '../drawing/disks.ts'
 import styles from './figure.module.css'
 
-/** So many heartbeats are drawn. */
 const BEATS = 5
 
-/** The heartbeats that the namenode has heard last; where they stopped, for how long it has heard none. */
+/**
+ * Draws the latest heartbeats that the namenode received from a datanode. If they have stopped, it shows for how long.
+ */
 export function Beats({ mark, y, zoom, letter }: { mark: DatanodeMark; y: number; zoom: number; letter: number }) {
   const { missed, silent_s, isUp } = mark.picture
   const start = mark.x + 12 * zoom

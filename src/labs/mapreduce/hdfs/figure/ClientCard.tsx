@@ -3,7 +3,7 @@ import { clientLines } from '../drawing/client.ts'
 import type { HdfsDrawing } from '../drawing/drawing.ts'
 import styles from './figure.module.css'
 
-/** Who uses the file system: what was asked last, and what a read has returned. */
+/** Draws the client with the latest request and the data that a read returned. */
 export function ClientCard({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boolean }) {
   const { layout, picture } = drawing
   const { client, zoom } = layout

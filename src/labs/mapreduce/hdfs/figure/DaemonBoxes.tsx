@@ -2,7 +2,7 @@ import { fitText } from '../../../../scene/fitText.ts'
 import type { Daemons } from '../drawing/cardParts.ts'
 import styles from './figure.module.css'
 
-/** The daemons of a slave over its file system. */
+/** Draws the daemons of a worker machine above its local file system. */
 export function DaemonBoxes({
   daemons,
   tasks,

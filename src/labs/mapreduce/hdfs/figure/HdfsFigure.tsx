@@ -9,7 +9,10 @@ import { Datanode } from './Datanode.tsx'
 import styles from './figure.module.css'
 import { NamenodeBox } from './NamenodeBox.tsx'
 
-/** HDFS without what moves: the namenode with its map, the client beside it, the racks below. */
+/**
+ * Draws the static part of HDFS: the namenode with its metadata, the client beside it, and the racks below. Messages
+ * are drawn separately.
+ */
 export const HdfsFigure = memo(function HdfsFigure({
   drawing,
   selected,
@@ -17,7 +20,7 @@ export const HdfsFigure = memo(function HdfsFigure({
 }: {
   drawing: HdfsDrawing
   selected: Address | undefined
-  /** Which of client and namenode are down. */
+  /** Contains the client's and the namenode's address if that node is down. */
   down: readonly Address[]
 }) {
   const { layout, datanodes } = drawing
@@ -49,7 +52,7 @@ export const HdfsFigure = memo(function HdfsFigure({
   )
 })
 
-/** The second line around what is selected, as in every lab. */
+/** The extra outline around the selected node, as in every lab. */
 function Halo({ box: { x, y, width, height }, zoom }: { box: Box; zoom: number }) {
   const gap = 4 * zoom
   return (

@@ -5,7 +5,7 @@ import styles from './figure.module.css'
 import { Queue } from './Queue.tsx'
 import { Sheet } from './Sheet.tsx'
 
-/** What the namenode knows: where every copy is, and what is to be copied. */
+/** Draws the namenode's metadata: the location of every replica, and the re-replication queue. */
 export function NamenodeBox({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boolean }) {
   const { layout, map, picture } = drawing
   const { namenode, queue, letters, zoom } = layout
@@ -48,7 +48,7 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boo
   )
 }
 
-/** Smaller blocks than this are a stand-in for real ones. */
+/** Smaller blocks are scaled down for teaching, and the subtitle says so. */
 const MIN_REALISTIC_BLOCK_BYTES = 2 ** 20
 
 function subtitleOf({ layers, picture }: HdfsDrawing): string {
@@ -81,7 +81,7 @@ function Block({ mark, drawing, isOpen }: { mark: MapBlock; drawing: HdfsDrawing
   const { block, label, copies } = mark
   const { zoom, letters } = layout
   const live = block.places.filter(({ standing }) => standing === 'live').length
-  // Without its places it says itself whether it lacks copies.
+  // If the replica locations are not drawn, the block's own style shows that it is under-replicated.
   const isMissing = copies.length === 0 && !isOpen && live < drawing.picture.wanted
   const look = block.id === chosen ? 'chosen' : isOpen && live === 0 ? 'coming' : isMissing ? 'missing' : 'plain'
   return (

@@ -3,7 +3,7 @@ import type { HdfsDrawing } from '../drawing/drawing.ts'
 import styles from './figure.module.css'
 import { Sheet } from './Sheet.tsx'
 
-/** What lacks copies, in the order in which it is copied. */
+/** Draws the under-replicated blocks in the order in which they will be copied. */
 export function Queue({ drawing }: { drawing: HdfsDrawing }) {
   const { layout, queue, block, picture } = drawing
   const { letters, zoom } = layout
@@ -74,7 +74,7 @@ export function Queue({ drawing }: { drawing: HdfsDrawing }) {
   )
 }
 
-/** A small sheet for each copy that there is, and for each that is missing. */
+/** Draws a small icon for each live replica and for each missing replica. */
 function Copies({ lack, x, y, zoom }: { lack: Lacking; x: number; y: number; zoom: number }) {
   return Array.from({ length: Math.min(4, lack.wanted) }, (_, i) => (
     <Sheet

@@ -3,7 +3,7 @@ import styles from './figure.module.css'
 
 export type SheetLook = 'plain' | 'chosen' | 'coming' | 'garbage' | 'lost' | 'free' | 'missing'
 
-/** A block: a sheet with a cut corner. */
+/** Draws a block as a document icon with a folded corner. */
 export function Sheet({
   box: { x, y, width, height },
   look,

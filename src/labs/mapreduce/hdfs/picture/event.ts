@@ -4,17 +4,20 @@ import type { BlockId } from '../../../../protocols/mapreduce/hdfs/state.ts'
 import type { Focus } from '../../../../scene/focus.ts'
 import { toldMessages } from '../../../../scene/messages.ts'
 
-/** The block that a message is about, if it is about one. */
+/** Returns the block that a message concerns, if any. */
 export function blockOf(message: unknown): BlockId | undefined {
   const { block, blocks } = message as { block?: BlockId | null; blocks?: readonly BlockId[] }
   if (typeof block === 'string') return block
   return (message as HdfsMessage).kind === 'discard' ? blocks?.[0] : undefined
 }
 
-/** So many steps back a block is looked for: heartbeats lie between. */
+/** How many steps to search backward for a block. Many heartbeats can lie between two relevant steps. */
 const FURTHEST = 500
 
-/** The block that the event is about: that of what was just sent, of what arrived, or of the last event that had one. */
+/**
+ * Returns the block of the current event. It checks the messages just sent, then the message just delivered, then
+ * earlier steps.
+ */
 export function blockInEvent(frame: Frame<unknown>, { done }: Focus): BlockId | undefined {
   const told = toldMessages(frame).map(({ message }) => blockOf(message))
   const arrived = done?.kind === 'message' ? blockOf(done.input) : undefined

@@ -10,7 +10,10 @@ import { hasEnded } from '../../picture/attempts.ts'
 import { blockInEvent } from './event.ts'
 import { lastUse, type Use } from './use.ts'
 
-/** Where a copy of a block is as the namenode sees it: on a live datanode, on one that it has given up, or on its way. */
+/**
+ * The location of a replica as the namenode sees it. The replica is on a live datanode, on a datanode that is marked
+ * dead, or in transfer.
+ */
 export interface CopyPlace {
   readonly datanode: string
   readonly standing: 'live' | 'dead' | 'coming'
@@ -20,14 +23,17 @@ export interface BlockPicture {
   readonly id: BlockId
   readonly file: string
   readonly index: number
-  /** Unknown while its file is being written. */
+  /** The size of the block. Undefined while its file is being written. */
   readonly bytes: number | undefined
   readonly places: readonly CopyPlace[]
 }
 
 export interface FilePicture {
   readonly name: string
-  /** Somebody is writing it: the namenode has given out its blocks; who stores them is read from the disks. */
+  /**
+   * Whether the file is being written. The namenode has then only allocated its blocks, so their locations are taken
+   * from the disks.
+   */
   readonly isOpen: boolean
   /** The user who holds the lease on an open file. */
   readonly leaseHolder?: Address | undefined
@@ -35,8 +41,8 @@ export interface FilePicture {
 }
 
 /**
- * A block on a datanode's disk. `coming`: on its way there; `garbage`: the namenode counts on it no more;
- * `lost`: the datanode is down.
+ * A block on a datanode's disk. `coming` means in transfer to this disk, `garbage` means that the namenode no longer
+ * lists the replica, and `lost` means that the datanode is down.
  */
 export interface DiskBlock {
   readonly id: BlockId
@@ -47,16 +53,16 @@ export interface DatanodePicture {
   readonly name: string
   readonly rack: string
   readonly isUp: boolean
-  /** The namenode has given it up. */
+  /** Whether the namenode has marked this datanode dead. */
   readonly isGivenUp: boolean
-  /** Heartbeats that the namenode has missed. */
+  /** The number of heartbeats that the namenode has missed. */
   readonly missed: number
   readonly silent_s: number
   readonly blocks: readonly DiskBlock[]
-  /** Bytes on its disk, and how many fit where that is limited. */
+  /** The bytes in use, and the capacity of the disk in bytes if it is limited. */
   readonly used: number
   readonly disk: number | undefined
-  /** So many blocks more fit there. */
+  /** The number of additional blocks that fit on the disk. Undefined if the capacity is unlimited. */
   readonly room: number | undefined
   /** The tasks that the machine's tasktracker is running, such as "map 0". */
   readonly tasks: readonly string[]
@@ -69,17 +75,17 @@ export interface RackPicture {
 
 type Sizes = Pick<MapReduceConfig, 'heartbeat_s' | 'block_bytes'>
 
-/** HDFS as a thing of its own: what the namenode knows, and what is on the disks. */
+/** The state of HDFS for one frame: the namenode's metadata and the contents of the disks. */
 export interface HdfsPicture {
-  /** How many copies of each block there are to be. */
+  /** The replication factor, limited to the number of datanodes. */
   readonly wanted: number
   readonly blockBytes: number
   readonly files: readonly FilePicture[]
   readonly lacking: readonly Lacking[]
   readonly racks: readonly RackPicture[]
-  /** What users do or did last with the file system. */
+  /** The current or most recent file system request. */
   readonly use: Use | undefined
-  /** The block that the event is about. */
+  /** The block that the current event concerns. */
   readonly block: BlockId | undefined
   /** The nodes that take part in the event. */
   readonly active: ReadonlySet<Address>
@@ -109,7 +115,9 @@ export function hdfsPictureOf(frame: Frame<unknown>, config: Sizes, focus: Focus
 
 type Coming = ReadonlyMap<BlockId, readonly string[]>
 
-/** The datanodes that blocks are on their way to: copies that the namenode ordered, and pipelines of writers. */
+/**
+ * Returns the datanodes that each block is being transferred to, by order of the namenode or in a writer's pipeline.
+ */
 function copiesComing({ namenode, client, workers }: Cluster): Coming {
   const coming = new Map<BlockId, readonly string[]>()
   for (const { block, copy } of namenode.lacking ?? []) if (copy !== null) coming.set(block, [copy.to])
@@ -133,7 +141,7 @@ function filesOf({ namenode, workers }: Cluster, coming: Coming): FilePicture[] 
         id,
         file: name,
         index,
-        // Appends lengthen a block without telling the namenode.
+        // An append makes a block longer without notifying the namenode, so check the disks too.
         bytes: Math.max(bytes, ...replicas.map((name) => disks.get(name)?.[id]?.data.length ?? 0)),
         places: [
           ...replicas.map((datanode): CopyPlace => ({ datanode, standing: standingOf(datanode) })),
@@ -191,7 +199,7 @@ function datanodeOf(
   const arriving = [...coming].flatMap(([id, to]): DiskBlock[] =>
     to.includes(name) && state.blocks[id] === undefined ? [{ id, standing: 'coming' }] : [],
   )
-  // The one that is late by less than a heartbeat is not silent yet.
+  // A datanode that is late by less than one heartbeat interval does not count as silent yet.
   const missed = Math.max(0, namenode.tick - (tracked?.heard ?? 0) - 1)
   const used = Object.values(state.blocks).reduce((sum, { data }) => sum + data.length, 0)
   const disk = tracked?.disk

@@ -9,7 +9,7 @@ import { liveOf } from '../../../../protocols/mapreduce/hdfs/replicas.ts'
 import type { BlockId, Lacking, NamenodeState, PlacementReason } from '../../../../protocols/mapreduce/hdfs/state.ts'
 import { NAMENODE } from '../../../../protocols/mapreduce/state.ts'
 
-/** Why a datanode gets a copy, or does not get it. */
+/** A datanode, with the reason why it is or is not chosen for a new replica. */
 export interface Reason {
   readonly datanode: string
   readonly status: CandidateStatus
@@ -30,8 +30,8 @@ export const formatStatus = ({ status, rack }: Reason): string =>
   status === 'wrongRack' ? rackWords(rack) : STATUS_TEXTS[status]
 
 /**
- * What speaks for and against each datanode as the place of the copy that is being made. The namenode's own rule is asked:
- * for each datanode, as if there were no other one.
+ * Returns the status of every datanode as a target for the replica that is being created. It runs the namenode's own
+ * placement rule once per datanode, with all other datanodes excluded.
  */
 export function reasonsFor(namenode: NamenodeState, { file, index, copy }: Lacking): Reason[] {
   const info = namenode.files[file]?.[index]
@@ -44,7 +44,7 @@ export function reasonsFor(namenode: NamenodeState, { file, index, copy }: Lacki
     if (namenode.datanodes[datanode]?.alive !== true) return 'dead'
     const excluded = names.filter((name) => name !== datanode)
     const wish = { source: copy.from, has, count: has.length + 1, bytes: info.bytes, excluded }
-    // It notes whose turn is next: that must not reach the frame.
+    // Pass a copy, because the rule advances the round-robin position and the frame must not change.
     const [place] = placesFor({ ...namenode }, wish)
     if (place === undefined) return 'full'
     return isSameData(place.reason, copy.reason) || copy.reason.kind === 'fallback' ? 'eligible' : 'wrongRack'
@@ -56,10 +56,10 @@ export function reasonsFor(namenode: NamenodeState, { file, index, copy }: Lacki
   }))
 }
 
-/** "rack r1", or a name that says that it is a rack. */
+/** Returns "rack r1", or the name unchanged if it already starts with "rack". */
 export const rackWords = (name: string) => (name.startsWith('rack') ? name : `rack ${name}`)
 
-/** The placement rule that chose a datanode, as a sentence. */
+/** Returns the placement rule that chose a datanode, as a sentence. */
 export function sentenceOf(reason: PlacementReason): string {
   switch (reason.kind) {
     case 'writer':
@@ -78,8 +78,8 @@ export function sentenceOf(reason: PlacementReason): string {
 }
 
 /**
- * Why the datanodes that have a block got it, in the words of the rule: "which writes it", "in another rack". The
- * namenode's rule is asked again, with what the namenode knew then.
+ * Returns a short reason for each datanode that was given a replica of the block, such as "in another rack". It reruns
+ * the namenode's placement rule on the namenode's state at that time.
  */
 export function reasonsOfCopies(
   { recording, cursor }: Frame<unknown>,

@@ -3,18 +3,21 @@ import type { MapReduceConfig } from '../../../../protocols/mapreduce/config.ts'
 import type { BlockId } from '../../../../protocols/mapreduce/hdfs/state.ts'
 import { type BlockPicture, type DatanodePicture, type FilePicture, hdfsPictureOf } from './picture.ts'
 
-/** What needs a place at some time of a run. Who keeps these places free has nothing to move when it comes or goes. */
+/**
+ * All files and blocks that appear at any time in a run. A layout that reserves these slots does not have to move
+ * anything when a block appears or disappears.
+ */
 export interface Seating {
-  /** Every file with every block, each as it is when it has the most copies. */
+  /** Every file with every block. Each block is taken from the moment when it has the most replicas. */
   readonly files: readonly FilePicture[]
-  /** By datanode, the number of each block's place on its disk. */
+  /** The slot number of each block on each disk, by datanode. */
   readonly disks: ReadonlyMap<string, ReadonlyMap<BlockId, number>>
 }
 
-/** To look through more stops times nodes than these would hold up the page. */
+/** The limit for the number of frames times the number of nodes. Scanning more would block the page. */
 const MOST = 5000
 
-/** Undefined where the run is too long. */
+/** Scans a whole run and assigns a slot to every block. Returns undefined if the run is too long. */
 export function seatingOf(recording: Recording<unknown>, config: MapReduceConfig): Seating | undefined {
   const { length } = recording
   const stops = Array.from({ length: Math.ceil(recording.placeOf(length)) + 1 }, (_, i) => recording.stopAt(i))
@@ -40,7 +43,7 @@ function fullest(times: readonly FilePicture[]): BlockPicture[] {
   return [...found.values()]
 }
 
-/** Each block takes the first place that no block has which is ever on the disk together with it. */
+/** Gives each block the first slot that is not taken by any block that is ever on the disk at the same time. */
 function seatsOn(times: readonly DatanodePicture[]): Map<BlockId, number> {
   const disks = times.map(({ blocks }) => blocks.map(({ id }) => id))
   const seats = new Map<BlockId, number>()

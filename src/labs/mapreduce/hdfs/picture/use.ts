@@ -10,22 +10,22 @@ import { CLIENT_WORDS } from '../../words.ts'
 /** A record starts with its name, such as "rec 2". */
 const RECORD_NAME_LENGTH = 7
 
-/** What somebody does with a file, or did last. */
+/** A user's current or most recent operation on a file. */
 export interface Use {
   readonly user: Address
-  /** "reads log.txt", "has written log.txt". */
+  /** A summary such as "reads log.txt" or "has written log.txt". */
   readonly words: string
-  /** "bytes 48 to 79", or why it failed. */
+  /** A detail such as "32 bytes at offset 48", or the reason for a failure. */
   readonly detail: string
   readonly file: string
   readonly isOver: boolean
-  /** What a read has returned so far. */
+  /** The data that a read has returned so far. */
   readonly text: string | undefined
 }
 
 /**
- * Of everything that users asked for, what was asked last: operations are numbered as they begin. What was done to a file
- * that is gone is over.
+ * Returns the most recently started request of any user. Operations are numbered in the order in which they start.
+ * Finished requests on files that no longer exist are ignored.
  */
 export function lastUse({ client, workers, namenode }: Cluster, operations: readonly Operation[]): Use | undefined {
   const users: [Address, User][] = [
@@ -43,7 +43,7 @@ export function lastUse({ client, workers, namenode }: Cluster, operations: read
       isOver: false,
       text: undefined,
     }
-  // The input of a job is no operation of its own.
+  // Writing a job's input is not a numbered operation, so it needs a special case.
   if (uses.length === 0 && client.write) return usesOf(CLIENT, { writes: { input: client.write } }, namenode)[0]?.use
   const isThere = ({ use }: (typeof uses)[number]) => !use.isOver || Object.hasOwn(namenode.files, use.file)
   return [...uses.filter(isThere), ...deletions].sort((a, b) => b.number - a.number)[0]?.use

@@ -21,7 +21,7 @@ export const nameOf = ({ testbed }: Trip, id: Id, at: Point): Word => ({
   at,
 })
 
-/** The nodes that the lookup has come to so far, and those that it tries now. */
+/** Returns the nodes that the lookup has reached so far, and the nodes that it contacts in this step. */
 export function metBy(trip: Trip, step: number): Id[] {
   return [...reachedBy(trip, step), ...legsAt(trip, step).map(({ to }) => to)]
 }

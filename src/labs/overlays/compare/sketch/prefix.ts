@@ -13,7 +13,10 @@ const CELL = 22
 const TOP = 44
 const PITCH = { least: 44, most: 100 }
 
-/** Pastry and Tapestry: a line for each node on the way, with its digits under the key's and the row that it chooses from. */
+/**
+ * Lays out Pastry or Tapestry. Each node on the path has one line, with its digits below the key's digits and the
+ * routing table row from which it chooses the next hop.
+ */
 export const prefixSketch: Sketcher = (trip, step, { width, height }) => {
   const way = reachedBy(trip, trip.end)
   const room = height - TOP - 16
@@ -72,7 +75,7 @@ function digitsOf({ key, workload }: Trip, id: Id, y: number, width: number): Pi
   }
 }
 
-/** Entries too narrow for their numbers are dots. */
+/** Lays out a routing table row. An entry that is too narrow for its node ID is drawn as a dot. */
 function rowOf(trip: Trip, leg: Leg, row: Box, next: Point | undefined): Partial<Sketch> {
   const { title, cells } = choiceOf(trip, leg)
   const width = row.width / cells.length

@@ -5,12 +5,14 @@ import { diamondPath, trimmed } from '../../drawing/curves.ts'
 import { circlePath, crossPath, metBy, NO_EXTENT, nameOf, pillOf } from './nodes.ts'
 import type { Sketcher } from './sketch.ts'
 
-/** More nodes than this would be a second ring: only those on the way are drawn. */
+/** More dots than this would merge into a second ring, so larger networks show only the nodes on the lookup path. */
 const DOTTED = 64
 const OUTSIDE = 20
 const LABEL_GAP = 23
 
-/** Chord: hops inside the ring, the numbers of a few nodes outside, where the short last hops do not hide under them. */
+/**
+ * Lays out Chord. Hops are drawn inside the ring. Node labels are outside, where they do not hide the short final hops.
+ */
 export const ringSketch: Sketcher = (trip, step, { width, height }, isNamed) => {
   const { workload, testbed, legs } = trip
   const size = 2 ** workload.bits
@@ -50,7 +52,7 @@ export const ringSketch: Sketcher = (trip, step, { width, height }, isNamed) => 
   }
 }
 
-/** Ascending places, pushed apart until neighbours have about `gap` between them. */
+/** Pushes ascending positions apart until adjacent positions are about `gap` apart. */
 function spread(ids: readonly Id[], gap: number): number[] {
   const places = [...ids]
   for (let round = 0; round < 2 * ids.length; round++) {

@@ -15,7 +15,7 @@ export interface Word {
   readonly anchor?: 'end'
 }
 
-/** A node that the lookup has come to. */
+/** The pill-shaped label of a node that the lookup has reached. */
 export interface Pill extends Size {
   readonly id: Id
   readonly at: Point
@@ -23,11 +23,11 @@ export interface Pill extends Size {
 
 export interface Arrow {
   readonly leg: Leg
-  /** Several where it leaves CAN's square and comes in again. */
+  /** There are several curves if the hop wraps around an edge of CAN's square. */
   readonly curves: readonly Curve[]
 }
 
-/** The picture of a column, from the ground up. */
+/** The contents of one column's diagram, from the bottom layer to the top layer. */
 export interface Sketch {
   readonly shapes: readonly Shape[]
   readonly arrows: readonly Arrow[]
@@ -35,5 +35,5 @@ export interface Sketch {
   readonly pills: readonly Pill[]
 }
 
-/** `isNamed`: every node has its number in the picture. */
+/** Lays out the diagram of one DHT. If `isNamed` is true, every node is labeled with its ID. */
 export type Sketcher = (trip: Trip, step: number, size: Size, isNamed: boolean) => Sketch

@@ -8,7 +8,10 @@ import type { Sketcher } from './sketch.ts'
 
 const ROW = 15
 
-/** Kademlia: the tree of identifiers. Of many nodes it has those that are asked, as many around this step as fit. */
+/**
+ * Lays out Kademlia as a binary tree of IDs. In a large network, the tree has only as many queried nodes as fit,
+ * preferring the nodes queried closest to this step.
+ */
 export const treeSketch: Sketcher = (trip, step, { width, height }, isNamed) => {
   const { workload, testbed, legs, from, owner } = trip
   const asked = legs.toSorted((a, b) => Math.abs(a.step - step) - Math.abs(b.step - step)).map(({ to }) => to)

@@ -7,15 +7,18 @@ import { centreOf, roundTorus, spotIn, zoneBox } from '../../drawing/torus.ts'
 import { metBy, nameOf, pillOf } from './nodes.ts'
 import type { Sketcher } from './sketch.ts'
 
-/** The borders of more zones than this would drown the way through them. */
+/** With more zones than this, the borders are drawn thinner, so that they do not obscure the lookup path. */
 const OUTLINED = 64
 
-/** CAN: the square of zones. Among many, a number would cover several hops: the first zone is outlined instead. */
+/**
+ * Lays out CAN as a square of zones. In a large network a label would cover several hops, so the start zone is outlined
+ * instead.
+ */
 export const zonesSketch: Sketcher = (trip, step, { width, height }, isNamed) => {
   const { workload, testbed, responsible } = trip
   const side = Math.min(width, height) - 2
   const square = { x: (width - side) / 2, y: (height - side) / 2, width: side, height: side }
-  // Nobody has taken a second zone over.
+  // No takeover happens on this page, so each node has exactly one zone.
   const boxOf = (id: Id) => zoneBox(square, (testbed.tables.get(id) as CanState).zones[0] as Zone)
   const middle = (id: Id) => centreOf(boxOf(id))
   const outline = (ids: Iterable<Id>) => Array.from(ids, (id) => boxPath(boxOf(id))).join('')
