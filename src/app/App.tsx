@@ -27,7 +27,7 @@ const asked = new URLSearchParams(location.search)
 const isSpeaker = asked.has('speaker')
 const isMirror = asked.has('follow')
 
-/** The page: the lab of the scenario that is open, and what belongs to no lab. */
+/** The root component. Renders the embedded player, the speaker view or the full app, depending on the URL. */
 export function App() {
   return (
     <ErrorPage>
@@ -36,7 +36,7 @@ export function App() {
   )
 }
 
-// The first load has neither: only one of them is shown.
+// Pages are loaded lazily, because only one of them is shown at a time.
 const Home = lazy(async () => ({ default: (await import('./home/Home.tsx')).Home }))
 const LecturePage = lazy(async () => ({
   default: (await import('./lecture/LecturePage.tsx')).LecturePage,
@@ -119,7 +119,7 @@ function Page() {
   )
 }
 
-/** The lab that the page belongs to, or the one of the run. */
+/** Returns the ID of the lab that the page belongs to. While a run is shown, returns the run's lab. */
 function labOf(page: ShownPage | undefined, opened: string | undefined): string | undefined {
   return page === undefined ? opened : page.kind === 'lab' ? page.lab : undefined
 }

@@ -1,4 +1,4 @@
-/** The mark of the product: two nodes, a ring, and a message between them. */
+/** The Clusterscope logo: two nodes on a ring, with a message between them. */
 export function Brand() {
   return (
     <svg width="26" height="26" viewBox="0 0 26 26" fill="none" aria-hidden="true">

@@ -4,8 +4,8 @@ import { Button } from '../ui/Button.tsx'
 import styles from './Dialog.module.css'
 
 /**
- * A modal dialog: the browser's own, so that the page behind it is inert. Mount it to open it. Esc and a
- * click beside it close it; the focus goes back to where it was.
+ * A modal dialog. It uses the native dialog element, which makes the page behind it inert. Mount it to open it. Esc or
+ * a click on the backdrop closes it, and the focus returns to the previously focused element.
  */
 export function Dialog({
   title,
@@ -15,7 +15,7 @@ export function Dialog({
   children,
 }: {
   title: string
-  /** The title is for screen readers only, and there is no close button. */
+  /** If true, only screen readers get the title, and there is no close button. */
   titleIsHidden?: boolean
   className?: string | undefined
   onClose(): void
@@ -31,7 +31,7 @@ export function Dialog({
     element?.showModal()
     return () => {
       element?.close()
-      // The browser gives the focus back only where the dialog is closed before it is removed.
+      // The browser restores the focus only if the dialog is closed before it is removed from the DOM.
       if (before instanceof HTMLElement && before.isConnected) before.focus()
     }
   }, [])
@@ -39,7 +39,7 @@ export function Dialog({
   const isBeside = (event: MouseEvent) => event.target === dialog.current
 
   return (
-    // Esc is the key for the click: the browser turns it into `cancel`.
+    // The keyboard equivalent of a backdrop click is Esc, which the browser reports as a `cancel` event.
     // biome-ignore lint/a11y/useKeyWithClickEvents: see above
     <dialog
       ref={dialog}
@@ -53,7 +53,7 @@ export function Dialog({
         pressedBeside.current = isBeside(event)
       }}
       onClick={(event) => {
-        // A selection of text that ends beside the dialog is not a click beside it.
+        // A text selection that ends on the backdrop must not count as a backdrop click.
         if (pressedBeside.current && isBeside(event)) onClose()
       }}
     >

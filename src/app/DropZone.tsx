@@ -4,8 +4,8 @@ import styles from './DropZone.module.css'
 import { openFiles, setPicker } from './files.ts'
 
 /**
- * Takes scenario files, histories and texts: dropped anywhere on the page, or chosen through the hidden input that `pickFile`
- * clicks. Once a page.
+ * Accepts scenario files, histories and text files. The user can drop them anywhere on the page or choose them through
+ * the hidden input that `openFilePicker` clicks. Render it once per page.
  */
 export function DropZone() {
   const isOver = useFileDrop(openFiles)
@@ -19,7 +19,7 @@ export function DropZone() {
         aria-label="Scenario file"
         onChange={(event) => {
           const files = [...(event.target.files ?? [])]
-          // The same file can be chosen again after it was changed.
+          // Reset the input, so that the user can choose the same file again after editing it.
           event.target.value = ''
           void openFiles(files)
         }}
@@ -36,15 +36,16 @@ export function DropZone() {
   )
 }
 
-/** Whether files are dragged over the page, and what to do with those that are dropped. */
+/** Passes dropped files to the callback. Returns whether files are currently being dragged over the page. */
 function useFileDrop(take: (files: readonly File[]) => Promise<void>): boolean {
   const [isOver, setOver] = useState(false)
   useEffect(() => {
-    // Entering an element comes before leaving its parent, so the page is left when both are even.
+    // The dragenter event of an element fires before the dragleave event of its parent, so the drag has left the page
+    // when the two counts are equal.
     let depth = 0
     const over = (event: DragEvent) => {
       if (!hasFiles(event)) return
-      // Without this the browser would leave the page and show the file.
+      // Without this, the browser would leave the page and show the file.
       event.preventDefault()
       if (event.dataTransfer) event.dataTransfer.dropEffect = 'copy'
     }
@@ -80,7 +81,7 @@ function useFileDrop(take: (files: readonly File[]) => Promise<void>): boolean {
   return isOver
 }
 
-/** Not for text or a link that is dragged. */
+/** Returns false if the user drags text or a link. */
 function hasFiles({ dataTransfer }: DragEvent): boolean {
   return dataTransfer !== null && [...dataTransfer.types].includes('Files')
 }

@@ -8,12 +8,14 @@ interface State {
   readonly copied: 'no' | 'yes' | 'refused'
 }
 
-/** What is shown when the page cannot be drawn: what happened, the link to the place, and two ways on. */
+/**
+ * Catches rendering errors. Shows the error, a link to the current step, and options to reload or go to the start page.
+ */
 export class ErrorPage extends Component<{ readonly children: ReactNode }, State> {
   override state: State = { error: undefined, copied: 'no' }
 
   static getDerivedStateFromError(error: unknown): Partial<State> {
-    // Whatever is thrown is an error, also when it is nothing.
+    // Code can throw null or undefined, which must still count as an error.
     return { error: error ?? new Error('Unknown error') }
   }
 
@@ -56,7 +58,7 @@ export class ErrorPage extends Component<{ readonly children: ReactNode }, State
   }
 }
 
-/** The link must not fail too. */
+/** Returns the link to the current step. It must not throw, because the error page itself uses it. */
 function linkOf(): string {
   try {
     return currentLink() ?? location.href

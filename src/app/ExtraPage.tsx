@@ -14,7 +14,7 @@ import { keepInAddress } from './useLink.ts'
 
 const loadVersus = async (): Promise<ComponentType<PageProps>> => (await import('./versus/VersusPage.tsx')).VersusPage
 
-/** A page of a lab that is no run: it is loaded when it is shown, and fills the room under the header. */
+/** A lab page that is not a run, such as an experiment. It is loaded on demand and fills the space below the header. */
 export function ExtraPage({ lab, page }: { lab: ListedLab; page: Extract<Page, { kind: 'lab' }> }) {
   const entry = lab.pages.find(({ id }) => id === page.id)
   const [Content, setContent] = useState<ComponentType<PageProps>>()
@@ -59,9 +59,12 @@ export function ExtraPage({ lab, page }: { lab: ListedLab; page: Extract<Page, {
   )
 }
 
-/** What the beat with these values claims, once that is found to be so; undefined where nobody goes by beats. */
+/**
+ * Returns the headline of the key step that matches the page's URL state, once the headline is verified to be true.
+ * Returns undefined outside Key steps mode.
+ */
 function useClaim(entry: PageEntry | undefined, rest: string): Sentence | undefined {
-  // The mode may be left over from a run, so it counts only in a lecture.
+  // The mode may be left over from an earlier run, so it applies only during a lecture.
   const byBeats = usePlayer((player) => player.pace === 'beats') && isInLecture()
   const [judged, setJudged] = useState<{ readonly rest: string; readonly claim: Sentence }>()
   useEffect(() => {
@@ -73,7 +76,7 @@ function useClaim(entry: PageEntry | undefined, rest: string): Sentence | undefi
       const holds = claimHolds(beat, await page.facts(rest))
       if (wanted && holds) setJudged({ rest, claim: claimSentence(beat.claim, []) })
     }
-    // Without its beats the page still says what it shows.
+    // If the key steps fail to load, the page still shows its own description.
     judge().catch(() => undefined)
     return () => {
       wanted = false

@@ -14,7 +14,7 @@ const GROUPS: readonly { readonly group: CommandGroup; readonly title: string }[
   { group: 'view', title: 'View' },
 ]
 
-/** Keys, what the shapes mean, and where files go. */
+/** Shows the keyboard shortcuts, the legend, and help on dragging and files. */
 export function HelpDialog({ signs }: { signs: readonly Sign[] }) {
   const isOpen = useDialogs(({ open }) => open === 'help')
   const close = useDialogs((dialogs) => dialogs.close)

@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { useDialogs } from './dialogs.ts'
 import { commandFor, movesRange, watchPointing } from './keys.ts'
 
-/** The keys of the page. Once a page. */
+/** Installs the global keyboard shortcuts. Render it once per page. */
 export function Keyboard() {
   useEffect(() => {
     const unwatch = watchPointing()
@@ -19,15 +19,15 @@ function press(event: KeyboardEvent): void {
   const command = commandFor(event)
   if (command?.enabled()) {
     event.preventDefault()
-    // Some browsers press the button that still has the focus when Space is let go.
+    // Some browsers click the focused button when Space is released.
     if (event.key === ' ' && event.target instanceof HTMLElement) event.target.blur()
     command.run()
   } else if (isPaletteKey(event)) {
-    // Otherwise the browser's own search would open over the palette.
+    // Otherwise the browser's own search would open on top of the palette.
     event.preventDefault()
     if (useDialogs.getState().open === 'palette') useDialogs.getState().close()
   } else if (movesRange(event)) {
-    // At an end, or with a key that steps nothing, the scrubber must stay too.
+    // The scrubber must not move on its own, even at either end of the run or for a key that has no command.
     event.preventDefault()
   }
 }

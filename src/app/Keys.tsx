@@ -2,7 +2,7 @@ import { Fragment } from 'react'
 import styles from './Keys.module.css'
 import { keyName } from './keys.ts'
 
-/** Keys that do the same, drawn as keys. */
+/** Draws the alternative shortcuts of a command as key caps. */
 export function Keys({ keys }: { keys: readonly string[] }) {
   return (
     <span className={styles.keys}>

@@ -34,28 +34,28 @@ import { usePrint } from './usePrint.ts'
 
 export { challengePane } from './challengePane.ts'
 
-/** A projected figure that stands alone is so many times larger than one with code beside it. */
+/** In presenter mode, a figure without a sidebar is this many times larger than a figure beside the code. */
 const ALONE = 1.433
-/** The small frames of what could happen take less height than code: the figure beside them has nearly its full size. */
+/** The What if? thumbnails need less height than the code, so the figure beside them keeps almost its full size. */
 const BESIDE_ORDERS = 1.29
 
 interface Props {
   readonly lab: Pick<Lab, 'id' | 'title'> & Partial<Pick<LabContents, 'scenarios'>>
   readonly views: LabViews
-  /** Where a layer is shown: stands around the questions that are asked of the whole run. */
+  /** Set when a single layer is shown. Wraps the Why? and What if? panes, which refer to the whole run. */
   readonly Whole?: ComponentType<{ children: ReactNode }>
-  /** What stands above it all. */
+  /** Content shown above the stage and the sidebar. */
   readonly children?: ReactNode
 }
 
-/** One lab: narration and figure, the sidebar beside them, the timeline beneath. */
+/** The page for a run of any lab: narration and figure, with the sidebar beside them and the timeline below. */
 export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
   const opened = useSession((session) => session.opened)
   const presenting = useView((view) => view.presenting)
   const predicting = useView((view) => view.predicting)
   const said = useView((view) => view.said)
   const pane = useView((view) => view.pane)
-  // A claim stands alone: what is left to do is for those who go by events.
+  // In presenter mode, a key step shows only its headline. The stuck notice is for All messages mode.
   const byBeats = usePlayer((player) => player.pace === 'beats')
   const pageZoom = useZoom()
   const figure = useRef<HTMLDivElement>(null)
@@ -64,14 +64,14 @@ export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
   const asksFutures = useAsked((asked) => asked.isOpen)
   const asksWhy = useWhy((why) => why.questions.length > 0)
   const isLayer = Whole !== Fragment
-  // One layer of the stack has only a part of the milestones.
+  // A single layer of the stack has only some of the milestones.
   useKeyStepNotice(isLayer ? undefined : opened)
   const summaryPlace = useSummaryPlace(isLayer ? undefined : opened)
   const shownLab = useMemo(() => ({ views, scenarios: lab.scenarios ?? [] }), [views, lab.scenarios])
   if (opened === undefined) return <main className={styles.page} />
   const { scenario } = opened
   const labPanes = panesOf(views, scenario, presenting, pane, isLayer)
-  // On a projector the last step keeps the whole width. The summary follows with one more key press.
+  // In presenter mode, the last step keeps the full width. The summary appears after one more key press.
   const hasSummary = summaryPlace === 'sidebar' && (!presenting || pane === 'Summary')
   const panes = asksWhy ? [WHY] : asksFutures ? [FUTURES] : hasSummary ? [SUMMARY, ...labPanes] : labPanes
   const isAsking = predicting && !asksFutures && !asksWhy

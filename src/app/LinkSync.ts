@@ -15,39 +15,37 @@ import { loadTarget } from './linkTarget.ts'
 import { stopMotion } from './openScenario.ts'
 import { showTarget } from './showTarget.ts'
 
-/** Browsers refuse to write the address more often than about a hundred times in ten to thirty seconds. */
+/** Browsers limit URL updates to about 100 in 10 to 30 seconds. */
 const WRITE_EVERY_ms = 300
 
-/** The path of the home page. */
 const HOME = '/'
-/** The paths of the lectures. */
 const LECTURE = /^\/(lecture-[12])$/
 
 /**
- * Keeps the address of the page and the session in step, both ways. The address names the place: moving
- * within a run rewrites it, opening another scenario or branch adds to the history, so that Back returns.
+ * Keeps the URL and the session in sync, in both directions. Moving within a run replaces the current history entry.
+ * Opening another scenario or branch adds an entry, so that the Back button returns to the previous one.
  */
 export class LinkSync {
   readonly #labs: readonly Lab[]
   #stop: () => void = () => {}
-  /** The path in the address bar, as last written or opened; a good one. */
+  /** The last valid path that was written to the URL or opened from it. */
   #written: string | undefined
-  /** What `#written`, or the write that is waiting, names. */
+  /** The run that `#writtenPath` refers to, or that the pending write will refer to. */
   #shown: Opened | undefined
-  /** The layer of it that is zoomed into. */
+  /** The ID of the layer that is shown, or undefined for the whole run. */
   #layer: string | undefined
   #waiting: ReturnType<typeof setTimeout> | undefined
-  /** Counts what was asked for, so that a slow answer does not replace a later one. */
+  /** Incremented for each navigation, so that a slow load cannot overwrite a later one. */
   #turn = 0
   #loading = false
-  /** Set while this opens something itself. */
+  /** True while this class changes the session itself, so that it ignores its own changes. */
   #muted = false
   #warned: Scenario | undefined
-  /** The scenario on screen that is too large for a link, and the path that stands for it. */
+  /** The open scenario if it is too large for a link, and its placeholder path. */
   #unlinked: { readonly path: string; readonly scenario: Scenario } | undefined
-  /** What the address said when it was opened last. */
+  /** The path that was most recently requested. */
   #wanted: string | undefined
-  /** What was done last by hand when the address was written last. */
+  /** The latest undo entry at the time of the last URL write. */
   #deed: Deed | undefined
 
   constructor(labs: readonly Lab[]) {
@@ -57,8 +55,8 @@ export class LinkSync {
   start(): void {
     const navigated = () => {
       const path = pathInAddress()
-      // Going back is told twice, by both events.
-      // While a link is loading, `#written` is the place before it, to which Back may return.
+      // Back fires both popstate and hashchange, so ignore the duplicate. While a link is loading, `#writtenPath` is
+      // still the previous path, and Back may return to it.
       if (path === (this.#loading ? this.#wanted : this.#written)) return
       void this.#open(path)
     }
@@ -97,7 +95,7 @@ export class LinkSync {
     clearTimeout(this.#waiting)
   }
 
-  /** Writes the current place into the address at once. */
+  /** Performs the pending URL write immediately. */
   flush(): void {
     if (this.#waiting === undefined) return
     clearTimeout(this.#waiting)
@@ -105,14 +103,16 @@ export class LinkSync {
     if (this.#shown !== undefined && !this.#isLeft()) this.#write('replace', this.#shown)
   }
 
-  /** Whether somebody has gone elsewhere, of which the browser has not told yet: that address is not written over. */
+  /**
+   * Returns whether the URL has changed and the browser has not fired the event yet. That URL must not be overwritten.
+   */
   #isLeft(): boolean {
     return this.#written !== undefined && pathInAddress() !== this.#written
   }
 
-  // ---- From the address to the session
+  // ---- From the URL to the session
 
-  /** A scenario that is still being loaded in another way comes too late. */
+  /** Opens a path. This supersedes any scenario that is still loading, for example from a file. */
   #open(found: string): Promise<void> {
     return askFor(() => this.#openPath(found))
   }
@@ -137,7 +137,7 @@ export class LinkSync {
     if (turn !== this.#turn) return
     this.#loading = false
     const { opened } = useSession.getState()
-    // Without anything to keep, the first scenario or the home page is better than an empty page.
+    // If no run is open, the lab's first scenario or the home page is better than an empty page.
     const first = this.#firstPath(path)
     if (opened === undefined) await this.#open(path === first ? HOME : first)
     else if ('title' in shown && useView.getState().page?.kind === 'home') this.#openHome()
@@ -148,13 +148,13 @@ export class LinkSync {
     }
     if (opened === undefined || useView.getState().page !== undefined) return
     this.#shown = opened
-    // The address says what is shown: the last step for one that does not exist, the place that was kept. A step that
-    // has another number now keeps its address until somebody moves: it still leads there.
+    // Make the URL match the screen: the last step if the linked step does not exist, or the previous run if the link
+    // failed. A renumbered step keeps its old URL until the user moves, because that URL still leads to it.
     if ('title' in shown || !shown.hasMoved) this.#write('replace', opened)
     else this.#replace(path)
   }
 
-  /** Lets a link change what is shown, unless something else was asked for since. */
+  /** Applies a link's change to the session, unless a later navigation has started. Returns whether it was applied. */
   #showing(turn: number, show: () => void): boolean {
     if (turn !== this.#turn) return false
     this.#muted = true
@@ -168,7 +168,7 @@ export class LinkSync {
     this.#openPage({ kind: 'home' }, HOME)
   }
 
-  /** What is open stays open behind the page. */
+  /** The current run stays open behind the page. */
   #openPage(page: Page, path: string): void {
     this.#loading = false
     stopMotion()
@@ -176,23 +176,23 @@ export class LinkSync {
     this.#replace(path)
   }
 
-  /** Puts a path into the address that says the same as what was found there. */
+  /** Replaces the path in the URL without adding a history entry. */
   #replace(path: string): void {
     if (path !== pathInAddress()) history.replaceState(null, '', `#${path}`)
     this.#written = pathInAddress()
   }
 
-  /** The page of a lab that a path names: `/LAB/PAGE/…`. */
+  /** Returns the lab page for a path of the form `/LAB/PAGE/…`. */
   async #pageOf(path: string): Promise<Page | undefined> {
     if (path.length > MAX_LINK) return undefined
     const [, lab = '', id = '', ...rest] = path.split('/')
     const named = this.#labs.find((one) => one.id === lab)
-    // What cannot be loaded is said by who loads the rest of the lab.
+    // Ignore a load error here. The code that loads the rest of the lab reports it.
     const contents = named && (await listLab(named).catch(() => undefined))
     return contents?.pages.some((page) => page.id === id) ? { kind: 'lab', lab, id, rest: rest.join('/') } : undefined
   }
 
-  /** Writes what the page of a lab shows into the address; nothing where another page is shown by now. */
+  /** Writes the state of a lab page to the URL. Does nothing if another page is now shown. */
   keepPage(lab: string, id: string, rest: string): void {
     const { page } = useView.getState()
     if (page?.kind !== 'lab' || page.lab !== lab || page.id !== id || page.rest === rest) return
@@ -202,7 +202,10 @@ export class LinkSync {
     this.#replace(path)
   }
 
-  /** Whether the path is that of the scenario behind a page, which has no link of its own. */
+  /**
+   * If the path is the placeholder of the open scenario that is too large for a link, shows that run again and returns
+   * true.
+   */
   #comesBack(path: string): boolean {
     const { opened } = useSession.getState()
     if (opened === undefined || path !== this.#unlinked?.path) return false
@@ -214,13 +217,13 @@ export class LinkSync {
     return true
   }
 
-  /** The lab that a bad link names, if it names one; else the home page. */
+  /** Returns the fallback for an invalid link: the lab that it names, or else the home page. */
   #firstPath(path: string): string {
     const named = path.split('/')[1]
     return this.#labs.some(({ id }) => id === named) ? `/${named}` : HOME
   }
 
-  // ---- From the session to the address
+  // ---- From the session to the URL
 
   #follow(opened: Opened | undefined): void {
     if (opened === undefined || this.#muted) return
@@ -231,7 +234,7 @@ export class LinkSync {
       opened.tree !== before.tree ||
       opened.branch !== before.branch
     if (this.#loading) {
-      // Something else was opened while a link was loading: that is what the user wants now.
+      // The user opened another run while a link was loading. The newer request wins.
       if (!isOther) return
       this.#turn++
       this.#loading = false
@@ -243,7 +246,7 @@ export class LinkSync {
       this.#write(isFirst || this.#isStillEditing() ? 'replace' : 'push', opened)
     } else {
       this.#shown = opened
-      // The end of a recording can add key steps, which changes whether the link must name its mode.
+      // The end of a recording can add key steps, which changes whether the link must include the mode.
       const hasEnded = before.recordingOn && !opened.recordingOn
       const isBehindPage = useView.getState().page !== undefined
       if (!isBehindPage && (opened.cursor !== before.cursor || hasEnded)) this.#writeSoon()
@@ -254,7 +257,7 @@ export class LinkSync {
     this.#waiting ??= setTimeout(() => this.flush(), WRITE_EVERY_ms)
   }
 
-  /** Into a layer and out of it are entries of the history. */
+  /** Entering or leaving a layer adds a history entry. */
   #followZoom(layer: string | undefined): void {
     this.flush()
     this.#layer = layer
@@ -264,7 +267,7 @@ export class LinkSync {
     this.#write('push', opened)
   }
 
-  /** Edits that follow each other closely, as a slider makes them, are undone as one, and are one entry of the history. */
+  /** Edits in quick succession, such as a slider drag, form one undo entry and therefore one history entry. */
   #isStillEditing(): boolean {
     const last = lastDeed(useSession.getState().deeds)
     return last !== undefined && last !== this.#deed && last.before === this.#deed?.before
@@ -277,7 +280,7 @@ export class LinkSync {
       if (how === 'push' && path !== pathInAddress()) history.pushState(null, '', `#${path}`)
       this.#replace(path)
     } catch {
-      // The browser holds writes back for a while: the next one carries the place.
+      // The browser is throttling URL updates. Try again later with the current step.
       this.#written = pathInAddress()
       this.#waiting ??= setTimeout(() => this.flush(), 10 * WRITE_EVERY_ms)
     }
@@ -305,7 +308,7 @@ function pathInAddress(): string {
   return path === '' ? HOME : path
 }
 
-/** A page without what it keeps in the address; undefined for the run. */
+/** Identifies a page, ignoring its URL state. Returns undefined while a run is shown. */
 function nameOf(page: Page | undefined): string | undefined {
   if (page === undefined || page.kind === 'home') return page?.kind
   return page.kind === 'lab' ? `${page.lab}/${page.id}` : page.id

@@ -4,16 +4,16 @@ import { type Notice, useNotices } from '../store/notices.ts'
 import { Button } from '../ui/Button.tsx'
 import styles from './Notices.module.css'
 
-/** More lines than this are counted and not shown: nobody repairs them all at once. */
+/** Further lines are only counted, because nobody fixes that many errors at once. */
 const MAX_LINES = 12
-/** Time to read a note that asks for nothing. Everything else stays until it is dismissed. */
+/** The time to read an informational notice that has no action. Other notices stay until they are dismissed. */
 const NOTE_ms = 6000
 
 /**
- * What the user must know. Both regions are always there, since screen readers hear only what is added to a
- * region that they know. Mount it between the header and the page: on a phone it takes room there.
+ * Shows error and information notices. Both live regions are always mounted, because screen readers announce only
+ * additions to an existing region. Mount it between the header and the page, where it takes up space on a phone.
  *
- * @param onlyErrors leaves out what is good to know.
+ * @param onlyErrors hides the informational notices.
  */
 export function Notices({ onlyErrors = false }: { onlyErrors?: boolean }) {
   const notices = useNotices(({ notices }) => notices)
@@ -21,7 +21,7 @@ export function Notices({ onlyErrors = false }: { onlyErrors?: boolean }) {
     notices
       .filter((notice) => notice.kind === kind)
       .map((notice) => <Card key={notice.id} notice={notice} />)
-      // The newest on top, where it is never scrolled away.
+      // Put the newest notice on top, where it is never scrolled out of view.
       .reverse()
   return (
     <section className={styles.notices} aria-label="Notices">
@@ -54,7 +54,7 @@ function Card({ notice }: { notice: Notice }) {
           {title}
         </h2>
         {lines.length > 0 && (
-          // A long list scrolls, so the keyboard must reach it.
+          // A long list scrolls, so it must be reachable by keyboard.
           <div className={styles.lines} {...(isList && { tabIndex: 0, role: 'group', 'aria-label': title })}>
             {lines.slice(0, MAX_LINES).map((line, i) => (
               <p key={i}>{line}</p>
@@ -81,7 +81,7 @@ function Card({ notice }: { notice: Notice }) {
   )
 }
 
-/** Calls `leave` after a while in which neither pointer nor focus is on the element. */
+/** Calls `onDismiss` after a delay, as soon as the element is neither hovered nor focused. */
 function useLeavingAlone(isLeaving: boolean, leave: () => void) {
   const element = useRef<HTMLElement>(null)
   const [left, setLeft] = useState(false)

@@ -12,20 +12,20 @@ interface Loaded {
   readonly listed: readonly ListedLab[]
 }
 
-/** The command palette. Its list comes with the first opening: the library behind it is not needed before. */
+/** The command palette. Its list and the cmdk library are loaded when it first opens. */
 export function Palette({
   labs,
   commands,
 }: {
   labs: readonly Lab[]
-  /** Those of the lab that is shown. */
+  /** The commands of the current lab. */
   commands: readonly LabCommand[] | undefined
 }) {
   const isOpen = useDialogs(({ open }) => open === 'palette')
   const close = useDialogs((dialogs) => dialogs.close)
   const [loaded, setLoaded] = useState<Loaded>()
 
-  // Not React.lazy: that remembers a failure, and the next opening would not try again.
+  // React.lazy would cache a failed load, and the next opening would not try again.
   useEffect(() => {
     if (!isOpen || loaded !== undefined) return
     Promise.all([import('./PaletteList.tsx'), listLabs(labs)]).then(

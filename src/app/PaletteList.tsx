@@ -11,30 +11,29 @@ import { searchCommands } from './searchCommands.ts'
 
 export interface PaletteListProps {
   readonly labs: readonly ListedLab[]
-  /** Commands of the lab that is shown. */
   readonly ofLab: readonly LabCommand[] | undefined
-  /** A command was chosen. */
+  /** Called when the user chooses a command. */
   onDone(): void
 }
 
-/** What the palette shows: a field, and the commands that it finds, in their groups. */
+/** The content of the command palette: a search field and the matching commands, in groups. */
 export function PaletteList({ labs, ofLab, onDone }: PaletteListProps) {
   const [query, setQuery] = useState('')
   const input = useRef<HTMLInputElement>(null)
-  // Not `autoFocus`, which comes before the dialog is shown, and so to nothing.
+  // `autoFocus` would have no effect, because it runs before the dialog is shown.
   useEffect(() => input.current?.focus(), [])
   const commands = useMemo(() => listCommands(labs, ofLab).filter(({ id }) => id !== 'palette'), [labs, ofLab])
   const found = searchCommands(commands, query)
   const groups = groupsOf(found, query)
 
   const choose = (command: Command) => {
-    // First, so that the focus is back on the page before the command moves it.
+    // Close the palette first, so that the focus is back on the page before the command moves it.
     onDone()
     command.run()
   }
 
   return (
-    // The search is the project's own: cmdk sorts what React drew behind React's back.
+    // Disable cmdk's filter, because it reorders DOM nodes that React manages. `searchCommands` filters instead.
     <CommandRoot label="Commands" className={styles.root} shouldFilter={false} vimBindings={false} loop>
       <div className={styles.field}>
         <Search size={18} aria-hidden="true" />
@@ -72,7 +71,7 @@ export function PaletteList({ labs, ofLab, onDone }: PaletteListProps) {
 
 const ORDER = Object.keys(COMMAND_GROUP_LABELS) as readonly GroupName[]
 
-/** The groups of commands: in their order, or for a search by their best hits. */
+/** Returns the command groups in their default order or, during a search, ordered by their best match. */
 function groupsOf(commands: readonly Command[], query: string): readonly GroupName[] {
   const groups = [...new Set(commands.map(({ group }) => group))]
   return query.trim() === '' ? ORDER.filter((group) => groups.includes(group)) : groups

@@ -2,10 +2,10 @@ import { type ReactNode, useEffect, useState } from 'react'
 import styles from './QrCode.module.css'
 import { isOfThisMachine } from './useLink.ts'
 
-/** A code of more characters has modules too small for the last row of a room. */
+/** With a longer link, the squares of the QR code are too small to scan from the back of a lecture hall. */
 const LONGEST_LINK = 600
 
-/** Why nobody else gets to an address; undefined where they do. */
+/** Returns the reason why an audience cannot open the link by QR code, or undefined if it can. */
 export function whyNobodyElse(link: string | undefined): string | undefined {
   if (link === undefined || link.length > LONGEST_LINK)
     return 'The link to this run is too long for a QR code. Show a built-in scenario instead, or save this one as a file and share the file.'
@@ -14,7 +14,7 @@ export function whyNobodyElse(link: string | undefined): string | undefined {
     : undefined
 }
 
-/** The code of an address with what is said under it, or why there is none. */
+/** Shows the QR code of a link with a caption, or the reason why there is no code. */
 export function QrCode({
   link,
   className = '',
@@ -49,7 +49,7 @@ interface Code {
   readonly d: string
 }
 
-/** The dark modules of a link's code as one path; undefined until it is drawn. */
+/** Returns the dark squares of the link's QR code as one SVG path, or undefined until it is computed. */
 function useCode(link: string | undefined): Code | undefined {
   const [code, setCode] = useState<Code>()
   useEffect(() => {

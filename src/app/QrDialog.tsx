@@ -6,7 +6,7 @@ import { QrCode, whyNobodyElse } from './QrCode.tsx'
 import styles from './QrDialog.module.css'
 import { currentLink } from './useLink.ts'
 
-/** Brings an audience to the frame on screen: its link as a code for their phones. */
+/** Shows a QR code that opens the current step on the audience's phones. */
 export function QrDialog() {
   const open = useDialogs((dialogs) => dialogs.open === 'qr')
   return open ? <OpenQrDialog /> : null
@@ -15,7 +15,7 @@ export function QrDialog() {
 function OpenQrDialog() {
   const { close, show } = useDialogs.getState()
   const [link] = useState(currentLink)
-  // The key that opened it closes it, and a clicker has no other.
+  // R opens and closes the dialog. A clicker has no Esc key, so its keys close the dialog too.
   useEffect(() => {
     const end = (event: KeyboardEvent) => {
       if (!['r', 'PageDown', 'PageUp', '.'].includes(event.key)) return

@@ -6,7 +6,7 @@ import { useDialogs } from './dialogs.ts'
 import { renameScenario } from './newScenario.ts'
 import styles from './RenameDialog.module.css'
 
-/** Asks for the name of the scenario on screen. */
+/** Asks the user for a new name for the open scenario. */
 export function RenameDialog() {
   const open = useDialogs((dialogs) => dialogs.open === 'rename')
   const close = useDialogs((dialogs) => dialogs.close)

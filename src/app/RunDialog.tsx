@@ -4,7 +4,7 @@ import { Dialog } from './Dialog.tsx'
 import { useDialogs } from './dialogs.ts'
 import styles from './RunDialog.module.css'
 
-/** What the run on screen came to: the figures that `cli run` prints for the same scenario. */
+/** Shows the results of the current run: the same values that `cli run` prints for the scenario. */
 export function RunDialog() {
   const open = useDialogs((dialogs) => dialogs.open === 'run')
   return open ? <OpenRunDialog /> : null

@@ -16,7 +16,7 @@ export interface ScenarioMenuProps {
   readonly topic: Topic | undefined
   /** The name of the built-in scenario or the id of the page that is open. */
   readonly current: string | undefined
-  /** Whether a run is open, not a page. */
+  /** True if a run is open, false if a page is open. */
   readonly isRun: boolean
 }
 
@@ -85,11 +85,11 @@ export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) 
 type Pictures = Readonly<Record<string, StopPicture>>
 const NONE: Pictures = {}
 
-/** The pictures of the lectures' stops, by their places. */
+/** Loads the thumbnails of the lecture stops, keyed by path. */
 function usePictures(): Pictures {
   const [pictures, setPictures] = useState(NONE)
   useEffect(() => {
-    // Without them the list has its words.
+    // If the thumbnails fail to load, the menu still shows its text.
     void import('virtual:lecture-pictures').then(
       (module) => setPictures(module.default),
       () => {},
@@ -98,7 +98,7 @@ function usePictures(): Pictures {
   return pictures
 }
 
-/** A page has that of the first of its places. */
+/** A page with several URL states uses the thumbnail of its first state. */
 function pictureOf(path: string, pictures: Pictures): StopPicture | undefined {
   return pictures[path] ?? Object.entries(pictures).find(([place]) => place.startsWith(`${path}/`))?.[1]
 }

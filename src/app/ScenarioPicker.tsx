@@ -18,12 +18,12 @@ export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: Page | und
   const entry = page?.kind === 'lab' ? lab.pages.find(({ id }) => id === page.id) : undefined
   const title = entry?.title ?? opened
   const source = entry?.id ?? openedFrom
-  // A scenario of the user's own has a name of its own.
+  // A custom scenario has its own title and is not marked as edited.
   const isEdited =
     source === undefined && (basedOn !== undefined || lab.scenarios.some((builtIn) => builtIn.title === title))
   const [isOpen, setOpen] = useState(false)
   const [Menu, setMenu] = useState<ComponentType<ScenarioMenuProps>>()
-  // React.lazy would remember a failure and never try again.
+  // React.lazy would cache a failed load and never try again.
   const onOpenChange = (shouldOpen: boolean) => {
     setOpen(shouldOpen)
     if (!shouldOpen) return

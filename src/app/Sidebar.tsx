@@ -22,7 +22,7 @@ interface Props {
 export function Sidebar({ panes, presenting, QuickSettings }: Props) {
   const { tab: chosenTab, pane: chosen, reveal } = useSidebar()
   const has = (pane: PaneId) => panes.some(({ id }) => id === pane)
-  // The answer stands among the checks, wherever it was asked for.
+  // The model checker's result appears in the invariants pane, wherever the user started the search.
   useEffect(
     () =>
       useCanBreak.subscribe(({ asked }, before) => {
@@ -42,7 +42,8 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
   const inFront = useInFront(sharing)
   const heightOf = (pane: Pane) =>
     sharing.includes(pane) ? 'tabbed' : TALL_PANES.includes(pane.id) ? 'full' : pane.kind
-  // A summary that opens by itself takes the height of the pane that it replaces, so that the figure keeps its size.
+  // A summary that opens automatically takes the height of the pane that it replaces, so that the figure keeps its
+  // size.
   const replaced = tab === 'Summary' && chosen !== 'Summary' ? tabPanes[1] : undefined
   return (
     <aside className={styles.rail} aria-label="Code, state and invariants">
@@ -100,23 +101,23 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
   )
 }
 
-/** The pane that is shown of those that share a place. The state comes to the front when a node is selected. */
+/** Returns which of the tabbed panes is visible. Selecting a node brings the State pane to the front. */
 function useInFront(sharing: readonly Pane[]): PaneId | undefined {
   const chosen = useView((view) => view.pane)
   const showPane = useView((view) => view.showPane)
   const selected = useView((view) => view.selected)
   useEffect(() => {
-    // A projection keeps what it was given to show.
+    // Presenter mode keeps the pane that the presenter chose.
     if (selected !== undefined && !useView.getState().presenting) showPane('State')
   }, [selected, showPane])
   return sharing.some(({ id }) => id === chosen) ? chosen : sharing[0]?.id
 }
 
-/** The names of the panes that share a place in the sidebar. */
+/** The tab buttons for the panes that share one slot in the sidebar. */
 function SharedPlace({ panes, inFront }: { panes: readonly Pane[]; inFront: PaneId | undefined }) {
   const showPane = useView((view) => view.showPane)
   const hasChosen = useView((view) => panes.some(({ id }) => id === view.pane))
-  // A challenge puts all its panes behind these tabs, so it keeps the whole row.
+  // A challenge puts all its panes in these tabs, so it keeps the full row of buttons.
   const opener = hasChosen || inFront !== 'State' ? undefined : panes.find((pane) => pane.collapsedLabel)
   return (
     <div className={styles.shared} role="group" aria-label="Sidebar tabs">

@@ -12,7 +12,7 @@ interface Props {
   /** The tabs that have content. */
   readonly tabs: readonly SidebarTab[]
   readonly openTab: SidebarTab
-  /** Receives the slot for the count of invariants. */
+  /** Receives the element in which the count of invariants is rendered. */
   readonly badgeRef: Ref<HTMLSpanElement>
 }
 

@@ -1,7 +1,7 @@
 import type { Sign } from '../labs/lab.ts'
 import styles from './Signs.module.css'
 
-/** What every lab draws. */
+/** The legend entries for shapes that all labs use. */
 const SIGNS: readonly Sign[] = [
   {
     drawing: (
@@ -62,7 +62,7 @@ const SIGNS: readonly Sign[] = [
   },
 ]
 
-/** What the shapes mean: those of every lab, then those of the lab on screen. */
+/** Explains the shapes in the figure: first the common shapes, then the shapes of the current lab. */
 export function Signs({ own }: { own: readonly Sign[] }) {
   return (
     <ul className={styles.signs}>

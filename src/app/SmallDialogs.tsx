@@ -5,7 +5,10 @@ import { QrDialog } from './QrDialog.tsx'
 import { RenameDialog } from './RenameDialog.tsx'
 import { RunDialog } from './RunDialog.tsx'
 
-/** These dialogs share one chunk, which keeps them out of the first load. Each renders only while it is open. */
+/**
+ * These dialogs share one lazily loaded chunk, which keeps them out of the initial bundle. Each renders only while it
+ * is open.
+ */
 export function SmallDialogs({ signs }: { signs: readonly Sign[] }) {
   return (
     <>

@@ -9,8 +9,8 @@ import styles from './Stuck.module.css'
 import { useBreach } from './useBreach.ts'
 
 /**
- * At the end of a run: what broke, what waits, why, and the way on. Says nothing where all is done. What the user's own part of the
- * scenario did wrong is said at every step.
+ * At the end of a run, reports any violated invariant or unfinished work, with the reason and a suggested fix. Shows
+ * nothing if all work finished. An error in the user's own part of the scenario is shown at every step.
  */
 export function Stuck({ opened, views, presenting }: { opened: Opened; views: LabViews; presenting: boolean }) {
   const { frame, recording, protocol, tree, branch, cursor } = opened
@@ -31,11 +31,11 @@ export function Stuck({ opened, views, presenting }: { opened: Opened; views: La
   const remedy = labRemedy ?? first?.remedy
   const doIt = () => {
     if (labRemedy) return labRemedy.run()
-    // What the remedy causes is what the user waits for.
+    // Start playback, because the user wants to see the effect of the fix.
     if (first?.remedy && perform(first.remedy.actions)) usePlayer.getState().play()
   }
   return (
-    // Always there: screen readers hear only what is added to a region that they know.
+    // Always mounted, because screen readers announce only additions to an existing live region.
     <div className={styles.stuck} role="status" data-stuck={(first || breach) && 'true'}>
       {(first || breach) && (
         <p>

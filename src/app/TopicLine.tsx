@@ -3,7 +3,7 @@ import { topicOf } from '../labs/topics.ts'
 import { builtInNameOf, type Opened } from '../store/opened.ts'
 import styles from './TopicLine.module.css'
 
-/** The line above the sentence, such as "Chord · Finger tables · slide 29". */
+/** The line above the narration, such as "Chord · Finger tables · slide 29". */
 export function TopicLine({ opened, lessons }: { opened: Opened; lessons: Lessons | undefined }) {
   const { lab, title } = opened.scenario
   const name = builtInNameOf(opened)

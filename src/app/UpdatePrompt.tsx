@@ -2,8 +2,8 @@ import { useEffect } from 'react'
 import { useNotices } from '../store/notices.ts'
 
 /**
- * Makes the app work offline, and says when a new version has been fetched. The page never reloads by
- * itself, and not when another tab takes the new version either: somebody may be in the middle of a lecture.
+ * Registers the service worker for offline use and shows a notice when a new version is available. The page never
+ * reloads automatically, even when another tab activates the new version, because the user may be giving a lecture.
  */
 export function UpdatePrompt() {
   useEffect(() => {
@@ -29,7 +29,7 @@ async function register(): Promise<void> {
           run: () => void reloadIntoNewVersion(update),
         },
       }),
-    // Given, so that the library does not reload when another tab takes the new version.
+    // This empty handler stops the library from reloading when another tab activates the new version.
     onNeedReload: () => {},
   })
 }

@@ -1,16 +1,17 @@
 import { type RefObject, useEffect, useRef } from 'react'
 import { create } from 'zustand'
 
-/** Whether something that the user asked for is still to take the place of the run on screen. */
+/** Whether a navigation is still loading the content that will replace the run on screen. */
 const useAwaited = create<{ readonly awaited: boolean }>(() => ({ awaited: false }))
 
 let latest = 0
 
 /**
- * Opens what the user asks for. What was asked for before is no longer wanted, and until it is there the run on screen
- * takes no clicks and keys: they would act on a run that goes.
+ * Starts a navigation and supersedes any earlier one. Until the navigation finishes, the run on screen ignores clicks
+ * and keys, because they would act on a run that is about to be replaced.
  *
- * @param open loads it and calls `arrive` once it is on screen; is told how to find out whether it is still wanted.
+ * @param open loads the new content and calls `finishNavigation` once it is on screen. Its argument is a function that
+ * returns whether this navigation is still the latest.
  */
 export async function askFor(open: (isWanted: () => boolean) => Promise<void>): Promise<void> {
   const asked = ++latest
@@ -23,7 +24,7 @@ export async function askFor(open: (isWanted: () => boolean) => Promise<void>): 
   }
 }
 
-/** What is on screen is what the user wants. */
+/** Marks the pending navigation as finished. */
 export function arrive(): void {
   useAwaited.setState({ awaited: false })
 }
@@ -32,7 +33,10 @@ export function isAwaited(): boolean {
   return useAwaited.getState().awaited
 }
 
-/** Makes a part of the page that acts on the run inert while another is awaited. Whoever was in it stays in it. */
+/**
+ * Returns a ref whose element is inert while a navigation is pending. If the element contained the focus, the focus is
+ * restored afterward.
+ */
 export function useInertWhileAwaited<Part extends HTMLElement>(): RefObject<Part | null> {
   const part = useRef<Part>(null)
   useEffect(() => {

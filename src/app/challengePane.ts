@@ -1,7 +1,7 @@
 import type { Pane } from '../labs/lab.ts'
 import { ChallengePane } from '../ui/challenge/ChallengePane.tsx'
 
-/** What every lab shows of a scenario with a goal, before its own panes. */
+/** The pane for scenarios that have a goal. Every lab shows it before its own panes. */
 export const challengePane: Pane = {
   id: 'Goal',
   label: 'Goal',

@@ -1,4 +1,4 @@
-/** The heading of each group of commands, by the group's id, in the order of the command palette. */
+/** The heading of each command group by group ID, in the order of the command palette. */
 export const COMMAND_GROUP_LABELS = {
   steps: 'Steps',
   actions: 'Actions',

@@ -133,9 +133,9 @@ const topicCommands = TOPICS.map(
 )
 
 /**
- * Every command that can be given now, in the order of the palette.
+ * Returns all enabled commands, in the order of the palette.
  *
- * @param ofLab those of the lab that is shown.
+ * @param labCommands the commands of the current lab.
  */
 export function listCommands(labs: readonly ListedLab[], ofLab: readonly LabCommand[] = []): readonly Command[] {
   const session = opened()
@@ -150,7 +150,7 @@ export function listCommands(labs: readonly ListedLab[], ofLab: readonly LabComm
   ].filter((command) => command.enabled())
 }
 
-/** `Go to step 12`, when the counter reaches that number. */
+/** Creates a command such as "Go to step 12". It is enabled only if the run has that step. */
 export function stepCommand(step: number): Command {
   return {
     id: `step-${step}`,
@@ -201,7 +201,7 @@ function openCommands(lab: ListedLab): Command[] {
   return [...open, ...pages, make]
 }
 
-/** The branches by the words of their picker: `Branch 2: after step 8: crash 58`. */
+/** Returns one command per branch, labeled as in the branch picker: "Branch 2: after step 8: crash 58". */
 function branchCommands({ tree, branch: current, protocol, recording }: Opened): Command[] {
   if (tree.branches.length === 1) return []
   return tree.branches.map((branch) => {

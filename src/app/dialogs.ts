@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import { usePlayer } from '../store/player.ts'
 
-/** The dialogs of the page; at most one is open. */
+/** Identifies a dialog. At most one dialog is open at a time. */
 export type DialogName = 'palette' | 'help' | 'glossary' | 'run' | 'rename' | 'qr' | 'take-along' | `slides:${string}`
 
 interface Dialogs {
@@ -13,7 +13,7 @@ interface Dialogs {
 export const useDialogs = create<Dialogs>()((set) => ({
   open: undefined,
   show: (open) => {
-    // What cannot be seen behind the dialog must not go on.
+    // Pause playback, because the dialog hides the run.
     usePlayer.getState().pause()
     set({ open })
   },

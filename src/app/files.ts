@@ -16,24 +16,24 @@ import { showWarnings, stopMotion } from './openScenario.ts'
 import { openStoredScenario } from './openStoredScenario.ts'
 import { openPage } from './useLink.ts'
 
-/** The largest file that is read: a history may have so many bytes. Scenarios have a limit of their own. */
+/** The size limit for any file, chosen to allow large histories. Scenarios have their own limit. */
 const MAX_bytes = 64_000_000
 
 let picker: HTMLInputElement | undefined
 
-/** Names the hidden input that `pickFile` uses. */
+/** Registers the hidden input that `openFilePicker` clicks. */
 export function setPicker(input: HTMLInputElement | null): void {
   picker = input ?? undefined
 }
 
-/** Asks for a scenario or a text and opens it. */
+/** Lets the user choose a scenario or text file, then opens it. */
 export function pickFile(): void {
   picker?.click()
 }
 
 /**
- * Opens a scenario file, a text in the lab that works on texts, or what a lab has a page for. Of several, the first.
- * Whatever is wrong, the page keeps what it has.
+ * Opens the first of the files. It can be a scenario file, a text for the lab that processes text, or a file that a lab
+ * page can read. On any error, the current content stays on screen.
  */
 export async function openFiles(files: readonly File[]): Promise<void> {
   const [file, ...others] = files
@@ -42,7 +42,7 @@ export async function openFiles(files: readonly File[]): Promise<void> {
 
 async function openFile(file: File, others: readonly File[], isWanted: () => boolean): Promise<void> {
   const { show, leavePlace } = useNotices.getState()
-  // What was wrong with the file before is no concern of this one.
+  // Dismiss the errors about the previous file.
   leavePlace()
   const refuse = (lines: readonly string[]) =>
     show({ kind: 'error', ofPlace: true, title: `Could not open ${file.name}`, lines })
@@ -87,7 +87,10 @@ async function openFile(file: File, others: readonly File[], isWanted: () => boo
   })
 }
 
-/** A text that is dropped on a run of its lab edits that run, so Undo restores it. Returns whether it did. */
+/**
+ * If a run of the same lab is open, applies the dropped text as an edit, so that Undo can restore the run. Returns
+ * whether the edit was applied.
+ */
 function replaceInput(scenario: Scenario): boolean {
   const { opened, edit } = useSession.getState()
   if (opened?.scenario.lab !== scenario.lab || useView.getState().page !== undefined) return false
@@ -96,14 +99,14 @@ function replaceInput(scenario: Scenario): boolean {
   return edit(() => scenario, 0, 'text').length === 0
 }
 
-/** A place on a page of a lab. */
+/** A lab page and its URL state. */
 interface PagePlace {
   readonly lab: string
   readonly page: string
   readonly rest: string
 }
 
-/** The page that reads a file by itself. */
+/** Finds a lab page that reads the file directly. */
 async function pageReading(file: File): Promise<PagePlace | undefined> {
   const { page } = useView.getState()
   for (const lab of await listLabs(labs)) {
@@ -115,7 +118,7 @@ async function pageReading(file: File): Promise<PagePlace | undefined> {
   return undefined
 }
 
-/** The page that shows texts of this kind; none for a scenario and for words to count. */
+/** Finds a lab page that can show this text. Returns undefined for a scenario and for word count input. */
 async function pageFor(name: string, text: string): Promise<PagePlace | undefined> {
   for (const lab of await listLabs(labs)) {
     for (const { id, ofText } of lab.pages) {
@@ -128,14 +131,14 @@ async function pageFor(name: string, text: string): Promise<PagePlace | undefine
 
 const isNamedScenario = ({ name, type }: File) => /\.json$/i.test(name) || type === 'application/json'
 
-/** Any other text is the input of a job. */
+/** Any other text is treated as the input of a job. */
 const isScenarioFile = (file: File, text: string) => isNamedScenario(file) || /^\s*\{/.test(text)
 
 function scenarioIn(file: File, text: string): Promise<ParseResult> {
   return isScenarioFile(file, text) ? readScenario(text) : readText(file.name, text)
 }
 
-/** The scenario of a text, in the lab that works on texts. */
+/** Creates a scenario with the text as its input, in the lab that processes text. */
 async function readText(name: string, text: string): Promise<ParseResult> {
   const lab = (await listLabs(labs)).find(({ readsText }) => readsText)
   if (lab === undefined) return readScenario(text)
@@ -146,7 +149,7 @@ async function readText(name: string, text: string): Promise<ParseResult> {
   return made === undefined ? readScenario(text) : checkScenario(made, formats)
 }
 
-/** Downloads the scenario of the current branch, its interventions included. Opening the file gives it back. */
+/** Downloads the scenario of the current branch, including the user's actions. Opening the file reproduces the run. */
 export function exportScenario(): void {
   const { opened } = useSession.getState()
   if (opened === undefined) return
@@ -154,7 +157,7 @@ export function exportScenario(): void {
   download(fileName(scenario.title), 'application/json', serializeScenario(scenario))
 }
 
-/** `Join: 50 through 15` is exported as `join-50-through-15.json`. */
+/** Turns a title into a file name. For example, "Join: 50 through 15" becomes `join-50-through-15.json`. */
 export function fileName(title: string, ending = 'json'): string {
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
   const slug = Array.from(words.join('-')).slice(0, 60).join('').replace(/-$/, '')

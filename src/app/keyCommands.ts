@@ -21,30 +21,29 @@ import { useDialogs } from './dialogs.ts'
 import { endFirstMinute, isFirstMinute } from './firstMinute/firstMinute.ts'
 import { openSpeaker } from './speaker/open.ts'
 
-/** Something that the user can have done, by key or from the palette. */
+/** A command that the user can run with a keyboard shortcut or from the palette. */
 export interface Command {
   readonly id: string
   readonly title: string
   readonly group: CommandGroup
-  /** Keys by their names in `KeyboardEvent.key`; `Mod+` is Ctrl, on a Mac ⌘. Any one of them will do. */
+  /** The alternative shortcuts, named as in `KeyboardEvent.key`. `Mod+` means Ctrl, or ⌘ on a Mac. */
   readonly keys: readonly string[]
-  /** Words that it is found by, besides those of its title. */
+  /** Search terms in addition to the title. */
   readonly keywords?: string
-  /** Whether a key that is held down goes on doing it. */
+  /** Whether the command repeats while its key is held down. */
   readonly repeats?: boolean
   run(): void
   enabled(): boolean
 }
 
-/** The run on screen, unless another one is to take its place. */
+/** Returns the run on screen, or undefined if a page is shown or a navigation is about to replace the run. */
 export const opened = () => (useView.getState().page || isAwaited() ? undefined : shownRun())
 const player = () => usePlayer.getState()
-/** Whether a run is on screen. */
 export const isOpen = () => opened() !== undefined
 const cursor = () => opened()?.cursor ?? 0
 export const length = () => opened()?.length ?? 0
 
-/** Whether the run on screen has moments that a lecture stops at. */
+/** Returns whether the run on screen has key steps. */
 const hasBeats = () => {
   const run = opened()
   return run !== undefined && beatsOf(run).length > 0
@@ -66,7 +65,7 @@ export function seek(step: number | undefined): void {
   if (step !== undefined) player().seek(step)
 }
 
-/** Moves along the timeline of the page of a lab where that is shown and has one, else along that of the run. */
+/** Applies a move to the timeline of the current lab page if it has one, and otherwise to the timeline of the run. */
 function stepping(move: StepMove | 'play', run: () => void, enabled: () => boolean): Pick<Command, 'run' | 'enabled'> {
   return {
     run() {
@@ -81,7 +80,10 @@ function stepping(move: StepMove | 'play', run: () => void, enabled: () => boole
   }
 }
 
-/** A lecture goes through the beats of a page, and on to the next stop where nothing is left here to step through. */
+/**
+ * Extends a step command for lectures. It steps through the key steps of a page, and moves to the adjacent lecture stop
+ * when no step is left in that direction.
+ */
 function inLecture(side: -1 | 1, steps: Pick<Command, 'run' | 'enabled'>): Pick<Command, 'run' | 'enabled'> {
   const leads = () =>
     !isAwaited() && ((besidePageBeat(side) ?? besideStop(side)) !== undefined || (side > 0 && isLastStop()))
@@ -90,18 +92,18 @@ function inLecture(side: -1 | 1, steps: Pick<Command, 'run' | 'enabled'>): Pick<
     (side > 0 ? !player().isAhead() && (!steps.enabled() || player().beatsAreOver()) : !steps.enabled())
   return {
     run: () => (isOver() && leads() ? goOn(side) : steps.run()),
-    // What is still to come of a run is waited for.
+    // If the run is still being recorded, the command waits for the next step.
     enabled: () => steps.enabled() || leads() || (side > 0 && player().isAhead()),
   }
 }
 
-/** The commands that have keys. The help lists them in this order. */
+/** The commands that have keyboard shortcuts. The help dialog lists them in this order. */
 export const keyCommands: readonly Command[] = [
   {
     id: 'forward',
     title: 'Step forward',
     group: 'steps',
-    // Clickers send Page Down, and some a full stop where they mean to blank the screen.
+    // Presentation clickers send Page Down. Some also send a period for their blank-screen button.
     keys: ['ArrowRight', 'PageDown', '.'],
     repeats: true,
     ...inLecture(
@@ -128,7 +130,7 @@ export const keyCommands: readonly Command[] = [
     run: showSummary,
     enabled: () => isOpen() && canShowSummary(),
   },
-  // Before the other uses of their keys.
+  // These commands come first, so they take priority over other commands with the same keys.
   ...LETTERS.map(
     (letter, place): Command => ({
       id: `answer-${letter}`,
@@ -241,7 +243,7 @@ export const keyCommands: readonly Command[] = [
     ...stepping(
       'toEnd',
       () => seek(Number.POSITIVE_INFINITY),
-      // What is recorded may just reach to the cursor.
+      // The cursor may be at the last recorded step while the recording continues.
       () => cursor() < length() || opened()?.recordingOn === true,
     ),
   },
@@ -317,10 +319,10 @@ export const keyCommands: readonly Command[] = [
     run() {
       const { page, presenting, present } = useView.getState()
       present(!presenting)
-      // The way through a lecture is no picture for a room: its next stop is.
+      // A lecture's overview page is not meant for an audience, so go on to the next lecture stop.
       if (page?.kind === 'lecture') pageSteps()?.forward?.()
     },
-    // A page says itself that it is made for a projection. Who presses before a run is there means it, too.
+    // A page declares presenter support with `data-projected`. A key press while a run is loading also counts.
     enabled: () =>
       isOpen() ||
       isAwaited() ||

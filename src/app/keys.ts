@@ -2,12 +2,12 @@ import { usePreferences } from '../store/preferences.ts'
 import { type Command, isOpen, keyCommands } from './keyCommands.ts'
 
 /**
- * Whether the user pointed last. Then Space and the arrows are the page's, though the control that was pressed still
- * has the focus; who goes to a control with Tab means that control.
+ * True after a pointer press, and false after Tab. After a pointer press, Space and the arrow keys control the run even
+ * though the clicked control still has the focus. After Tab, they control the focused element.
  */
 let pointing = false
 
-/** Listens for how the user gets around. Returns how to stop it. */
+/** Tracks whether the user navigates by pointer or by keyboard. Returns a cleanup function. */
 export function watchPointing(): () => void {
   const point = () => {
     pointing = true
@@ -24,7 +24,7 @@ export function watchPointing(): () => void {
   }
 }
 
-/** What a command's key is called on the keyboard. */
+/** Returns the display label of a shortcut, such as "Ctrl K". */
 export function keyName(key: string): string {
   if (key.startsWith('Mod+')) return `${isMac() ? '⌘' : 'Ctrl'} ${keyName(key.slice(4))}`
   if (key.startsWith('Shift+')) return `Shift ${keyName(key.slice(6))}`
@@ -44,12 +44,12 @@ function isMac(): boolean {
   return /Mac|iPhone|iPad/.test(navigator.platform)
 }
 
-/** The command that a key press asks for; undefined when the press belongs to something else. */
+/** Returns the command for a key press, or undefined if a text field, dialog or other control should handle the key. */
 export function commandFor(event: KeyboardEvent): Command | undefined {
   if (event.defaultPrevented || event.isComposing) return undefined
   if ((event.ctrlKey || event.metaKey) && !event.altKey) {
     const key = `Mod+${event.shiftKey ? 'Shift+' : ''}${event.key.toLowerCase()}`
-    // A text field undoes what was typed.
+    // A text field has its own undo and redo.
     const isOwn = isTyping(event.target) && /[zy]$/.test(key)
     return dialogIsOpen() || isOwn ? undefined : withKey(key, event)
   }
@@ -67,7 +67,10 @@ function withKey(key: string, event: KeyboardEvent): Command | undefined {
   return event.repeat && command?.repeats !== true ? undefined : command
 }
 
-/** Letters and signs can be switched off; speech input types them by mistake. Space is neither. */
+/**
+ * Returns whether the key is a letter or symbol (Space is not). Users can disable these shortcuts, because voice
+ * control triggers them by mistake.
+ */
 function isCharacter(key: string): boolean {
   return key.length === 1 && key !== ' '
 }
@@ -75,11 +78,11 @@ function isCharacter(key: string): boolean {
 function hasModifier(event: KeyboardEvent): boolean {
   // On many keyboards `[` and `/` are typed with AltGr, which some systems report as Ctrl and Alt.
   if (event.getModifierState('AltGraph') && isCharacter(event.key)) return false
-  // A shifted sign is another sign; another shifted key is another key.
+  // Shift only selects a different character on a character key. On any other key, it counts as a modifier.
   return event.ctrlKey || event.altKey || event.metaKey || (event.shiftKey && !isCharacter(event.key))
 }
 
-/** A shifted arrow is another key. */
+/** Shift with an arrow key is a separate shortcut. */
 function isShiftedArrow({ key, shiftKey, ctrlKey, altKey, metaKey }: KeyboardEvent): boolean {
   return shiftKey && !ctrlKey && !altKey && !metaKey && key.startsWith('Arrow')
 }
@@ -96,7 +99,7 @@ function isTyping(target: EventTarget | null): boolean {
 const PRESSED_BY_SPACE =
   'button, summary, input, [role=button], [role=checkbox], [role=radio], [role=switch], [role=tab], [role=option], [role=menuitem]'
 
-/** Whether the focused control has a use of its own for the key. */
+/** Returns whether the focused control handles this key itself. */
 function belongsToControl({ key, target }: KeyboardEvent): boolean {
   if (!(target instanceof Element)) return false
   if (key === ' ') return !pointing && target.closest(PRESSED_BY_SPACE) !== null && !isRange(target)
@@ -105,23 +108,23 @@ function belongsToControl({ key, target }: KeyboardEvent): boolean {
 }
 
 /**
- * Whether the element is a slider whose keys the page takes over: the scrubber would jump by steps of its
- * own. A slider that sets a value keeps its keys with `data-own-keys`, unless it was set with a pointer beside a run.
+ * Returns whether the element is a slider whose keys the page overrides, because the scrubber would otherwise move by
+ * its own step size. A slider with `data-own-keys` keeps its keys, unless a run is open and the user last used the
+ * pointer.
  */
 function isRange(target: EventTarget | null): boolean {
   if (!(target instanceof Element) || !target.matches('input[type=range]')) return false
   return !target.matches('[data-own-keys]') || (pointing && isOpen())
 }
 
-/** Keys that move a slider. */
 const RANGE_KEYS = ['ArrowRight', 'ArrowLeft', 'ArrowUp', 'ArrowDown', 'Home', 'End', 'PageUp', 'PageDown']
 
-/** Whether the browser would move the slider that has the focus. */
+/** Returns whether the browser's default action would move the focused slider. */
 export function movesRange(event: KeyboardEvent): boolean {
   return isRange(event.target) && RANGE_KEYS.includes(event.key) && !hasModifier(event)
 }
 
-/** On a slider, up and down mean more and less. */
+/** On a slider, Up acts as Right and Down acts as Left. */
 function stepsOnRange({ key, target }: KeyboardEvent): string | undefined {
   if (!isRange(target)) return undefined
   return key === 'ArrowUp' ? 'ArrowRight' : key === 'ArrowDown' ? 'ArrowLeft' : undefined

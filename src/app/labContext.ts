@@ -6,5 +6,5 @@ export interface ShownLab {
   readonly scenarios: readonly BuiltIn[]
 }
 
-/** The lab on screen, for the panes that all labs share. */
+/** Provides the current lab to the panes that all labs share. */
 export const LabContext = createContext<ShownLab | undefined>(undefined)

@@ -3,10 +3,10 @@ import type { Lab, LabViews, ListedLab } from '../labs/lab.ts'
 import { useNotices } from '../store/notices.ts'
 import { VERSUS } from '../store/versus/side.ts'
 
-/** What is the same on the page of every lab. */
+/** Loads the run page that all labs share. */
 export const loadLabPage = () => import('./LabPage.tsx')
 
-/** A part of a lab that is loaded once, when it is first wanted. */
+/** A per-lab resource that is loaded on first use and then cached. */
 class LatePart<Part> {
   readonly #loaded = new Map<Lab, Part>()
   readonly #fetch: (lab: Lab) => Promise<Part>
@@ -15,7 +15,7 @@ class LatePart<Part> {
     this.#fetch = fetch
   }
 
-  /** Rejects when it cannot be loaded; the next call tries again. */
+  /** Rejects if loading fails. The next call tries again. */
   async load(lab: Lab): Promise<Part> {
     const part = this.#loaded.get(lab) ?? (await this.#fetch(lab))
     this.#loaded.set(lab, part)
@@ -43,22 +43,22 @@ const listed = new LatePart<ListedLab>(async (lab) => {
 
 export const loadLabViews = (lab: Lab): Promise<LabViews> => views.load(lab)
 
-/** The lab with what there is to open in it. */
+/** Loads a lab together with its list of scenarios and pages. */
 export const listLab = (lab: Lab): Promise<ListedLab> => listed.load(lab)
 
 export const listLabs = (labs: readonly Lab[]): Promise<ListedLab[]> => Promise.all(labs.map(listLab))
 
-/** The views of a lab; undefined until they are loaded. Whoever opens a scenario loads them first. */
+/** Returns a lab's views, or undefined until they are loaded. Code that opens a scenario loads them first. */
 export const useLabViews = (lab: Lab | undefined): LabViews | undefined => usePart(views, lab)
 
-/** The lab with what there is to open in it; undefined until that is loaded. Whoever opens its address loads it first. */
+/** Returns a lab with its scenarios and pages, or undefined until they are loaded. Opening a URL loads them first. */
 export const useListedLab = (lab: Lab | undefined): ListedLab | undefined => usePart(listed, lab)
 
 function usePart<Part>(parts: LatePart<Part>, lab: Lab | undefined): Part | undefined {
   const [, setLoaded] = useState(false)
   const part = lab && parts.loaded(lab)
   useEffect(() => {
-    // A scenario that was opened in another way than by its address, such as a dropped file.
+    // The scenario was not opened from a URL. For example, the user dropped a file.
     if (lab !== undefined && part === undefined) {
       parts.load(lab).then(
         () => setLoaded((old) => !old),

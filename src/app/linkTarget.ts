@@ -11,21 +11,21 @@ import { attachFiles } from '../store/scenarioFiles.ts'
 import { alwaysInKeySteps } from '../store/steppingMode.ts'
 import { listLab, loadLabViews } from './labParts.ts'
 
-/** What a link names, loaded. */
+/** The loaded scenario and layer that a link points to. */
 export interface Target {
   readonly link: Link
   readonly scenario: Scenario
   readonly source: Source
-  /** False if the link names only a lab or a scenario. It then opens at the start of the lesson. */
+  /** False if the link names only a lab or a scenario. The run then opens at the start of the lesson. */
   readonly hasStep: boolean
   readonly lens?: Lens
 }
 
-/** What is wrong with a link, for a notice. */
+/** The reason why a link cannot be opened, as text for a notice. */
 export interface Wrong {
   readonly title: string
   readonly lines: readonly string[]
-  /** Whether it may be right another time: the connection failed. */
+  /** True after a network failure, when a retry may succeed. */
   readonly canRetry?: boolean
 }
 
@@ -35,7 +35,7 @@ const NOT_LOADED: Wrong = {
   canRetry: true,
 }
 
-/** Loads what a link names, with all that runs and shows it. */
+/** Loads the scenario that a link points to, together with its protocol and views. */
 export async function loadTarget(path: string, labs: readonly Lab[]): Promise<Target | Wrong> {
   const target = await loadRun(path, labs)
   if ('title' in target || target.link.layer === undefined) return target
@@ -85,7 +85,7 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<Target | Wro
   return { link, hasStep, scenario: loaded.scenario, source: { builtIn: file.name } }
 }
 
-/** An edited run of a link has the beats of its original. */
+/** An edited scenario from a link inherits the key steps of the built-in scenario that it is based on. */
 async function withBeats(scenario: Scenario): Promise<Scenario> {
   if (scenario.basedOn === undefined) return scenario
   const original = await loadBuiltIn(scenario.basedOn)

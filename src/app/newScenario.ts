@@ -6,7 +6,7 @@ import { useSession } from '../store/session.ts'
 import { askFor } from './asked.ts'
 import { openScenario } from './openScenario.ts'
 
-/** Opens a scenario of the user's own: it begins almost empty, and what is done at its end is added to it. */
+/** Opens an almost empty custom scenario. Actions that the user performs at the end of the run are added to it. */
 export function newScenario({ blank }: Pick<LabContents, 'blank'>): Promise<void> {
   return askFor(async (isWanted) => {
     const loaded = await loadBuiltIn(blank)
@@ -20,7 +20,7 @@ export function newScenario({ blank }: Pick<LabContents, 'blank'>): Promise<void
   })
 }
 
-/** Gives the scenario on screen another name. It is then the user's own. */
+/** Renames the open scenario, which turns it into a custom scenario. */
 export function renameScenario(title: string): void {
   useSession.getState().edit((before) => {
     const { basedOn: _, ...old } = before

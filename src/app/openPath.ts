@@ -1,13 +1,13 @@
 let flushLink: (() => void) | undefined
 
-/** Registers the function that writes the current step into the URL before the page leaves it. */
+/** Registers the function that writes the current step to the URL before a navigation. */
 export function setLinkFlush(flush: (() => void) | undefined): void {
   flushLink = flush
 }
 
-/** Opens a URL of the app, given without its `#`, as following a link does. */
+/** Navigates to an app URL, given without its `#`, as if the user had followed a link. */
 export function openPath(path: string): void {
-  // The history entry that is left must name the current step.
+  // The history entry that the user leaves must contain the current step.
   flushLink?.()
   location.hash = path
 }

@@ -9,7 +9,7 @@ import { type Place, useSession } from '../store/session.ts'
 import { useView } from '../store/view.ts'
 import { arrive } from './asked.ts'
 
-/** Lands whatever is moving and stops playing, so that the page can show something else. */
+/** Finishes all animations and stops playback, so that the page can show something else. */
 export function stopMotion(): void {
   usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
 }
@@ -21,15 +21,15 @@ export function stopMotion(): void {
  */
 export async function showWarnings(source?: string): Promise<void> {
   const tree = useSession.getState().opened?.tree
-  // The scenario is open and works even if this part of the page cannot be loaded.
+  // The scenario is open and works even if this module cannot be loaded.
   const loaded = await import('./warningNotice.ts').catch(() => undefined)
   loaded?.showWarningNotice(tree, source)
 }
 
 /**
- * Opens a scenario in the page. When it cannot be run, the page keeps what it has and says why.
+ * Opens a scenario. If it cannot be run, keeps the current content and shows an error.
  *
- * @returns whether the step of `place` exists; undefined when the scenario cannot be run.
+ * @returns whether the step given by `place` exists, or undefined if the scenario cannot be run.
  */
 export async function openScenario(
   scenario: Scenario,
@@ -38,12 +38,12 @@ export async function openScenario(
 ): Promise<{ readonly stepExists: boolean } | undefined> {
   stopMotion()
   try {
-    // The tree of a link stands on its scenario as it is.
+    // The branch tree of a link was built from the unchanged scenario, so its actions must not be moved.
     const placed = place?.tree ? { scenario, strays: [] } : placeActions(protocolOf(scenario.lab), scenario)
-    // A lens fits the runs of one lab.
+    // A layer applies only to the runs of one lab, so leave it.
     goInside(undefined)
     const opening = useSession.getState().open(placed.scenario, source, place)
-    // What was selected is a node of the scenario before, and what was followed a word of it.
+    // The selected node and the followed word belong to the previous scenario.
     useView.getState().select(undefined)
     useView.getState().follow(undefined)
     useView.getState().showPage(undefined)

@@ -3,7 +3,7 @@ import { useNotices } from '../store/notices.ts'
 import { openLesson } from '../store/steppingMode.ts'
 import { openScenario } from './openScenario.ts'
 
-/** Opens the scenario of a file, after migrating the actions of an earlier release. Returns whether it was opened. */
+/** Opens a scenario from a file, after migrating actions saved by an earlier release. Returns whether it was opened. */
 export async function openStoredScenario(written: Scenario, isWanted: () => boolean): Promise<boolean> {
   // If the migration cannot be loaded, the file still opens, and its skipped actions are reported.
   const { scenario = written, lines = [] } = (await migrate(written).catch(() => undefined)) ?? {}

@@ -3,12 +3,12 @@ import { shownRun } from '../store/inside.ts'
 import { useSidebar } from '../store/sidebar.ts'
 import { useView } from '../store/view.ts'
 
-/** Below this width the panes are tabs, which are all in sight. */
+/** Below this width, the panes are tabs that are all visible, so they need no commands. */
 const WIDE = 900
 
 const view = () => useView.getState()
 
-/** Commands that bring a pane to the front, and on a projection beside the figure. */
+/** Returns commands that bring a pane to the front or, in presenter mode, show it beside the figure. */
 export function paneCommands(panes: readonly Pane[]): readonly LabCommand[] {
   const canShow = ({ isFor }: Pane) => {
     const opened = shownRun()

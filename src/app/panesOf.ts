@@ -4,9 +4,9 @@ import type { PaneId } from '../store/paneId.ts'
 import { TRY_IT } from './tryIt/TryIt.tsx'
 
 /**
- * The panes beside the figure of a run. Presenter mode has none until the user asks for one.
+ * Returns the panes beside the figure of a run. Presenter mode has none until the user opens one.
  *
- * @param wanted the pane that the user chose.
+ * @param chosenPane the pane that the user chose.
  * @param isLayer whether the page shows only one layer of the run.
  */
 export function panesOf(

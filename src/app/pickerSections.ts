@@ -1,7 +1,7 @@
 import type { ListedLab } from '../labs/lab.ts'
 import { type Topic, topicOf } from '../labs/topics.ts'
 
-/** The first entries of the first section fill one row of thumbnails. */
+/** The number of entries in the first section that get a thumbnail. They fill one row. */
 export const MAX_THUMBNAILS = 4
 
 /** A built-in scenario or a page of a lab. */
@@ -18,7 +18,7 @@ export interface PickerSection {
 }
 
 /**
- * The sections of the scenario picker: the lessons of the current topic in their groups, then its comparisons
+ * Returns the sections of the scenario picker: the lessons of the current topic in their groups, then its comparisons
  * and experiments, then the lab's other topic.
  */
 export function pickerSections(lab: ListedLab, topic: Topic): PickerSection[] {

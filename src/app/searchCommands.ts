@@ -3,13 +3,16 @@ import { COMMAND_GROUP_LABELS } from './commandGroups.ts'
 import { stepCommand } from './commands.ts'
 import type { Command } from './keyCommands.ts'
 
-/** Commands that have every word of the query in their names or keywords, the likest first. A number asks for that step. */
+/**
+ * Returns the commands whose title, group or keywords contain every word of the query, best match first. A numeric
+ * query also offers to go to that step.
+ */
 export function searchCommands(commands: readonly Command[], query: string): readonly Command[] {
   const words = query.trim()
   if (words === '') return commands
   const step = /^\d{1,9}$/.test(words) ? [stepCommand(Number(words))].filter((one) => one.enabled()) : []
   const scored = commands
-    // cmdk alone also finds letters that are scattered over a title; nobody asked for those.
+    // On its own, cmdk also matches letters scattered across a title, which gives irrelevant results.
     .filter((command) => hasEveryWord(command, words))
     .map((command) => ({
       command,

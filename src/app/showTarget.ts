@@ -14,18 +14,16 @@ import { arrive } from './asked.ts'
 import type { Target, Wrong } from './linkTarget.ts'
 import { openScenario, showWarnings, stopMotion } from './openScenario.ts'
 
-/** How a link was followed. */
 export interface Followed {
-  /** Whether its step has another number now. */
+  /** Whether the linked step now has a different number. */
   readonly hasMoved: boolean
 }
 
 /**
- * Shows the place that a link names; where that is part of what is open, it goes there. Returns what is wrong with the
- * link instead, and then changes nothing.
+ * Shows the run and step that a link points to. If the run is already open, only moves to that branch and step. If the
+ * link is invalid, returns the error and changes nothing.
  *
- * @param change does what it is given, which changes what is shown, unless something else is wanted by now; says
- *   whether it did.
+ * @param applyIfCurrent runs the given update unless a later navigation has started, and returns whether it did.
  */
 export async function showTarget(target: Target, change: (show: () => void) => boolean): Promise<Followed | Wrong> {
   const { link, scenario, source } = target
@@ -50,7 +48,7 @@ export async function showTarget(target: Target, change: (show: () => void) => b
       useView.getState().showPage(undefined)
       arrive()
     }
-    // A run that is refused leaves the one before on screen, which may have no layers.
+    // If the run fails to open, the previous run stays on screen, and that run may have no layers.
     if (useSession.getState().opened?.scenario.lab === scenario.lab) goInside(target.lens)
   })
   const isRefused = opening !== undefined && (await opening) === undefined
@@ -60,7 +58,7 @@ export async function showTarget(target: Target, change: (show: () => void) => b
   if (opening !== undefined && hasUserInput) void showWarnings()
   const found = await find(event, cursor, recording)
   const now = useSession.getState().opened
-  // Who has gone elsewhere meanwhile wants to hear nothing of it.
+  // The user has opened another run in the meantime, so show no notice.
   if (now?.recording !== recording) return { hasMoved: false }
   if (found !== undefined && found !== cursor && now.cursor === reached) change(() => useSession.getState().goTo(found))
   await setMode(target)
@@ -71,14 +69,14 @@ export async function showTarget(target: Target, change: (show: () => void) => b
 
 async function setMode({ link, hasStep }: Target): Promise<void> {
   if (hasStep) return applyLinkedPace(link.pace)
-  // A presenter who steps through key steps keeps that mode in a short run, and a lecture keeps either mode.
+  // A presenter in Key steps mode keeps that mode even in a short run. A lecture keeps either mode.
   const isPresentingKeySteps = useView.getState().presenting && usePlayer.getState().pace === 'beats'
   return isInLecture() || isPresentingKeySteps ? goToLessonStart() : openLesson()
 }
 
 /**
- * The step of an event, as soon as it is recorded; undefined where the run has no such event. Without one, the step
- * that is expected, which may be beyond the end.
+ * Returns the step of an event as soon as it is recorded, or undefined if the run has no such event. If no event is
+ * given, returns the expected step, which may be beyond the end of the run.
  */
 async function find(
   event: string | undefined,
@@ -93,7 +91,7 @@ async function find(
   return stepWithMark(recording, event, expected)
 }
 
-/** Waits until a run that is shown has a step, or no more of it is recorded. */
+/** Waits until the recording reaches the step, stops, or is replaced by another run. */
 function recorded(recording: Recording<unknown>, step: number): Promise<void> {
   return new Promise((resolve) => {
     const isOver = () => {
@@ -109,19 +107,19 @@ function recorded(recording: Recording<unknown>, step: number): Promise<void> {
   })
 }
 
-/** Whether a link names a place in a tree. */
+/** Returns whether the link points into the snapshot's branch tree. */
 function isPartOf({ link, scenario, source }: Target, state: Snapshot): boolean {
   if (source.builtIn !== state.source.builtIn) return false
   if (source.builtIn === undefined && !isSame(scenario, state.scenario)) return false
   return isSame(link.branches, state.tree.origins.slice(0, link.branches.length))
 }
 
-/** Scenarios and actions are plain JSON data, read by the same schema: equal JSON is equal data. */
+/** Scenarios and actions are plain JSON parsed by the same schema, so comparing their JSON text is enough. */
 function isSame(a: unknown, b: unknown): boolean {
   return JSON.stringify(a) === JSON.stringify(b)
 }
 
-/** @param step the step that is shown in place of one that does not exist any more. */
+/** @param step the step that is shown instead of a linked step that no longer exists. */
 function sayThatRunHasChanged(step: number | undefined): void {
   const { cursor = 0, recording } = useSession.getState().opened ?? {}
   useNotices.getState().show({

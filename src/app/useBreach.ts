@@ -4,7 +4,7 @@ import { breachesOf } from '../scene/breaches.ts'
 import { formatStepNumber } from '../scene/stepNumber.ts'
 import type { Opened } from '../store/opened.ts'
 
-/** What has broken, in a sentence: at the step where it breaks, and again at the end of the run. */
+/** Returns a sentence about a violated invariant, at the step of the violation and again at the end of the run. */
 export function useBreach(
   { recording, protocol, cursor, tree, branch }: Opened,
   isAtEnd: boolean,

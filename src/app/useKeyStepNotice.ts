@@ -5,8 +5,8 @@ import { useNotices } from '../store/notices.ts'
 import type { Opened } from '../store/opened.ts'
 
 /**
- * Tells the author of a scenario about key steps that do not occur in its run. A branch or an edited built-in scenario
- * is expected to miss some; it gets derived key steps instead.
+ * Warns the author of a scenario about key steps that do not occur in its run. A branch or an edited built-in scenario
+ * is expected to miss some, and gets derived key steps instead.
  */
 export function useKeyStepNotice(opened: Opened | undefined): void {
   const isChecked = opened !== undefined && opened.branch === 0 && opened.recording.complete

@@ -12,7 +12,7 @@ import { openPath, setLinkFlush } from './openPath.ts'
 
 let sync: LinkSync | undefined
 
-/** Opens what the address says, and keeps it saying what the page shows. Once a page, in its outermost part. */
+/** Opens the current URL and then keeps the URL in sync with the page. Call it once, in the top-level component. */
 export function useLink(labs: readonly Lab[]): void {
   useEffect(() => {
     const started = new LinkSync(labs)
@@ -33,12 +33,15 @@ export const openBuiltIn = (lab: string, name: string): void => openPath(`/${lab
 export const openPage = (lab: string, id: string, rest = ''): void =>
   openPath(`/${lab}/${id}${rest === '' ? '' : `/${rest}`}`)
 
-/** Keeps in the address what the page of a lab shows, without an entry of its own in the history. */
+/** Saves the state of a lab page in the URL without adding a history entry. */
 export function keepInAddress(lab: string, id: string, rest: string): void {
   sync?.keepPage(lab, id, rest)
 }
 
-/** The whole address of the place that is shown; undefined when nothing is, or when it is too large. */
+/**
+ * Returns the absolute URL of the current view, or undefined if nothing is open or the scenario is too large for a
+ * link.
+ */
 export function currentLink(): string | undefined {
   const { page, lens } = useView.getState()
   const { opened } = useSession.getState()
@@ -51,7 +54,7 @@ function pathOf(page: Page): string {
   return page.kind === 'home' ? '/' : `/${page.id}`
 }
 
-/** The whole address of a place, and never that of a frame in another page. */
+/** Returns the absolute URL for a path. The URL always opens the full app, never the embedded player. */
 export function linkTo(path: string): string {
   const page = new URL(location.href)
   page.hash = ''
@@ -59,16 +62,16 @@ export function linkTo(path: string): string {
   return `${page.href}#${path}`
 }
 
-/** Whether nobody else gets to an address. */
+/** Returns whether the link works only on this computer. */
 export function isOfThisMachine(link: string): boolean {
   const { protocol, hostname } = new URL(link)
   return protocol === 'file:' || /^(?:localhost|127\..*|\[::1\])$/.test(hostname)
 }
 
-/** Puts the address of the place that is shown on the clipboard, and says so. */
+/** Copies the link to the current step to the clipboard and shows a confirmation. */
 export const copyLink = () => copyPlace('link', (link) => link)
 
-/** Puts an element on the clipboard that shows the same place in another page, and says so. */
+/** Copies an iframe tag that embeds the current step to the clipboard and shows a confirmation. */
 export const copyEmbedCode = () => copyPlace('embed code', embedCode)
 
 function embedCode(link: string, { scenario }: Opened): string {
@@ -99,7 +102,7 @@ async function copyPlace(what: string, textOf: (link: string, opened: Opened) =>
   )
 }
 
-/** The same for a page that is no run; `opens` says what it shows. */
+/** Copies the link to a page that is not a run. The confirmation uses `description` to say what the link opens. */
 export const copyPageLink = (opens: string) => copy('link', currentLink() ?? location.href, opens)
 
 async function copy(what: string, text: string, opens: string): Promise<void> {

@@ -4,8 +4,8 @@ import { useSession } from '../store/session.ts'
 import { type Page, useView } from '../store/view.ts'
 
 /**
- * Names the page in the window's title, so that entries of the history can be told apart, and takes the focus
- * along when another page is shown: what had it may be gone.
+ * Sets the document title, so that history entries can be told apart. When the page changes and the focused element was
+ * unmounted, moves the focus to the new page.
  */
 export function usePageTitle(shown: Page | undefined, lab: ListedLab | undefined): void {
   const scenario = useSession((session) => session.opened?.scenario.title)

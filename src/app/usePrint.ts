@@ -1,14 +1,17 @@
 import { type RefObject, useEffect } from 'react'
 
-/** Room for the figure on A4 and on Letter, in pixels: under the sentence, beside or above the state. */
+/**
+ * The space for the figure on both A4 and Letter paper, in pixels. The figure is below the narration, and beside or
+ * above the state.
+ */
 const ROOM = {
   portrait: { width: 690, height: 470 },
   landscape: { width: 590, height: 500 },
 } as const
 
 /**
- * A figure is laid out for its box on the screen, which paper does not have. Before the page is printed it is told
- * how large that box is, and how much smaller it stands on the sheet.
+ * A figure is laid out for its size on screen, which does not apply on paper. Before printing, this hook sets CSS
+ * variables with that size and with the scale that fits the figure on the sheet.
  */
 export function usePrint(figure: RefObject<HTMLElement | null>): void {
   useEffect(() => {

@@ -11,7 +11,7 @@ const subscribe = (changed: () => void) => {
   return () => query.removeEventListener('change', changed)
 }
 
-/** The theme that is shown: the one that the user prefers, or the system's. */
+/** Returns the user's preferred theme, or the system theme if the user has no preference. */
 function useShownTheme(): 'light' | 'dark' {
   const theme = usePreferences((preferences) => preferences.theme)
   const systemIsDark = useSyncExternalStore(subscribe, () => matchMedia(DARK).matches)
@@ -19,7 +19,10 @@ function useShownTheme(): 'light' | 'dark' {
   return systemIsDark ? 'dark' : 'light'
 }
 
-/** Writes theme and presenter mode to the page's root element, where the tokens read them. Once a page. */
+/**
+ * Writes the theme, presenter mode and zoom to the root element, where the design tokens read them. Call it once per
+ * page.
+ */
 export function useTheme(): void {
   const theme = useShownTheme()
   const presenting = useView((view) => view.presenting)
@@ -37,7 +40,7 @@ export function useTheme(): void {
   }, [zoom])
 }
 
-/** From light to dark or back, whatever the preference is. */
+/** Switches between light and dark, even if the current preference is the system theme. */
 export function toggleTheme(): void {
   const { theme, setTheme } = usePreferences.getState()
   const isDark = theme === 'dark' || (theme === 'system' && matchMedia(DARK).matches)

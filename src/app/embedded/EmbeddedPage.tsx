@@ -9,7 +9,7 @@ import { currentLink, useLink } from '../useLink.ts'
 import styles from './RunPage.module.css'
 import { RunPage } from './RunPage.tsx'
 
-/** A run in a frame of another page. */
+/** Shows a run inside an iframe on another site. */
 export function EmbeddedPage() {
   useLink(labs)
   const page = useView((view) => view.page)
@@ -30,7 +30,7 @@ export function EmbeddedPage() {
   )
 }
 
-/** The name of the product, which opens the whole page at the same place. */
+/** The product name, as a link that opens the same step in the full app. */
 function Home({ link = './' }: { link?: string | undefined }) {
   return (
     <a className={styles.home} href={link} target="_blank" rel="noopener" title="Open this step in Clusterscope">

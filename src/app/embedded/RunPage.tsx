@@ -21,20 +21,20 @@ import styles from './RunPage.module.css'
 const LOOK = { height: 5, dot: 5.5, thumb: 10 }
 
 interface Props {
-  /** What draws the run; undefined until it is loaded. */
+  /** The lab's views, or undefined until they are loaded. */
   readonly views: LabViews | undefined
-  /** The name of the product, at the end of the way through the run. */
+  /** The logo and product name, shown at the end of the control bar. */
   readonly home: ReactNode
-  /** What is shown in place of the run. */
+  /** Content shown instead of the run. */
   readonly children?: ReactNode
 }
 
-/** A run alone: the sentence, the figure, and the way through it. */
+/** Shows a run with only its narration, figure and step controls. */
 export function RunPage({ views, home, children }: Props) {
   useTheme()
   useEffect(stepWithPageAround, [])
   const page = useView((view) => view.page)
-  // The figure without its buttons, as in a projection. The home page ends one.
+  // Use presenter mode to hide the figure's buttons. The home page exits that mode, so enter it again for each run.
   useEffect(() => {
     if (page === undefined) useView.getState().present(true)
   }, [page])
@@ -84,7 +84,7 @@ function Run({ opened, views, home }: { opened: Opened; views: LabViews; home: R
           ) : (
             <>
               <p className={styles.count} style={{ '--digits': grouped(length).length } as CSSProperties}>
-                {/* Routine that would follow is passed over: nothing is left to be seen. */}
+                {/* If only background events remain, show the last step number, because there is nothing more to see. */}
                 <b>{grouped(isOver ? length : cursor)}</b> of {grouped(length)}
               </p>
               <Progress opened={opened} look={LOOK} />

@@ -1,13 +1,13 @@
 import { type Command, isOpen, keyCommands } from '../keyCommands.ts'
 import { commandFor } from '../keys.ts'
 
-/** What the page around this one is told: nothing is left to step through on this side. */
+/** The value sent to the host page when no step is left in a direction. */
 const AT: Readonly<Record<string, string>> = { forward: 'end', back: 'start' }
 
-/** Takes a step; the page around this one goes on where there is none. */
+/** Runs a step command. If no step is left, notifies the host page, which can then move on. */
 function step(command: Command): void {
   if (command.enabled()) command.run()
-  // It may be any page, and learns nothing that it could not see.
+  // The host can have any origin. The message reveals nothing that the host could not already see.
   else if (isOpen() && command.id in AT) parent.postMessage({ type: 'clusterscope', at: AT[command.id] }, '*')
 }
 
@@ -15,11 +15,11 @@ function press(event: KeyboardEvent): void {
   const command = commandFor(event)
   if (command?.group !== 'steps') return
   event.preventDefault()
-  // A key that is held down stops at the end, and does not run on through the talk.
+  // A held key stops at the end of the run instead of advancing the host's slides.
   if (!event.repeat || command.enabled()) step(command)
 }
 
-/** Obeys two words of the page around this one, and nobody else's. */
+/** Handles "forward" and "back" messages, and accepts them only from the host page. */
 function hear({ source, data }: MessageEvent<unknown>): void {
   if (source !== parent || typeof data !== 'object' || data === null) return
   const { type, go } = data as { readonly type?: unknown; readonly go?: unknown }
@@ -28,7 +28,7 @@ function hear({ source, data }: MessageEvent<unknown>): void {
   if (command) step(command)
 }
 
-/** Steps by key and by message. Returns how to stop it. */
+/** Lets the keyboard and the host page step through the embedded run. Returns a cleanup function. */
 export function stepWithPageAround(): () => void {
   window.addEventListener('keydown', press)
   window.addEventListener('message', hear)

@@ -6,7 +6,7 @@ import { lecturePages } from './lecturePages.ts'
 import { Progress, SLIDES, useMaking } from './making.tsx'
 import styles from './TakeAlong.module.css'
 
-/** All runs of a lecture as one file of slides. */
+/** A dialog that exports all runs of a lecture as one slide deck. */
 export function LectureSlides({ id }: { id: string }) {
   const close = useDialogs((dialogs) => dialogs.close)
   const { make, ...state } = useMaking()

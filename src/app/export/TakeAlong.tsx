@@ -16,7 +16,6 @@ import { traceOf } from './trace.ts'
 import { beatPages, framesAt, MOST_FRAMES, stretchOf } from './walk.ts'
 import type { Work } from './work.ts'
 
-/** A file to take along. */
 interface Kind extends FileKind {
   readonly label: string
   make: (opened: Opened, work: Work) => Promise<readonly BlobPart[]>
@@ -90,7 +89,7 @@ const TRACE: Kind = {
   make: ({ protocol, tree, branch, length }, work) => traceOf(protocol, tree.branch(branch).scenario, length, work),
 }
 
-/** The run on screen as files for slides, hand-outs and scripts. */
+/** A dialog that exports the current run as an HTML file, image, slide deck, handout, animation or trace. */
 export function TakeAlong() {
   const close = useDialogs((dialogs) => dialogs.close)
   const opened = useSession((session) => session.opened)

@@ -1,4 +1,4 @@
-/** A beat as it is taken along: a slide, or a page of the hand-out. */
+/** An exported key step: one slide, or one page of the handout. */
 export interface BeatPage {
   readonly claim: string
   readonly question: string | undefined
@@ -10,7 +10,7 @@ export interface BeatPage {
   }
 }
 
-/** The largest size with a picture's proportions within a box. */
+/** Returns the largest size that fits in the box and keeps the aspect ratio. */
 export function fitInto(
   { width, height }: { readonly width: number; readonly height: number },
   box: { readonly width: number; readonly height: number },

@@ -1,17 +1,20 @@
 import { cssZoomOf, viewportRect } from '../../ui/cssZoom.ts'
 import { colourOf, copyDrawing, draw } from './standAlone.ts'
 
-/** Where the drawing begins on the page. */
+/** The viewport position of the image's top left corner. */
 interface Origin {
   readonly left: number
   readonly top: number
 }
 
-/** What is there to be pressed, or to be heard. */
+/** Controls and screen reader text, which the image leaves out. */
 const NO_PICTURE =
   '[data-control], [data-view-menu], [data-asks-why], [role="note"][data-explains], .visually-hidden, fieldset, [role="status"], dialog'
 
-/** Draws a part of the page as SVG: drawings as they are, canvases as pictures, boxes and words where they stand. */
+/**
+ * Converts a DOM subtree to SVG. SVG elements are copied, canvases become images, and boxes and text are drawn at their
+ * positions on the page.
+ */
 export function drawPage(element: Element, origin: Origin): SVGElement {
   const group = draw('g', {})
   const style = getComputedStyle(element)
@@ -22,7 +25,7 @@ export function drawPage(element: Element, origin: Origin): SVGElement {
   if (element instanceof SVGSVGElement) {
     const copy = copyDrawing(element)
     if (copy === undefined) return group
-    // A drawing within the drawing would be cut off at its edge.
+    // Use a group, because a nested svg element would clip its content.
     const inner = draw('g', { transform: `translate(${x} ${y})${scaleOf(element)}` }, ...copy.childNodes)
     for (const { name, value } of copy.attributes) {
       if (!/^(?:width|height|viewBox|xmlns|x|y)$/.test(name)) inner.setAttribute(name, value)
@@ -43,7 +46,7 @@ export function drawPage(element: Element, origin: Origin): SVGElement {
   return group
 }
 
-/** An icon is drawn in its own units. */
+/** Returns the scale transform for an svg element with its own viewBox, such as an icon. */
 function scaleOf(element: SVGSVGElement): string {
   const { width, height } = element.viewBox.baseVal ?? { width: 0, height: 0 }
   const box = element.getBoundingClientRect()
@@ -56,7 +59,7 @@ function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin): SVGE
   const [x, y] = [box.left - origin.left, box.top - origin.top]
   const { width, height } = box
   if (width === 0 || height === 0) return []
-  // A highlighter is a gradient: its colour is the one that is seen.
+  // A highlight is a CSS gradient. Use its first visible color.
   const marked = style.backgroundImage.match(/(?:rgba?|color)\([^)]+\)/g)?.find((one) => colourOf(one) !== 'none')
   const fill = colourOf(marked ?? style.backgroundColor)
   const borders = SIDES.map((side) => {
@@ -90,7 +93,7 @@ function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin): SVGE
       }),
     )
   }
-  // The line under what has changed is a shadow, which takes no room.
+  // The underline of a changed value is an inset shadow, which takes up no space.
   const [, under, thick] = style.boxShadow.match(/^(.+) 0px -([\d.]+)px 0px 0px inset$/) ?? []
   if (under !== undefined)
     drawn.push(draw('rect', { x, y: y + height - Number(thick), width, height: Number(thick), fill: colourOf(under) }))
@@ -111,7 +114,7 @@ function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin): SVGE
   return drawn
 }
 
-/** The mark that a style sheet puts before words, such as the diamond of a key. */
+/** Draws the `::before` marker of an element, such as the diamond in front of a key. */
 function drawMark(element: Element, outer: CSSStyleDeclaration, origin: Origin): SVGElement[] {
   const style = getComputedStyle(element, '::before')
   const fill = colourOf(style.backgroundColor)
@@ -162,7 +165,7 @@ function linesOf(text: Text, parent: Element): TextLine[] {
   return lines
 }
 
-/** Draws a text node line by line, where the browser has laid it out. */
+/** Draws a text node line by line, at the positions that the browser computed. */
 function drawWords(text: Text, parent: Element, style: CSSStyleDeclaration, origin: Origin): SVGElement[] {
   const lines = linesOf(text, parent)
   if (lines.length === 0) return []
@@ -179,8 +182,8 @@ function drawWords(text: Text, parent: Element, style: CSSStyleDeclaration, orig
         fill: colourOf(style.color),
         'font-family': style.fontFamily,
         'font-size': `${Number.parseFloat(style.fontSize) * cssZoomOf(parent)}px`,
-        // The program that shows the file may shape the letters differently. The line must still meet the next part.
-        // A single word is left alone: WebKit rounds its width up, which would swallow the space after it.
+        // Another viewer may shape the letters differently, so fix the line's width to make it meet the next part. Skip
+        // single words, because WebKit rounds their width up, which would swallow the following space.
         ...(isComplete && words.includes(' ') && !/\S {2}/.test(text.data) ? { textLength: right - left } : {}),
         'font-weight': style.fontWeight,
         ...(style.fontStyle === 'normal' ? {} : { 'font-style': style.fontStyle }),

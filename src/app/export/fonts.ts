@@ -1,7 +1,7 @@
-/** Fonts as data, by their address. */
+/** The data URL of each loaded font, keyed by the font's URL. */
 const loaded = new Map<string, string>()
 
-/** The page's fonts that a drawing is written in, as rules that hold them. */
+/** Returns `@font-face` rules with inline data for the fonts that an SVG image uses. */
 export async function fontFaces(drawing: Element): Promise<string> {
   const used = new Set<string>()
   for (const element of [drawing, ...drawing.querySelectorAll('[font-family]')]) {
@@ -28,8 +28,8 @@ export async function fontFaces(drawing: Element): Promise<string> {
 }
 
 /**
- * Rules that give each text the optical size that it has on the page. Firefox lays SVG text out at a much larger size and
- * scales it down, so it would choose the font's narrow display design and leave gaps in a sentence.
+ * Returns CSS rules that give each text the optical size that it has on the page. Firefox lays out SVG text at a much
+ * larger size and scales it down, so it would choose the font's narrow display design and leave gaps in a sentence.
  */
 export function opticalSizeRules(drawing: Element): string {
   const sizes = new Set(
@@ -42,7 +42,9 @@ export function opticalSizeRules(drawing: Element): string {
 
 const nameOf = (family: string) => family.trim().replaceAll('"', '')
 
-/** Undefined where the font cannot be had: its name stands in the drawing, with others that are like it. */
+/**
+ * Returns undefined if the font cannot be fetched. The image still lists the font's name and similar fallback fonts.
+ */
 async function dataOf(address: string): Promise<string | undefined> {
   const known = loaded.get(address)
   if (known !== undefined) return known

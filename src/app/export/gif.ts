@@ -1,10 +1,10 @@
 import { applyPalette, GIFEncoder, quantize } from 'gifenc'
 
-/** How long each frame is seen, and the last one before it begins again. */
+/** How long each frame is shown. The last frame stays longer before the animation loops. */
 const FRAME_ms = 1000
 const LAST_ms = 3000
 
-/** An animation of pictures that have one size. */
+/** Encodes frames of equal size as an animated GIF. */
 export async function gifOf(
   frames: AsyncIterable<Pick<ImageData, 'data' | 'width' | 'height'>>,
   count: number,

@@ -1,4 +1,4 @@
-/** What is used of gifenc, which has no types of its own. */
+/** Types for the parts of gifenc that the app uses. The package has no types of its own. */
 declare module 'gifenc' {
   type Palette = readonly (readonly number[])[]
   export function quantize(rgba: Uint8ClampedArray, colours: number): Palette

@@ -1,18 +1,18 @@
 import { PDFDocument, type PDFFont, type PDFPage, rgb, StandardFonts } from 'pdf-lib'
 import { type BeatPage, fitInto } from './beatPage.ts'
 
-/** A4 upright, in points: the lower half is left for what is written by hand. */
+/** A4 portrait, in points. The lower half of each page stays empty for handwritten notes. */
 const PAPER = { width: 595, height: 842 } as const
 const EDGE = 48
 const WIDTH = PAPER.width - 2 * EDGE
 
-/** Words as a picture, three pixels to a point. */
+/** Renders text as a PNG image, at three pixels per point. */
 export type PaintWords = (words: string, size: number, width: number) => Promise<{ png: Uint8Array; height: number }>
 
 /**
- * A hand-out with a page for each beat: its claim, its picture, its question.
+ * Creates a PDF handout with one page per key step: headline, image and question.
  *
- * @param paintWords draws the words that the fonts of every PDF reader have no letters for.
+ * @param rasterizeText renders text with characters that the standard PDF fonts lack.
  */
 export async function handoutOf(
   title: string,
@@ -23,7 +23,7 @@ export async function handoutOf(
   file.setTitle(title)
   const serif = await file.embedFont(StandardFonts.TimesRoman)
   const plain = await file.embedFont(StandardFonts.Helvetica)
-  /** Writes words under `top`; returns where they end. */
+  /** Writes text below `top` and returns the y coordinate of its bottom edge. */
   const write = async (page: PDFPage, words: string, font: PDFFont, size: number, top: number) => {
     const known = new Set(font.getCharacterSet())
     if (Array.from(words).every((letter) => known.has(letter.codePointAt(0) ?? 0))) {

@@ -6,7 +6,7 @@ import type { BeatPage } from './beatPage.ts'
 import { beatPages, isPainted } from './walk.ts'
 import type { Work } from './work.ts'
 
-/** The beats of all runs of a lecture: the page opens one after the other, and comes back to the lecture. */
+/** Captures the key steps of all runs in a lecture. Opens each run in turn, then returns to the lecture page. */
 export async function lecturePages(lecture: Lecture, work: Work): Promise<readonly BeatPage[]> {
   const { default: pictures } = await import('virtual:lecture-pictures')
   const paths = lecture.stops.map(pathOf)
@@ -23,7 +23,7 @@ export async function lecturePages(lecture: Lecture, work: Work): Promise<readon
   return pages
 }
 
-/** Opens a built-in run, without an entry in the history, and waits until all of it is there. */
+/** Opens a built-in run without adding a history entry, and waits until it is fully recorded and rendered. */
 async function openRun(path: string, work: Work): Promise<Opened> {
   const [, lab, name] = path.split('/')
   location.replace(`#${path}`)

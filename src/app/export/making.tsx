@@ -15,7 +15,7 @@ export const SLIDES: FileKind = {
   type: 'application/vnd.openxmlformats-officedocument.presentationml.presentation',
 }
 
-/** Makes one file at a time. It ends with the dialog. */
+/** Exports one file at a time. Closing the dialog cancels the export. */
 export function useMaking() {
   const [share, setShare] = useState<number>()
   const [says, setSays] = useState('')
@@ -47,7 +47,7 @@ export function useMaking() {
   return { share, says, make, cancel }
 }
 
-/** How far a file is, or what has come of it. */
+/** Shows the progress of an export, or its result once it has ended. */
 export function Progress({ share, says, cancel }: Omit<ReturnType<typeof useMaking>, 'make'>) {
   return (
     <p className={styles.progress} role="status">

@@ -1,6 +1,6 @@
 import type { PaintWords } from './handout.ts'
 
-/** Words in whatever letters this machine has. */
+/** Renders text on a canvas, which can use any font installed on this computer. */
 export const paintWords: PaintWords = async (words, size, width) => {
   const canvas = document.createElement('canvas')
   const context = canvas.getContext('2d')
@@ -8,7 +8,7 @@ export const paintWords: PaintWords = async (words, size, width) => {
   const font = `${3 * size}px "Source Serif 4", Georgia, serif`
   context.font = font
   const lines = ['']
-  // Some scripts have no spaces: there a line ends after any letter.
+  // Some scripts have no spaces, so a line can break after any of their characters.
   for (const part of words.split(/(?<=\s|\p{Script=Han}|\p{Script=Hiragana}|\p{Script=Katakana}|\p{Script=Thai})/u)) {
     const longer = `${lines.at(-1)}${part}`
     if (lines.at(-1) === '' || context.measureText(longer).width <= 3 * width) lines[lines.length - 1] = longer

@@ -3,29 +3,29 @@ import { drawPage } from './drawPage.ts'
 import { fontFaces, opticalSizeRules } from './fonts.ts'
 import { colourOf, definitionsFor, draw } from './standAlone.ts'
 
-/** A drawing that stands alone. */
+/** A self-contained SVG image. */
 export interface Picture {
   readonly svg: string
   readonly width: number
   readonly height: number
 }
 
-/** Around a figure without the sentence above it. */
+/** The margin around a figure that is exported without its narration, in pixels. */
 const MARGIN = 12
 
 /**
- * What is on the stage, as it is on screen.
+ * Captures the stage as it appears on screen.
  *
- * @param withSentence Whether the narration stands above the figure.
+ * @param withNarration whether to include the narration above the figure.
  */
 export async function pictureOfStage(title: string, withSentence: boolean): Promise<Picture> {
   const stage = document.querySelector('[data-stage]')
   const part = withSentence ? stage : stage?.querySelector('[data-figure]')
   if (part == null) throw new Error('this page has no figure.')
-  // What changes its colour or its place has arrived.
+  // Jump to the end of all color and position animations.
   for (const animation of document.getAnimations()) animation.finish()
   const box = part.getBoundingClientRect()
-  // What stands at the edge of the figure reaches over it.
+  // Shapes at the edge of the figure extend beyond its box.
   const margin = withSentence ? 0 : MARGIN
   const [left, top] = [box.left - margin, box.top - margin]
   const [width, height] = [box.width + 2 * margin, box.height + 2 * margin]
@@ -45,7 +45,7 @@ export async function pictureOfStage(title: string, withSentence: boolean): Prom
   return { svg: svgFile(svg), width, height }
 }
 
-/** Paints a picture, so many pixels to one of the page. */
+/** Draws an SVG image on a canvas, with `scale` canvas pixels per CSS pixel. */
 export async function paint({ svg, width, height }: Picture, scale: number): Promise<HTMLCanvasElement> {
   const address = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }))
   try {
@@ -62,7 +62,7 @@ export async function paint({ svg, width, height }: Picture, scale: number): Pro
   }
 }
 
-/** The same as a PNG. */
+/** Converts an SVG image to PNG. */
 export async function pngOf(picture: Picture, scale = 2): Promise<Uint8Array<ArrayBuffer>> {
   const canvas = await paint(picture, scale)
   const blob = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'))

@@ -9,7 +9,10 @@ const MAX_CLAIM_LENGTH = 200
 const shorten = (claim: string) =>
   claim.length <= MAX_CLAIM_LENGTH ? claim : `${claim.slice(0, MAX_CLAIM_LENGTH - 1)}…`
 
-/** The scenario of the branch on screen with the key steps that the page shows. An exported file derives none itself. */
+/**
+ * Returns the current branch's scenario with the key steps that the page shows, because an exported file cannot derive
+ * key steps itself.
+ */
 export function withShownKeySteps(opened: Opened): Scenario {
   const { scenario } = opened.tree.branch(opened.branch)
   const shown = beatsOf(opened)
@@ -17,7 +20,7 @@ export function withShownKeySteps(opened: Opened): Scenario {
   const names = ['start', ...eventNames(opened.recording)]
   const beats = shown.map(({ step, beat, isDerived }) => {
     if (!isDerived) return beat
-    // The format requires a check. A narration holds wherever its event occurs.
+    // The format requires a check. Narration is true whenever its event occurs, so checking the event kind is enough.
     const check = [{ path: 'event.kind', equals: opened.recording.step(step)?.kind ?? null }]
     return { at: names[step] ?? 'end', claim: shorten(beat.claim), check }
   })

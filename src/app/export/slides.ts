@@ -2,13 +2,16 @@ import PptxGenJS from 'pptxgenjs'
 import { withoutControls } from '../../ui/xml.ts'
 import { type BeatPage, fitInto } from './beatPage.ts'
 
-/** In inches, as the library counts. */
+/** The slide size in inches, the unit that the library uses. */
 const SLIDE = { width: 13.333, height: 7.5 } as const
 const EDGE = 0.5
 const CLAIM_HEIGHT = 1.15
 const QUESTION_HEIGHT = 0.6
 
-/** A PowerPoint file with a slide for each beat: its claim as the title, its picture, its question, its notes for the speaker. */
+/**
+ * Creates a PowerPoint file with one slide per key step: the headline as the title, the image, the question and the
+ * speaker notes.
+ */
 export async function slidesOf(title: string, pages: readonly BeatPage[]): Promise<Uint8Array<ArrayBuffer>> {
   const file = new PptxGenJS()
   file.title = withoutControls(title)
@@ -62,7 +65,7 @@ export async function slidesOf(title: string, pages: readonly BeatPage[]): Promi
         fontSize: 20,
         color: '12161D',
       })
-    // The notes may answer it.
+    // Repeat the question in the speaker notes, because the notes may answer it.
     const said = [question, notes].filter((words) => words !== undefined)
     if (said.length > 0) slide.addNotes(withoutControls(said.join(' ')))
   }

@@ -2,7 +2,6 @@ export const SVG = 'http://www.w3.org/2000/svg'
 
 type Attributes = Readonly<Record<string, string | number>>
 
-/** A new element of a drawing. */
 export function draw(name: string, attributes: Attributes, ...children: readonly (Node | string)[]): SVGElement {
   const element = document.createElementNS(SVG, name)
   for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, String(value))
@@ -10,7 +9,7 @@ export function draw(name: string, attributes: Attributes, ...children: readonly
   return element
 }
 
-/** What a child has from its parent. */
+/** The style properties that a child inherits from its parent. */
 const INHERITED = [
   'fill',
   'fill-opacity',
@@ -36,16 +35,16 @@ const INHERITED = [
   'visibility',
 ] as const
 
-/** What each element has of its own, with what it is where nobody says otherwise. */
+/** The style properties that are not inherited, with their default values. */
 const OWN = { opacity: '1', 'clip-path': 'none', mask: 'none', 'text-decoration-line': 'none' } as const
 
-/** What the attributes of the page say, and what only the page needs. */
+/** Attributes that computed styles replace, and attributes that only the live page needs. */
 const LEFT_OUT = /^(?:class|style|role|tabindex|transform|focusable|cursor|pointer-events|data-.*|aria-.*)$/
 
 /**
- * A copy of a part of a drawing with its styles as attributes, which every program understands.
+ * Clones an SVG element and writes its computed styles as attributes, which every SVG viewer supports.
  *
- * @param isTop Whether it will stand elsewhere, so that it has nothing from its parent.
+ * @param isRoot whether the clone gets a different parent, and so cannot rely on inherited styles.
  */
 export function copyDrawing(element: Element, isTop = true): Element | undefined {
   const style = getComputedStyle(element)
@@ -81,7 +80,9 @@ const plainValue = (value: string) =>
 const colours = new Map<string, string>()
 let pixel: CanvasRenderingContext2D | null | undefined
 
-/** A colour as old programs know it. One that nobody sees is `none`. */
+/**
+ * Converts a CSS color to `rgb()` or `rgba()`, which older programs support. A fully transparent color becomes `none`.
+ */
 export function colourOf(value: string): string {
   const known = colours.get(value)
   if (known !== undefined) return known
@@ -101,7 +102,7 @@ export function colourOf(value: string): string {
   return colour
 }
 
-/** The arrow heads and patterns that a drawing refers to, and what those refer to. */
+/** Returns a `defs` element with the arrowheads and patterns that an SVG image references, directly or indirectly. */
 export function definitionsFor(drawing: Element): SVGElement {
   const definitions = draw('defs', {})
   const found = new Set<string>()

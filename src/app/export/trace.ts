@@ -4,10 +4,10 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
 import type { Work } from './work.ts'
 
-/** Steps between two looks at the clock. */
+/** The number of steps between two progress reports. */
 const STEPS_AT_ONCE = 500
 
-/** What `clusterscope trace` prints of a scenario, in pieces. */
+/** Returns the output of `clusterscope trace` for a scenario, in chunks. */
 export async function traceOf(protocol: AnyProtocol, scenario: Scenario, steps: number, work: Work): Promise<string[]> {
   const tell = stepTeller(protocol, scenario, false)
   const stream = new StepStream(protocol, scenario)

@@ -1,4 +1,4 @@
 import { create } from 'zustand'
 
-/** Whether the page goes through steps by itself, for pictures of them: nobody is to follow it there. */
+/** Whether an export is stepping through the run to capture images. Other views must not follow these steps. */
 export const useWalk = create<{ readonly isWalking: boolean }>(() => ({ isWalking: false }))

@@ -11,10 +11,9 @@ import { type Picture, paint, pictureOfStage, pngOf } from './picture.ts'
 import { useWalk } from './useWalk.ts'
 import type { Work } from './work.ts'
 
-/** So many frames an animation has at most. */
 export const MOST_FRAMES = 100
 
-/** Goes through steps on the page itself, with a picture of each, and back to where it was. */
+/** Shows each step on the page and yields an image of it, then returns to the original step. */
 async function* picturesAt(
   { scenario, cursor }: Opened,
   steps: readonly number[],
@@ -38,14 +37,17 @@ async function* picturesAt(
   }
 }
 
-/** A page in the background is not painted: it has had time enough. */
+/** Resolves after the next paint. A background tab is never painted, so a timeout is the fallback. */
 export const isPainted = () =>
   new Promise<void>((go) => {
     requestAnimationFrame(() => requestAnimationFrame(() => go()))
     setTimeout(go, 300)
   })
 
-/** The beats of the run as a projection shows them, in the light theme; of a run without any, its milestones. */
+/**
+ * Captures the key steps of a run in presenter mode and the light theme. If the run has no key steps, captures its
+ * milestones.
+ */
 export async function beatPages(opened: Opened, work: Work): Promise<readonly BeatPage[]> {
   const shown = shownRun() ?? opened
   const beats = beatsOf(shown)
@@ -61,7 +63,8 @@ export async function beatPages(opened: Opened, work: Work): Promise<readonly Be
     const distinct = [...new Set(steps)].slice(0, MOST_FRAMES)
     for await (const { opened: now, picture } of picturesAt(opened, distinct, false, work)) {
       const claim = claimAt(now)
-      // What is asked and noted belongs to the claim: where that is not so, the sentence of the event stands alone.
+      // The question and notes belong to the headline. If the headline does not hold, export only the event's
+      // narration.
       const beat = claim && beats.find(({ step }) => step === now.cursor)?.beat
       const { width, height } = picture
       pages.push({
@@ -78,7 +81,7 @@ export async function beatPages(opened: Opened, work: Work): Promise<readonly Be
   return pages
 }
 
-/** The steps of a stretch that are worth a stop, as many as an animation may have. */
+/** Returns the steps between `from` and `to` that playback stops at, up to `MAX_EXPORT_FRAMES`. */
 export function stretchOf({ recording }: Opened, from: number, to: number): readonly number[] {
   const steps = [from]
   for (let last = from; steps.length < MOST_FRAMES; ) {
@@ -90,10 +93,9 @@ export function stretchOf({ recording }: Opened, from: number, to: number): read
   return steps
 }
 
-/** Frames of an animation are at most so wide. */
 const WIDEST = 960
 
-/** What an animation of these steps shows, as pixels. */
+/** Yields the pixel data of one animation frame per step. */
 export async function* framesAt(opened: Opened, steps: readonly number[], work: Work): AsyncGenerator<ImageData> {
   for await (const { picture } of picturesAt(opened, steps, true, work)) {
     const canvas = await paint(picture, Math.min(1, WIDEST / picture.width))

@@ -1,10 +1,10 @@
-/** Long work that tells how far it is, and can be cancelled. */
+/** Lets a long task report its progress and be canceled. */
 export interface Work {
-  /** Gives the page a turn. Throws where the work is cancelled. */
+  /** Reports the completed fraction (0 to 1) and yields to the browser. Throws if the task was canceled. */
   at: (share: number) => Promise<void>
 }
 
-/** Work that goes on until `signal` says no. */
+/** Creates a reporter that cancels its task when `signal` is aborted. */
 export function workUntil(signal: AbortSignal, tell: (share: number) => void): Work {
   return {
     async at(share) {

@@ -7,7 +7,7 @@ import { endFirstMinute, useFirstMinute, watchFirstMinute } from './firstMinute.
 import { PARTS } from './parts.ts'
 import { TourNote } from './TourNote.tsx'
 
-/** What stands over the page in the first minute. The page's own parts appear by firstMinute.css. Once a page. */
+/** The notes and buttons of the introductory tour. tour.css reveals the parts of the page. Render it once per page. */
 export function FirstMinute() {
   useEffect(watchFirstMinute, [])
   const { reached, fresh } = useFirstMinute()

@@ -2,13 +2,13 @@ import { useLayoutEffect, useRef } from 'react'
 import { useMedia } from '../../ui/timeline/useMedia.ts'
 import type { Part } from './parts.ts'
 
-/** The layout that shows the panes as tabs. firstMinute.css has the same query. */
+/** The layout that shows the panes as tabs. tour.css has the same query. */
 const TABBED_LAYOUT = '(max-width: 899px) and (min-height: 600px)'
 const EDGES = ['top', 'right', 'bottom', 'left'] as const
 
 /**
- * A note beside one part of the page. It measures its anchor and passes the edges to firstMinute.css, because many
- * browsers in use have no CSS anchor positioning.
+ * A note beside one part of the page. It measures its anchor and passes the edges to tour.css, because many browsers in
+ * use do not support CSS anchor positioning.
  */
 export function TourNote({ part }: { part: Part }) {
   const note = useRef<HTMLParagraphElement>(null)

@@ -8,9 +8,9 @@ import { openBuiltIn } from '../useLink.ts'
 import { PARTS, type Part, RUN } from './parts.ts'
 
 interface FirstMinute {
-  /** The furthest step that was reached; undefined where the whole page is shown. */
+  /** The furthest step that the user has reached, or undefined if the tour is not active. */
   readonly reached: number | undefined
-  /** The parts that have appeared with the step on screen. */
+  /** The parts that the current step revealed. */
   readonly fresh: readonly Part[]
 }
 
@@ -20,12 +20,12 @@ export const useFirstMinute = create<FirstMinute>()(() => OVER)
 
 export const isFirstMinute = () => useFirstMinute.getState().reached !== undefined
 
-/** Shows the whole page. */
+/** Ends the introductory tour and reveals the whole page. */
 export function endFirstMinute(): void {
   useFirstMinute.setState(OVER)
 }
 
-/** Shows the first minute again. */
+/** Restarts the introductory tour. */
 export function startFirstMinute(): void {
   leaveLecture()
   useView.getState().present(false)
@@ -33,7 +33,10 @@ export function startFirstMinute(): void {
   openBuiltIn('chord', RUN)
 }
 
-/** Begins the first minute where a newcomer opens its run, and goes on with each step. Returns how to stop it. */
+/**
+ * Starts the tour when a new user opens the tour's scenario, and advances it with each step. Returns a cleanup
+ * function.
+ */
 export function watchFirstMinute(): () => void {
   let before: Opened | undefined
   const follow = () => {
@@ -49,7 +52,7 @@ export function watchFirstMinute(): () => void {
     if (!isRun || useLecture.getState().lecture !== undefined) endFirstMinute()
     else if (isNewcomer && cursor === 0) useFirstMinute.setState({ reached: 0, fresh: [] })
     else if (reached !== undefined && hasMoved) goOn(reached, cursor)
-    // It is shown once, and never to somebody who has begun with another run.
+    // The tour is shown only once, and never to a user who started with another run.
     if (isNewcomer && (isOther || isFirstMinute())) usePreferences.setState({ isNewcomer: false })
   }
   const stops = [useSession, useView, useLecture, usePreferences].map((store) => store.subscribe(follow))

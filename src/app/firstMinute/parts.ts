@@ -1,18 +1,18 @@
 import type { PaneId } from '../../store/paneId.ts'
 
-/** The run of the first minute. */
+/** The built-in scenario that the introductory tour uses. */
 export const RUN = 'chord-join-50'
 
-/** A part of the page that appears in the first minute, and what is said beside it then. */
+/** A part of the page that the tour reveals, and the note shown beside it. */
 export interface Part {
-  /** Its word in firstMinute.css. */
+  /** The name that tour.css uses for this part. */
   readonly name: string
-  /** The step of the run at which it is first of use. */
+  /** The step at which the part first becomes useful and is revealed. */
   readonly at: number
   readonly words: string
   /** Selects the element that the note appears beside: the last match that is displayed. */
   readonly anchor: string
-  /** Replaces `anchor` where the panes are tabs. */
+  /** Replaces `anchor` when the panes are shown as tabs. */
   readonly tabAnchor?: string
 }
 

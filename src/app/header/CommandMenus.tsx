@@ -60,7 +60,10 @@ export function ShareMenu() {
   )
 }
 
-/** Help and page commands. With a run it also repeats the header's buttons, which a phone has no space for. */
+/**
+ * The menu with help and page commands. While a run is open, it also repeats the header's buttons, which do not fit on
+ * a phone.
+ */
 export function MainMenu({ lab }: { lab: Lab | undefined }) {
   const { present, predict } = useView.getState()
   const predicting = useView((view) => view.predicting)

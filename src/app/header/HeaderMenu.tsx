@@ -6,14 +6,14 @@ import menu from '../../ui/Menu.module.css'
 interface Props {
   /** The content of the button. */
   readonly label: ReactNode
-  /** The name of a button that shows only an icon. */
+  /** The accessible name of a button that shows only an icon. */
   readonly name?: string
   readonly align: 'start' | 'end'
   readonly className?: string
   readonly children: ReactNode
 }
 
-/** A button of the header with its drop-down menu. */
+/** A header button with a drop-down menu. */
 export function HeaderMenu({ label, name, align, className, children }: Props) {
   return (
     <DropdownMenu.Root modal={false}>

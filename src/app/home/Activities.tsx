@@ -9,7 +9,7 @@ function startPredicting(): void {
   openBuiltIn('chord', 'chord-lookup-37')
 }
 
-/** The ways to work with the simulator besides watching a run, as list items. */
+/** List items for the activities besides watching a run: predict, solve a challenge, build a ring and open a file. */
 export function Activities() {
   return (
     <>

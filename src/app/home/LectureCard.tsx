@@ -2,7 +2,7 @@ import { ArrowRight } from 'lucide-react'
 import type { Lecture } from '../lecture/lectures.ts'
 import styles from './LectureCard.module.css'
 
-/** Shorter chapters are left out, so that the labels fit in one row. */
+/** Chapters with fewer stops are left out, so that the labels fit in one row. */
 const MIN_STOPS = 3
 
 function mainChapters({ stops }: Lecture): string[] {

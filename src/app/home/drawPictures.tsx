@@ -19,7 +19,7 @@ import { type HomePictures, STOP_PICTURE, type StopPicture } from './pictures.ts
 
 type Pictured = Pick<Stop, 'place'>
 
-/** By topic id. */
+/** The cover of each core topic, by topic ID. */
 const COVERS: Readonly<Record<string, Cover>> = {
   chord: chordCover,
   quorum: quorumCover,
@@ -34,7 +34,10 @@ const thumbnails = Object.values(
 
 const texts = import.meta.glob<string>('/public/scenarios/*.json', { query: '?raw', import: 'default' })
 
-/** Draws the stops of the lectures and the first lessons of each topic, by URL. A run shows its middle key step. */
+/**
+ * Renders thumbnails for the lecture stops and the first lessons of each topic, keyed by path. A run's thumbnail shows
+ * its middle key step.
+ */
 export async function drawStops(): Promise<Record<string, StopPicture>> {
   const all = [...lectures.flatMap(({ stops }) => stops), ...(await firstLessons())]
   const drawn = [...new Map(all.map((stop) => [pathOf(stop), stop]))].map(async ([path, stop]) => {
@@ -46,7 +49,7 @@ export async function drawStops(): Promise<Record<string, StopPicture>> {
   return Object.fromEntries((await Promise.all(drawn)).flatMap(([path, one]) => (one ? [[path, one]] : [])))
 }
 
-/** The entries that the scenario picker shows with a thumbnail. */
+/** Returns the entries that the scenario picker shows with a thumbnail. */
 async function firstLessons(): Promise<Pictured[]> {
   const listed = await Promise.all(labs.map(async (lab) => ({ ...lab, ...(await lab.loadContents()) })))
   return TOPICS.flatMap((topic) => {
@@ -56,7 +59,7 @@ async function firstLessons(): Promise<Pictured[]> {
   })
 }
 
-/** Two runs side by side have the picture of the first. */
+/** A comparison of two runs uses the thumbnail of the first run. */
 async function pictured({ place }: Pictured): Promise<Stop['place']> {
   const [, lab, name] = (await entryOf(place))?.runs?.[0].split('/') ?? []
   return lab && name ? { lab, name } : place
@@ -98,7 +101,7 @@ async function drawStop({ Drawing }: Thumbnail, name: string): Promise<StopPictu
   return { svg, beats: placed.length }
 }
 
-/** Draws the thumbnails of the home page. Only the build calls this. */
+/** Renders the thumbnails of the home page. Only the build calls this. */
 export async function drawPictures(): Promise<HomePictures> {
   const covers = Object.entries(COVERS).map(async ([topic, { scenario, step, Drawing }]) => {
     const { recording } = await record(scenario)

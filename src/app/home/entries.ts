@@ -3,14 +3,14 @@ import type { Destination } from '../../labs/lesson.ts'
 /** The run that the Start button and the → key open. */
 export const START_SCENARIO = 'chord-join-50'
 
-/** The card of a core topic. */
+/** The text on the card of a core topic. */
 export interface CardText {
   readonly description: string
   /** A second lesson of the topic that is worth a direct link. */
   readonly secondLesson: Destination
 }
 
-/** By topic id, in the order of the page. Chord is first, because the Start button above it opens Chord. */
+/** The cards by topic ID, in display order. Chord is first, because the Start button above it opens Chord. */
 export const CARDS: Readonly<Record<string, CardText>> = {
   chord: {
     description: 'Find the node that stores a key while nodes join and fail.',

@@ -10,14 +10,14 @@ export interface HomePictures {
 
 export const COVER_SIZE = { width: 210, height: 128 } as const
 
-/** What the build knows of a stop of a lecture. */
+/** The thumbnail and the number of key steps of a lecture stop, computed at build time. */
 export interface StopPicture {
-  /** What is inside its SVG. */
+  /** The inner markup of the SVG element. */
   readonly svg: string
   readonly beats: number
-  /** Those of a page; a run has its own. */
+  /** The key steps of a page. Absent for a run, whose scenario contains its key steps. */
   readonly ofPage?: readonly PageBeat[]
 }
 
-/** The size that they are drawn in, which the shapes of a lab need; the page shows them smaller. */
+/** The size at which thumbnails are rendered, large enough for a lab's shapes. The page scales them down. */
 export const STOP_PICTURE = { width: 300, height: 150 } as const

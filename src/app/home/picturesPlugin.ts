@@ -1,12 +1,12 @@
 import { createServer, type Plugin, type ViteDevServer } from 'vite'
 
-/** The modules that this makes, and what draws the pictures of each. */
+/** Maps each virtual module to its key in the result of `renderModules`. */
 const MODULES = { 'virtual:home-pictures': 'drawPictures', 'virtual:lecture-pictures': 'drawStops' } as const
 const DRAWING = '/src/app/home/drawPictures.tsx'
 
 /**
- * Draws the pictures of the home page and of the lectures when the site is built: who opens these loads no lab. A
- * module gives the pictures by name and brings the styles of their shapes.
+ * A Vite plugin that renders the thumbnails for the home and lecture pages at build time, so that these pages need not
+ * load any lab. Each virtual module exports its thumbnails by name and imports the styles that they use.
  */
 export function homePictures(): Plugin {
   let drawn: ReturnType<typeof drawAll> | undefined
@@ -22,9 +22,9 @@ export function homePictures(): Plugin {
   }
 }
 
-/** Both modules at once: to load the labs takes longer than to draw them. */
+/** Renders both modules together, because loading the labs takes longer than rendering. */
 async function drawAll(): Promise<Record<'drawPictures' | 'drawStops', string>> {
-  // A server without a port or the site's own plugins: it only translates modules.
+  // This server only transforms modules. It opens no port and uses none of the site's plugins.
   const server = await createServer({
     configFile: false,
     appType: 'custom',
@@ -43,7 +43,7 @@ async function drawAll(): Promise<Record<'drawPictures' | 'drawStops', string>> 
 
 interface Style {
   readonly file: string
-  /** The names of its classes, as they are in the drawing. */
+  /** Maps each class name to the scoped name that appears in the rendered markup. */
   readonly classes: Readonly<Record<string, string>>
 }
 
@@ -60,8 +60,8 @@ async function stylesIn(server: ViteDevServer): Promise<Style[]> {
 }
 
 /**
- * The pictures as code that takes each class from its style sheet. What only stood in a text would not be seen to
- * be used, and the build would leave the style out.
+ * Generates a module that reads each class name from its CSS module. If a class appeared only in a string, the build
+ * would consider it unused and drop the style.
  */
 function asModule(pictures: object, styles: readonly Style[]): string {
   const imports = styles.map(({ file }, i) => `import style${i} from ${JSON.stringify(file)}`)
@@ -70,7 +70,7 @@ function asModule(pictures: object, styles: readonly Style[]): string {
       Object.entries(classes).map(([name, scoped]) => [scoped, `\${style${i}[${JSON.stringify(name)}]}`]),
     ),
   )
-  // Templates are flat, however many classes they have: a sum of as many parts is too deep for who reads it.
+  // Use template literals, because a concatenation with this many parts would nest too deeply for the parser.
   const codeOf = (value: unknown): string => {
     if (typeof value === 'string')
       return `\`${value.replace(/[`$\\]/g, '\\$&').replace(/_[\w-]+/g, (word) => sources.get(word) ?? word)}\``

@@ -7,10 +7,13 @@ import { useView } from '../../store/view.ts'
 import { loadLabViews } from '../labParts.ts'
 import styles from './LayerBar.module.css'
 
-/** Where one is, the way back to the whole run, and the other layers at the same moment. */
+/**
+ * A navigation bar that shows the current layer and links to the whole run and to the other layers at the same step.
+ */
 export function LayerBar({ lens, whole }: { lens: Lens; whole: string }) {
   const presenting = useView((view) => view.presenting)
-  // Else the whole run would show between two layers. What cannot be loaded is said when it is asked for.
+  // Preload the other layers, or the whole run would flash during a switch. A load error is reported when the user
+  // opens that layer.
   useEffect(() => {
     for (const lab of labs) if (lens.all().some((one) => one.lab === lab.id)) loadLabViews(lab).catch(() => {})
   }, [lens])

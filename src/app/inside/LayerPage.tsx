@@ -6,14 +6,14 @@ import { layerViews } from './layerViews.tsx'
 import { Through } from './Through.tsx'
 import type { ShownLayer } from './useLayer.ts'
 
-/** One layer of a run on the page of its own lab. `lab` and `views` are those of the whole run. */
+/** Shows one layer of a run with the views of that layer's lab. The `lab` and `views` props belong to the whole run. */
 export function LayerPage({ lab, views: whole, layer }: { lab: Lab; views: LabViews; layer: ShownLayer }) {
   const { lens, views: own } = layer
   const { views, Whole } = useMemo(() => layerViews(lens, own, whole), [lens, own, whole])
-  // The button that led here has gone with its page, and is there again for who comes back.
+  // The button that opened this layer was unmounted, so focus the page. On return, focus that button again.
   useEffect(() => {
     takeFocus('main')
-    // A figure is drawn once it has been measured.
+    // Wait one frame, because the figure renders only after it has been measured.
     return () => void requestAnimationFrame(() => takeFocus(`[data-zoom="${lens.id}"]`))
   }, [lens])
   return (

@@ -5,7 +5,7 @@ import { perform } from '../../store/perform.ts'
 import { SessionOverride, useSession } from '../../store/session.ts'
 import { InLayer } from '../../ui/inLayer.ts'
 
-/** Gives the views under it one layer of the session's run; without a lens, the run. */
+/** Makes its children see only one layer of the session's run. Without a `lens`, they see the whole run. */
 export function Through({ lens, children }: { lens: Lens | undefined; children: ReactNode }) {
   const whole = useSession((session) => session.opened)
   const given = useMemo(

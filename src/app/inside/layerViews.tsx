@@ -6,7 +6,10 @@ import { useView, ViewOverride } from '../../store/view.ts'
 import { Checks } from '../../ui/Checks.tsx'
 import { LaneSourceContext } from '../../ui/useNodeTone.ts'
 
-/** A lab's views for a layer, and `Whole`: what stands in it is about the whole run again, as checks and parameters are. */
+/**
+ * Adapts a lab's views to show one layer. Also returns a wrapper component whose children see the whole run again, as
+ * the invariants and parameters must.
+ */
 export function layerViews(lens: Lens, own: LabViews, whole: LabViews) {
   const source = { ...whole, glossary: { ...whole.glossary, ...own.glossary } }
 

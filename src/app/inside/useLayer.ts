@@ -6,11 +6,11 @@ import { useLabViews } from '../labParts.ts'
 
 export interface ShownLayer {
   readonly lens: Lens
-  /** Those of its own lab. */
+  /** The views of the layer's own lab. */
   readonly views: LabViews
 }
 
-/** The layer that is zoomed into, once its lab is loaded. */
+/** Returns the layer that the user has opened, once its lab is loaded. */
 export function useLayer(): ShownLayer | undefined {
   const lens = useView((view) => view.lens)
   const views = useLabViews(labs.find(({ id }) => id === lens?.lab))

@@ -6,7 +6,10 @@ import { Button } from '../../ui/Button.tsx'
 import { BeatTrack } from '../../ui/timeline/BeatTrack.tsx'
 import styles from './LectureBar.module.css'
 
-/** The way through a stop of a lecture that is no run, and on from it; nothing where no lecture is given. */
+/**
+ * Navigates through the key steps of a lab page and on to the adjacent lecture stops. Renders nothing outside a
+ * lecture.
+ */
 export function LectureBar() {
   const { stops, at } = useLecture()
   usePlayer(({ pace }) => pace)
@@ -38,7 +41,7 @@ export function LectureBar() {
   )
 }
 
-/** What → or ← leads to, in few words. */
+/** Returns a short label for the target of → (direction 1) or ← (direction -1). */
 function wordsBeside(side: -1 | 1): string | undefined {
   const beat = besidePageBeat(side)
   // The next headline would answer the question that the lecturer has just asked.

@@ -10,7 +10,7 @@ import { giveFrom } from './giveFrom.ts'
 import styles from './LecturePage.module.css'
 import { lectures, pathOf, type Stop } from './lectures.ts'
 
-/** A lecture as a road: its stops in the order of the slides, and the one that one is at. */
+/** The overview of a lecture: its stops in slide order, with the current stop highlighted. */
 export function LecturePage({ id }: { id: string }) {
   const lecture = lectures.find((one) => one.id === id) ?? lectures[0]
   const stops = lecture?.stops ?? []

@@ -2,7 +2,7 @@ import { followLecture, type LectureStop } from '../../store/lecture.ts'
 import type { StopPicture } from '../home/pictures.ts'
 import { type Lecture, pathOf, type Stop } from './lectures.ts'
 
-/** Goes through a lecture from one of its stops on. */
+/** Starts a lecture at the given stop. */
 export async function giveFrom({ id, stops }: Lecture, stop: Stop): Promise<void> {
   const { default: pictures } = await import('virtual:lecture-pictures')
   followLecture(

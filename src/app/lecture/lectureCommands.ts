@@ -3,7 +3,10 @@ import type { Command } from '../keyCommands.ts'
 import { giveFrom } from './giveFrom.ts'
 import { lectures, type Stop } from './lectures.ts'
 
-/** The stops of both lectures, found by their questions, chapters, slides and runs; and the slides of each. */
+/**
+ * One export command per lecture, and one command per lecture stop. A stop can be found by its question, chapter, slide
+ * numbers or scenario name.
+ */
 export const lectureCommands: readonly Command[] = lectures.flatMap((lecture) => [
   {
     id: `slides-${lecture.id}`,
@@ -25,7 +28,7 @@ export const lectureCommands: readonly Command[] = lectures.flatMap((lecture) =>
   })),
 ])
 
-/** Every slide by its number: "slides 15 to 28" is found by "slide 20", too. */
+/** Lists every slide number, so that a search for "slide 20" also finds "slides 15 to 28". */
 function slidesOf({ slideRange }: Stop): string {
   if (slideRange === undefined) return ''
   const [first, last = first] = slideRange

@@ -1,3 +1,3 @@
-// The header needs these in the first load, without the stops of the lectures.
+// The header needs these titles in the initial bundle, so they are separate from the lecture stops.
 export const LECTURE_1 = { id: 'lecture-1', title: 'Lecture 1', about: 'Quorums, Chord and Mesos' }
 export const LECTURE_2 = { id: 'lecture-2', title: 'Lecture 2', about: 'Cloud computing, MapReduce and HDFS' }

@@ -1,19 +1,22 @@
 import { LECTURE_1, LECTURE_2 } from './lectureTitles.ts'
 
-/** What of a lecture can be gone through at one place. */
+/** A lecture stop: one run or lab page that illustrates a part of the lecture. */
 export interface Stop {
   /** The codes of the lecture figures that this stop shows, as listed in docs/lectures.md. */
   readonly rows: readonly string[]
-  /** Where it is in the slides: "slide 13"; absent where these have no numbers. */
+  /** A label for the matching slides, such as "slide 13". Absent if the slides are not numbered. */
   readonly slides?: string
-  /** The numbers of those slides, by which the command palette finds the stop. */
+  /** The numbers of those slides, which the command palette uses to find the stop. */
   readonly slideRange?: readonly [first: number, last?: number]
-  /** The chapter that begins with it. */
+  /** The title of the chapter that begins at this stop. */
   readonly chapter?: string
   readonly question: string
-  /** A built-in run or a page of a lab, of which it shows the beats whose values begin with `rest`. */
+  /**
+   * A built-in scenario or a lab page. For a page, the stop includes only the key steps whose URL state starts with
+   * `rest`.
+   */
   readonly place: { readonly lab: string; readonly name: string; readonly rest?: string }
-  /** It stands with the one before under one question. */
+  /** True if this stop continues the question of the previous stop. */
   readonly isPair?: true
 }
 
@@ -455,7 +458,7 @@ const lecture2: Lecture = {
 
 export const lectures: readonly Lecture[] = [lecture1, lecture2]
 
-/** The address of a stop, as in links. */
+/** Returns the URL path of a lecture stop. */
 export function pathOf({ place }: Pick<Stop, 'place'>): string {
   return ['', place.lab, place.name, ...(place.rest ? [place.rest] : [])].join('/')
 }

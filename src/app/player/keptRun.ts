@@ -1,39 +1,39 @@
 import { documentOf, type Scenario } from '../../engine/scenario/scenario.ts'
 import type { Pace } from '../../store/stops.ts'
 
-/** What a page that stands alone has of its run. */
+/** The run data stored in an exported HTML file. */
 export interface KeptRun {
-  /** As a scenario file has it. */
+  /** The scenario, in the format of a scenario file. */
   readonly scenario: Omit<Scenario, 'files'>
-  /** The texts of the files that it names. */
+  /** The contents of the input files that the scenario refers to. */
   readonly files?: Scenario['files']
-  /** The step that it opens at. */
+  /** The step at which the run opens. */
   readonly step: number
-  /** How far one press goes. */
+  /** Whether a key press advances by one message or by one key step. */
   readonly pace: Pace
 }
 
-/** The element that holds the run; without one, the player is empty. */
+/** The opening tag of the element that holds the run data. It is empty in `player.html`. */
 const RUN = '<script type="application/json" id="run">'
 
 /**
- * The player with a run in it, as one page.
+ * Returns a single HTML page that contains the player and a run.
  *
- * @param player the text of `player.html`.
+ * @param playerHtml the contents of `player.html`.
  */
 export function pageWith(player: string, scenario: Scenario, step: number, pace: Pace = 'events'): string {
-  // What it is based on is a file that nobody has beside the page.
+  // Drop `basedOn`, because the exported page cannot load the original scenario file.
   const { basedOn: _, ...document } = documentOf(scenario)
   const run: KeptRun = { scenario: document, files: scenario.files, step, pace }
   const title = scenario.title.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
   return player.replace(/(?<=<title>)[^<]*/, () => title || 'Clusterscope').replace(RUN, () => RUN + asData(run))
 }
 
-/** JSON that no part of a page can end, whatever texts are in it. */
+/** Serializes a value as JSON that cannot close the surrounding script element, whatever strings it contains. */
 const asData = (value: unknown) =>
   JSON.stringify(value).replace(/[<\u2028\u2029]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`)
 
-/** The run that the page holds; undefined where there is none. */
+/** Returns the run stored in this page, or undefined if there is none. */
 export function keptRun(): KeptRun | undefined {
   const text = document.getElementById('run')?.textContent
   return text ? (JSON.parse(text) as KeptRun) : undefined

@@ -22,7 +22,7 @@ const NAME = (
 )
 const root = createRoot(document.getElementById('root') as HTMLElement)
 
-/** Shows the run that the page holds. Nothing is fetched and nothing is stored: the page may stand anywhere. */
+/** Shows the run stored in this page. It fetches and stores nothing, so the file works from any location. */
 async function start(): Promise<void> {
   const run = keptRun()
   if (run === undefined) throw new Error('This file contains no run. To create one, choose “Export…” in Clusterscope.')

@@ -1,12 +1,12 @@
 import { build, type Plugin, type Rolldown } from 'vite'
 
-/** The one page that needs no other file: `player.html`. `pageWith` puts a run into it. */
+/** The self-contained player page. `createStandaloneHtml` inserts a run into it. */
 const FILE = 'player.html'
 
-/** What a run needs of all that the page loads late: its protocol, its views, the interpreter of its functions. */
+/** The lazily loaded modules that a run needs: its protocol, its views, and the interpreter for user functions. */
 const OF_RUN = /\/(?:protocol|views|interpreter)\.ts$|quickjs/
 
-/** Nobody asks for the rest in a file that holds a run alone. */
+/** Leaves all other lazy modules out of the bundle, because the standalone player never loads them. */
 const restStaysOutside: Plugin = {
   name: 'rest-stays-outside',
   resolveDynamicImport(name, importer) {
@@ -15,7 +15,10 @@ const restStaysOutside: Plugin = {
   },
 }
 
-/** The loader of QuickJS names its binary but never reads it (see interpreter.ts). Inlined, it would be in the file twice. */
+/**
+ * The QuickJS loader refers to its binary but never reads it (see interpreter.ts). Inlining that reference would put
+ * the binary in the file twice.
+ */
 const interpreterOnce: Plugin = {
   name: 'interpreter-once',
   enforce: 'pre',
@@ -26,9 +29,9 @@ const interpreterOnce: Plugin = {
 }
 
 /**
- * Builds the player beside the page: script, styles, fonts and interpreter in one file.
+ * A Vite plugin that builds the standalone player: script, styles, fonts and interpreter in one HTML file.
  *
- * @param notices of what is in it besides packages.
+ * @param notices the license notices for bundled content other than packages.
  */
 export function player(notices: readonly string[]): Plugin {
   return {
@@ -50,9 +53,9 @@ async function playerPage(notices: readonly string[]): Promise<string> {
     publicDir: false,
     logLevel: 'error',
     plugins: [restStaysOutside, interpreterOnce],
-    // As data, too: elsewhere the page's fonts are files of the public folder.
+    // Inline the fonts too. The main app serves them as files from the public folder.
     resolve: { alias: { '/fonts': `${process.cwd()}/public/fonts` } },
-    // A script within a page has no address of its own.
+    // An inline script has no URL of its own.
     define: { 'import.meta.url': 'document.baseURI' },
     build: {
       write: false,
@@ -70,7 +73,7 @@ async function playerPage(notices: readonly string[]): Promise<string> {
     const file = output.find(({ fileName }) => fileName.endsWith(ending))
     return file?.type === 'chunk' ? file.code : String(file?.source)
   }
-  // Within a script, a page reads these as its own.
+  // Escape the sequences that the HTML parser would interpret inside a script element.
   const [{ code }] = output
   const script = code.replace(/<(?=!--|\/?script)/gi, '\\x3C')
   const style = textOf('.css')
@@ -81,7 +84,7 @@ async function playerPage(notices: readonly string[]): Promise<string> {
     `style-src '${await hashOf(style)}'`,
     'font-src data:',
     'img-src data: blob:',
-    // The interpreter for functions of a job.
+    // Needed to load the interpreter for a job's user functions.
     'connect-src data:',
     "base-uri 'none'",
     "form-action 'none'",

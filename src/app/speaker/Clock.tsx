@@ -8,13 +8,13 @@ import type { Shown } from './shown.ts'
 const MINUTE_ms = 60_000
 const LONGEST = 600
 
-/** The time since the start, the time of day, and how both agree with the plan. */
+/** Shows the elapsed time, the time of day, and whether the lecture is on schedule. */
 export function Clock({ shown }: { shown: Shown | undefined }) {
   const now = useNow()
   const beatsAt = useBeatCounts()
   const progress = shown && beatsAt && progressOf(shown, beatsAt)
   const [start, setStart] = useState({ at_ms: now, done: progress?.done })
-  // A lecture may go on from its middle: what was done before takes no time of this one.
+  // A lecture may resume in the middle. Key steps from an earlier session do not count toward this session's time.
   if (start.done === undefined && progress !== undefined) setStart({ ...start, done: progress.done })
   const { minutes } = usePlanned()
   const planned_ms = minutes * MINUTE_ms
@@ -73,7 +73,10 @@ function useNow(): number {
   return now
 }
 
-/** How many beats the stop at an address has, as the road of the lecture says; undefined until that is loaded. */
+/**
+ * Returns a function that gives the number of key steps of the lecture stop at a path, or undefined until the counts
+ * are loaded.
+ */
 function useBeatCounts(): ((path: string) => number) | undefined {
   const [counts, setCounts] = useState<Readonly<Record<string, { readonly beats: number }>>>()
   useEffect(() => {

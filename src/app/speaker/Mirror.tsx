@@ -2,14 +2,14 @@ import { useRef, useState } from 'react'
 import { useSize } from '../../ui/useSize.ts'
 import styles from './Speaker.module.css'
 
-/** The width that a projection is drawn in. */
+/** The width at which the mirror renders before it is scaled down. */
 const PROJECTION = 1920
 
-/** What the window that presents shows, or will show next: the same page, made small. */
+/** A scaled-down iframe that shows the current or the next step of the presentation window. */
 export function Mirror({ name, link, isAhead = false }: { name: string; link: string | undefined; isAhead?: boolean }) {
   const box = useRef<HTMLDivElement>(null)
   const width = useSize(box)?.width ?? 0
-  // It goes on by itself.
+  // Set the URL only once. After that, the iframe follows the presentation window by itself.
   const [address] = useState(
     () => `?follow=${name}${isAhead ? '&ahead' : ''}${link === undefined ? '' : new URL(link).hash}`,
   )

@@ -13,7 +13,7 @@ import styles from './Speaker.module.css'
 import { lineOf, nextOf, reachedBeats, type Shown } from './shown.ts'
 import { type Presenting, usePresenting } from './usePresenting.ts'
 
-/** The speaker's window, for a second screen: what the audience sees, what to say, what comes next, and the time. */
+/** The speaker view, for a second screen. It shows the audience's view, the notes, the next key step and a timer. */
 export function Speaker() {
   useTheme()
   const { name, shown, run } = usePresenting()
@@ -58,7 +58,7 @@ const KEYS = [
   { keys: ['b'], words: 'Key steps / All messages' },
 ] as const
 
-/** The keys of steps work here as in the window that presents. */
+/** Forwards the step shortcuts and the QR code shortcut to the presentation window. */
 function useKeys(run: Presenting['run']): void {
   useEffect(() => {
     const unwatch = watchPointing()
@@ -94,7 +94,7 @@ function Head({ shown }: { shown: Shown | undefined }) {
   )
 }
 
-/** In place of the mirror. */
+/** Shown instead of the mirror when no presentation window is open. */
 function Closed({ shown }: { shown: Shown | undefined }) {
   const hash = shown?.link === undefined ? '' : new URL(shown.link).hash
   return (
@@ -109,7 +109,7 @@ function Closed({ shown }: { shown: Shown | undefined }) {
 
 const plainTone = () => 'plain' as const
 
-/** What will be claimed. */
+/** The headline of an upcoming key step. */
 function Claim({ words }: { words: string }) {
   const nodes = Array.from(words.matchAll(/\[([^\]]+)\]/g), ([, node = '']) => node)
   return <QuietNarration sentence={claimSentence(words, nodes)} toneOf={plainTone} />
@@ -126,7 +126,7 @@ function Notes({ shown }: { shown: Shown }) {
   )
 }
 
-/** The beats of the run in a row, and the stop of the lecture after them. */
+/** A row with the key steps of the run, followed by the next lecture stop. */
 function Line({ shown }: { shown: Shown }) {
   return (
     <ol className={styles.line} aria-label="Key steps">

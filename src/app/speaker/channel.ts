@@ -3,21 +3,21 @@ import type { Shown } from './shown.ts'
 
 type View = ReturnType<typeof useView.getState>
 
-/** What of the view a mirror shows, too. */
+/** The parts of the view state that a mirror copies from the presentation window. */
 export type Look = Pick<
   View,
   'selected' | 'presenting' | 'predicting' | 'posed' | 'pane' | 'said' | 'followed' | 'layers'
 >
 
 /**
- * What windows of this page say to each other; nothing of it leaves the origin. A window that presents has a name, so
- * that another one that is open beside it is not taken for it.
+ * A message between windows of this app. It never leaves the origin. Each presentation window has an ID, so that it is
+ * not confused with another open window.
  */
 export type Message =
-  /** A window has been opened, or answers `who`. */
+  /** "here" announces a newly opened window or answers `who`. "left" announces that a window is closing. */
   | { readonly kind: 'here' | 'left'; readonly from: string }
   | { readonly kind: 'shown'; readonly from: string; readonly shown: Shown; readonly look: Look }
-  /** To all windows when `to` is empty. */
+  /** An empty `to` addresses all windows. */
   | { readonly kind: 'who' | 'present' | 'show'; readonly to: string }
   | { readonly kind: 'run'; readonly to: string; readonly command: string }
 

@@ -4,12 +4,12 @@ import { useView } from '../../store/view.ts'
 import { openChannel } from './channel.ts'
 
 /**
- * Shows what another window shows, step by step.
+ * Makes this window show the same step as a presentation window. Returns a cleanup function.
  *
- * @param isAhead whether it shows the next beat instead.
+ * @param isAhead whether to show the next key step instead.
  */
 export function followWindow(name: string, isAhead: boolean): () => void {
-  // Another page takes the focus along, and with it the keys of the window around the mirror.
+  // Otherwise a page change would move the focus into the mirror, and the speaker view would stop receiving keys.
   document.body.inert = true
   let at: string | undefined
   const channel = openChannel((message) => {
@@ -22,7 +22,7 @@ export function followWindow(name: string, isAhead: boolean): () => void {
     const link = isAhead ? shown.ahead : shown.link
     if (link === undefined || link === at) return
     at = link
-    // Without an entry in the history, which the mirror shares with the window around it.
+    // Do not add a history entry, because the mirror shares its history with the speaker view.
     location.replace(new URL(at).hash)
   })
   channel.say({ kind: 'show', to: name })

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import { createJSONStorage, persist } from 'zustand/middleware'
 
-/** How long the lecture is to take, in minutes; kept in this window alone. */
+/** The planned length of the lecture in minutes. It is stored for this window only. */
 export const usePlanned = create<{ readonly minutes: number }>()(
   persist(() => ({ minutes: 90 }), {
     name: 'clusterscope.planned',

@@ -2,39 +2,39 @@ import { reachedBeats, type Shown } from './shown.ts'
 
 const MINUTE_ms = 60_000
 
-/** How much of a lecture is done, in beats. */
+/** The progress through a lecture, counted in key steps. */
 export interface Progress {
   readonly done: number
   readonly all: number
 }
 
 /**
- * The beats of the lecture that are passed; undefined where no lecture is given.
+ * Returns the completed and total key steps of the lecture, or undefined if no lecture is active.
  *
- * @param beatsAt how many beats the stop at an address has; a page without any counts as one.
+ * @param countKeySteps returns the number of key steps of the stop at a path. A stop without key steps counts as one.
  */
 export function progressOf(shown: Shown, beatsAt: (path: string) => number): Progress | undefined {
   if (shown.lecture === undefined) return undefined
   const { stops, at } = shown.lecture
   const counts = stops.map(({ path, beats }) => Math.max(1, beats?.length ?? beatsAt(path)))
   const sum = (some: readonly number[]) => some.reduce((a, b) => a + b, 0)
-  // The beat that is spoken about is not over yet.
+  // The current key step does not count as completed.
   const here = Math.min(Math.max(0, reachedBeats(shown) - 1), counts[at] ?? 0)
   return { done: sum(counts.slice(0, at)) + here, all: sum(counts) }
 }
 
 /**
- * How far ahead of time one is, in milliseconds, less than 0 when behind: what was to be gone through since the start
- * takes the planned time, each beat as much as another.
+ * Returns how far the speaker is ahead of schedule in milliseconds (negative when behind). The planned time is divided
+ * equally among the key steps that remained when the timer started.
  *
- * @param first what was done at the start: a lecture may go on from its middle.
+ * @param doneAtStart the key steps completed when the timer started, because a lecture may resume in the middle.
  */
 export function aheadBy(elapsed_ms: number, planned_ms: number, { done, all }: Progress, first: number): number {
   if (all <= first) return 0
   return (planned_ms * Math.max(0, done - first)) / (all - first) - elapsed_ms
 }
 
-/** Less than a minute is nobody's fault. */
+/** A difference of less than a minute counts as on schedule. */
 export function aheadWords(ahead_ms: number): string {
   const minutes = Math.trunc(ahead_ms / MINUTE_ms)
   if (minutes === 0) return 'On schedule'
@@ -42,13 +42,13 @@ export function aheadWords(ahead_ms: number): string {
   return `${count} ${count === 1 ? 'minute' : 'minutes'} ${minutes > 0 ? 'ahead of' : 'behind'} schedule`
 }
 
-/** A time as on a stopwatch: minutes, however many, and seconds. */
+/** Formats a duration as minutes and seconds, such as "75:04". */
 export function stopwatch(elapsed_ms: number): string {
   const seconds = Math.max(0, Math.floor(elapsed_ms / 1000))
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`
 }
 
-/** The time of day, in hours and minutes. */
+/** Formats a timestamp as local hours and minutes, such as "09:05". */
 export function timeOfDay(moment_ms: number): string {
   const date = new Date(moment_ms)
   return [date.getHours(), date.getMinutes()].map((part) => String(part).padStart(2, '0')).join(':')

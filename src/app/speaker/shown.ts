@@ -4,40 +4,42 @@ import { shortClaim } from '../../scene/beats.ts'
 import type { FollowedLecture } from '../../store/lecture.ts'
 import type { Pace } from '../../store/stops.ts'
 
-/** What a speaker needs of a beat. */
+/** The fields of a key step that the speaker view needs. */
 interface SpokenBeat {
   readonly step: number
   readonly beat: Pick<Beat, 'claim' | 'question' | 'notes'>
 }
 
-/** What the window that presents shows, as plain data: it crosses to other windows. */
+/** The state of the presentation window. It is plain data, because it is sent to other windows. */
 export interface Shown {
-  /** Of the run; undefined on a page without one. */
+  /** The title of the run, or undefined on a page without a run. */
   readonly title: string | undefined
-  /** The whole address of the frame; undefined when it is too large for one. */
+  /** The absolute URL of the current step, or undefined if the scenario is too large for a link. */
   readonly link: string | undefined
-  /** The same of what → leads to, among the beats and stops; undefined where nothing follows, too. */
+  /**
+   * The absolute URL of the next key step or lecture stop. Undefined if nothing follows or the link would be too large.
+   */
   readonly ahead: string | undefined
-  /** Whether the code for phones covers it. */
+  /** Whether the QR code covers the slide. */
   readonly isCodeBig: boolean
   readonly pace: Pace
   readonly cursor: number
-  /** Those of the run, or of a page that a lecture stops at: there the cursor counts them. */
+  /** The key steps of the run or lecture page. For a page, `cursor` is an index into this list. */
   readonly beats: readonly SpokenBeat[]
-  /** What the beat at the cursor claims; undefined between beats, or where an edit made it false. */
+  /** The headline of the key step at the cursor. Undefined between key steps, or if an edit made the headline false. */
   readonly claim: Sentence | undefined
-  /** The lecture that is given, if what is shown is one of its stops. */
+  /** The active lecture, if the window shows one of its stops. */
   readonly lecture: FollowedLecture | undefined
 }
 
-/** How many of the beats are reached; the last of them is the one that is spoken about. */
+/** Returns the number of key steps up to the cursor. The last of them is the current key step. */
 export function reachedBeats({ beats, cursor }: Pick<Shown, 'beats' | 'cursor'>): number {
   return beats.filter(({ step }) => step <= cursor).length
 }
 
 const nextStop = ({ lecture }: Shown) => lecture?.stops[lecture.at + 1]
 
-/** What → leads to: a beat, or after the last one the next stop of the lecture. */
+/** Returns the target of →: the next key step or, after the last one, the next lecture stop. */
 export function nextOf(shown: Shown): { readonly kind: 'beat' | 'stop'; readonly words: string } | undefined {
   const beat = shown.beats[reachedBeats(shown)]?.beat
   if (beat !== undefined) return { kind: 'beat', words: beat.claim }
@@ -45,11 +47,11 @@ export function nextOf(shown: Shown): { readonly kind: 'beat' | 'stop'; readonly
   return stop && { kind: 'stop', words: stop.question }
 }
 
-/** A point of the line of beats. */
+/** An entry in the speaker view's row of key steps. */
 export interface Point {
   readonly name: string
   readonly tense: 'past' | 'now' | 'future'
-  /** Whether it is the next stop of the lecture, not a beat of this run. */
+  /** True if the entry is the next lecture stop instead of a key step of this run. */
   readonly isStop: boolean
 }
 

@@ -14,7 +14,10 @@ import { type Look, openChannel } from './channel.ts'
 import { NAME } from './open.ts'
 import type { Shown } from './shown.ts'
 
-/** Tells the speaker's window what this one shows, once it asks, and does what is pressed there. */
+/**
+ * Sends this window's state to the speaker view once that view requests it, and runs the commands that it forwards.
+ * Returns a cleanup function.
+ */
 export function tellSpeaker(): () => void {
   let isFollowed = false
   const tell = () => {
@@ -45,14 +48,14 @@ export function tellSpeaker(): () => void {
 }
 
 function run(id: string): void {
-  // A step would be missing among the pictures.
+  // Ignore commands during an export, or a step would be missing from the captured images.
   if (useWalk.getState().isWalking) return
   const { open, close } = useDialogs.getState()
   close()
-  // Pressed again, the code goes.
+  // A second press closes the QR code.
   if (id === open) return
   const command = keyCommands.find((one) => one.id === id)
-  // Whether B answers a question or sets the pace is known only here.
+  // Only this window knows whether B answers a question or switches the mode.
   const alike = keyCommands.filter(({ group, keys }) => group === 'steps' && keys[0] === command?.keys[0])
   const meant = [command, ...alike].find((one) => one?.enabled())
   meant?.run()
@@ -76,7 +79,7 @@ function shownNow(): Shown {
   }
 }
 
-/** The path of the next beat of a run or a page, or of the next stop. */
+/** Returns the path of the next key step of the run or page, or else of the next lecture stop. */
 function pathAhead(run: Opened | undefined): string | undefined {
   const beat = run && beatsOf(run).find(({ step }) => step > run.cursor)
   if (beat) return formatLink({ ...run, cursor: beat.step }, undefined, usePlayer.getState().pace)

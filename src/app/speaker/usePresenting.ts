@@ -2,17 +2,17 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import { type Channel, openChannel } from './channel.ts'
 import type { Shown } from './shown.ts'
 
-/** The window that presents, as the speaker's window knows it. */
+/** The speaker view's connection to the presentation window. */
 export interface Presenting {
-  /** Its name; undefined when there is none, or it was closed. */
+  /** The window's ID, or undefined if no presentation window is open. */
   readonly name: string | undefined
-  /** What it shows, or showed last. */
+  /** The last state that the window sent. */
   readonly shown: Shown | undefined
-  /** Has it do what a key does there, by the command's id. */
+  /** Runs the command with this ID in the presentation window. */
   readonly run: (command: string) => void
 }
 
-/** Follows the window that opened this one; after it is closed, the next one that is opened. */
+/** Connects to the window that opened the speaker view. If that window closes, connects to the next one that opens. */
 export function usePresenting(): Presenting {
   const [name, setName] = useState<string>()
   const [shown, setShown] = useState<Shown>()
@@ -21,7 +21,7 @@ export function usePresenting(): Presenting {
     let followed: string | undefined
     const follow = (next: string | undefined) => {
       followed = next
-      // After a reload, too.
+      // Store the ID in the URL, so that the connection survives a reload.
       if (next !== undefined) history.replaceState(null, '', `?speaker=${next}`)
       setName(next)
     }

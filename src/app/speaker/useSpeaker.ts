@@ -2,7 +2,10 @@ import { useEffect } from 'react'
 import { followWindow } from './follow.ts'
 import { tellSpeaker } from './tell.ts'
 
-/** Connects the page with the speaker's window: as its mirror where the address says `?follow`. Once a page. */
+/**
+ * Connects the page to the speaker view: as a mirror if the URL has `?follow`, and otherwise as a presentation window.
+ * Call it once per page.
+ */
 export function useSpeaker(): void {
   useEffect(() => {
     const asked = new URLSearchParams(location.search)

@@ -12,7 +12,7 @@ import { openPath } from '../openPath.ts'
 import styles from './SummaryCard.module.css'
 import { summaryContent } from './summaryContent.ts'
 
-/** The end of a run: its main idea or its outcome, one thing to try, and the next topic. */
+/** The card at the end of a run: its main idea or outcome, one thing to try, and the next topic. */
 export function SummaryCard() {
   const opened = useSession((session) => session.opened)
   const views = use(LabContext)?.views
@@ -46,7 +46,7 @@ function Outcome({ opened: { recording, protocol, scenario }, views }: { opened:
   return useMemo(() => summarizeRun(recording, protocol, scenario, views), [recording, protocol, scenario, views])
 }
 
-/** A lecture has its own order, which replaces the next topic. */
+/** During a lecture, the button goes to the next lecture stop instead of the next topic. */
 function NextButton({ next }: { next: Destination }) {
   const isInLecture = useLecture(() => besideStop(1) !== undefined)
   return (

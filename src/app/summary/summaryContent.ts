@@ -1,7 +1,7 @@
 import type { Lesson, Lessons } from '../../labs/lesson.ts'
 import { builtInNameOf, type Opened } from '../../store/opened.ts'
 
-/** The texts of the summary card. It has no `summary` if none was written for this run. */
+/** Returns the texts of the summary card. `summary` is absent if none was written for this run. */
 export function summaryContent(opened: Opened, lessons: Lessons): Lessons['fallback'] & Partial<Lesson> {
   const name = builtInNameOf(opened)
   const original = name === undefined ? undefined : lessons.byScenario[name]
@@ -11,6 +11,6 @@ export function summaryContent(opened: Opened, lessons: Lessons): Lessons['fallb
     lessons.forEdited?.(opened) ??
     lessons.fallbackFor?.(opened) ??
     lessons.fallback
-  // An experiment keeps the user's position in the sequence of lessons.
+  // An edited run keeps the user's position in the sequence of lessons.
   return { ...content, next: original?.next ?? content.next }
 }

@@ -9,7 +9,9 @@ import { SummaryCard } from './SummaryCard.tsx'
 
 export const SUMMARY: Pane = { id: 'Summary', label: 'Summary', Content: SummaryCard, kind: 'state' }
 
-/** Where the summary is drawn: in the stage's slot, in the sidebar, or nowhere before the end of the run. */
+/**
+ * Returns where to render the summary: the stage's slot or the sidebar. Returns undefined before the end of the run.
+ */
 export function useSummaryPlace(opened: Opened | undefined): HTMLElement | 'sidebar' | undefined {
   const slot = useSummarySlot(({ element }) => element)
   const predicting = useView((view) => view.predicting)

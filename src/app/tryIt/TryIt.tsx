@@ -9,7 +9,7 @@ import styles from './TryIt.module.css'
 
 export const TRY_IT: Pane = { id: 'TryIt', label: 'Try it', Content: TryIt, kind: 'state' }
 
-/** The ways to experiment with a run. Each entry goes to a suitable step and starts its feature. */
+/** Lists the experiments that the user can try on a run. Each entry goes to a suitable step and starts its feature. */
 function TryIt() {
   // Planning searches the run, so it happens only while the tab is open.
   const isOpen = useSidebar(({ tab }) => tab === 'try')

@@ -40,7 +40,7 @@ export interface Feature {
   readonly title: string
   readonly description: string
   readonly Icon: LucideIcon
-  /** Used by every lab that has no example of its own. */
+  /** The fallback for labs that have no example of their own. */
   readonly example?: Example
   plan(context: FeatureContext): Plan
 }

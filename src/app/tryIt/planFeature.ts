@@ -2,13 +2,15 @@ import { useSession } from '../../store/session.ts'
 import { openPath } from '../openPath.ts'
 import type { Example, Feature, FeatureContext } from './features.ts'
 
-/** An entry of the Try it tab as it appears in the current run. Without `start`, the description says why. */
+/**
+ * An entry of the "Try it" tab for the current run. If `start` is absent, the description explains why it cannot start.
+ */
 export interface Entry {
   readonly description: string
   readonly start?: () => void
 }
 
-/** Undefined if the lab does not have the feature. */
+/** Returns undefined if the lab does not have the feature. */
 export function planFeature(feature: Feature, context: FeatureContext): Entry | undefined {
   const plan = feature.plan(context)
   if (plan === undefined) return undefined
@@ -28,7 +30,7 @@ function startInExample(feature: Feature, context: FeatureContext, { lab, name, 
   const unsubscribe = useSession.subscribe(({ opened }) => {
     if (opened === undefined || opened.tree === context.opened.tree || opened.recordingOn) return
     unsubscribe()
-    // A run that has just opened still moves to its first key step.
+    // Wait, because a run that has just opened first moves to its first key step.
     setTimeout(() => {
       const now = useSession.getState().opened
       const plan = now?.source.builtIn === name ? feature.plan({ ...context, opened: now }) : undefined

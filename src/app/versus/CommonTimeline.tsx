@@ -12,18 +12,18 @@ import { copyPageLink } from '../useLink.ts'
 import styles from './CommonTimeline.module.css'
 import { Track } from './Track.tsx'
 
-/** Two sentences are read in it. */
+/** The playback time per step, long enough to read the narration of both runs. */
 const STEP_ms = 2000
 
 interface Props {
   readonly pairing: Pairing
   readonly position: number
-  /** How far the runs may be told. */
+  /** The last position that may be revealed. Predict mode hides later positions. */
   readonly known: number
   onGo(position: number): void
 }
 
-/** Steps through both runs at once. */
+/** A timeline that steps through both runs together. */
 export function CommonTimeline({ pairing, position, known, onGo }: Props) {
   const { length } = pairing.alignment
   const presenting = useView((view) => view.presenting)

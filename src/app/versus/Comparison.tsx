@@ -14,13 +14,13 @@ import { summaryOf } from './words.ts'
 
 interface Props {
   readonly sides: Both<Side>
-  /** The position that the address asks for. */
+  /** The position in the URL. */
   readonly wanted: number | undefined
   onGo(position: number): void
   onChoose(side: 0 | 1, path: string | undefined): void
 }
 
-/** Two recorded runs at one position of their common timeline. */
+/** Shows two recorded runs side by side at one position of their shared timeline. */
 export function Comparison({ sides, wanted, onGo, onChoose }: Props) {
   const foretells = useView((view) => !view.predicting)
   const pairing = useMemo(() => pair(sides), [sides])

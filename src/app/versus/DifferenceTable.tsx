@@ -3,7 +3,10 @@ import type { Differences, Standing } from '../../scene/versus/differences.ts'
 import { PropertyIcon } from '../../ui/PropertyIcon.tsx'
 import styles from './DifferenceTable.module.css'
 
-/** What differs now: its name in the middle, each value under its own figure. */
+/**
+ * Lists the differences at the current step. Each row has the name in the middle and each run's value below that run's
+ * figure.
+ */
 export function DifferenceTable({
   differences: { checks, values, isPartial },
   summary,

@@ -6,7 +6,7 @@ import menu from '../../ui/Menu.module.css'
 import { BranchItems } from '../../ui/timeline/BranchItems.tsx'
 import type { Side } from './useSide.ts'
 
-/** What a side can show, as items of a menu: a branch, values that the user has tried, a built-in run. */
+/** Menu items for choosing the run of one side: a branch, an earlier edit or a built-in scenario. */
 export function RunItems({
   side,
   other,

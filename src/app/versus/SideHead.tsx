@@ -24,7 +24,7 @@ interface Props {
   onChoose(path: string | undefined): void
 }
 
-/** Which run a side shows, and the ways to another one. */
+/** The header of one side: the run's title, a menu for choosing another run, and its settings. */
 export function SideHead({ name, side, other, opened, waits, onChoose }: Props) {
   const title = titleOf(side, other)
   const isOver = opened.frame.foretells && opened.frame.next === undefined
@@ -75,7 +75,7 @@ export function SideHead({ name, side, other, opened, waits, onChoose }: Props) 
   )
 }
 
-/** The lab's own parameters; while they are open, they change this side. */
+/** The lab's parameter controls. While they are open, edits apply to this side instead of the session. */
 function Settings({ side: { opened, views }, onChoose }: Pick<Props, 'side' | 'onChoose'>) {
   useEffect(() => lendEdits({ opened, take: (next) => onChoose(pathToStart(next)) }), [opened, onChoose])
   const Sliders = views.beside?.Sliders

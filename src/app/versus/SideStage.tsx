@@ -16,11 +16,11 @@ interface Props {
   readonly views: LabViews
   readonly opened: Opened
   readonly waits: boolean
-  /** The nodes that are otherwise on the other side. */
+  /** The nodes whose state differs in the other run. */
   readonly marked: readonly Address[]
 }
 
-/** The sentence and the lab's own figure, without its buttons, as in a projection. */
+/** The narration and figure of one side. The figure has no buttons, as in presenter mode. */
 export function SideStage({ name, views, opened, waits, marked }: Props) {
   const view = useMemo(
     () => ({ ...useView.getInitialState(), presenting: true, layers: views.beside?.layers ?? {} }),
@@ -33,7 +33,7 @@ export function SideStage({ name, views, opened, waits, marked }: Props) {
       <LaneSourceContext value={views}>
         <Sentence name={name} opened={opened} waits={waits} />
         <div className={styles.figure}>
-          {/* What is done to a figure would be done to the session's run. */}
+          {/* The figure is inert, because its actions would apply to the session's run instead of this side. */}
           <div ref={stage} className={styles.stage} inert>
             <FigureZoom value={1}>
               <views.Stage />

@@ -5,11 +5,13 @@ import styles from './CommonTimeline.module.css'
 
 const MIDDLE = 13
 const SPREAD = 7
-/** Half the thumb. */
 const EDGE = 2
 const LETTER = 7.2
 
-/** One line where both runs do the same, two where they do not; under it the actions at which they meet. */
+/**
+ * Draws one line where both runs have the same events and two lines where they diverge. Labels below mark the actions
+ * that both runs share.
+ */
 export function Track({
   pairing,
   position,

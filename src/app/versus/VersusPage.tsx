@@ -14,13 +14,16 @@ import { Comparison } from './Comparison.tsx'
 import { useSide } from './useSide.ts'
 import styles from './VersusPage.module.css'
 
-/** Two runs side by side: those of the address, else the page's own, else what is open and what that came from. */
+/**
+ * Shows two runs side by side. It uses the runs in the URL, or else the page's default runs, or else the open run and
+ * the run that it was derived from.
+ */
 export function VersusPage({ lab, rest, keep, runs }: PageProps) {
   const [usual] = useState(() => runs ?? ofSession(lab))
   const read = useCallback((text: string) => readVersus(text, usual ?? [`/${lab}`, `/${lab}`]), [usual, lab])
   const format = useCallback((state: Versus) => formatVersus(state, runs), [runs])
   const [versus, change] = useAddressState(rest, keep, read, format)
-  // Whoever gets the link has another session.
+  // Write the runs to the URL, because someone who opens the link has a different session.
   const nameRuns = useEffectEvent(() => (usual ? keep(format(read(''))) : sayTooLarge()))
   useEffect(() => {
     if (rest === '') nameRuns()
@@ -70,10 +73,12 @@ export function VersusPage({ lab, rest, keep, runs }: PageProps) {
   )
 }
 
-/** Half a link, less the words between the two. */
+/** Each path may use half of the maximum link length, minus the separators. */
 const fits = (path: string | undefined): path is string => path !== undefined && path.length < MAX_LINK / 2 - 100
 
-/** Undefined where they are too large for a link. */
+/**
+ * Returns the paths of the open run's counterpart and of the open run, or undefined if they are too large for a link.
+ */
 function ofSession(lab: string): Both<string> | undefined {
   const { opened, deeds } = useSession.getState()
   if (opened?.scenario.lab !== lab) return [`/${lab}`, `/${lab}`]

@@ -1,10 +1,13 @@
 import { type RefObject, useLayoutEffect, useState } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 
-/** In per cent of the stage, which hold at any zoom of the page. */
+/** A node's box in percent of the stage, so that it is valid at any page zoom. */
 type NodeBox = Readonly<Record<'node' | 'left' | 'top' | 'width' | 'height', string>>
 
-/** Where a stage has drawn some nodes, whichever lab's it is; of a node that is drawn several times, the largest mark. */
+/**
+ * Measures where the stage of any lab has drawn the given nodes. If a node is drawn several times, uses its largest
+ * shape.
+ */
 export function useNodeBoxes(stage: RefObject<HTMLElement | null>, nodes: readonly Address[]): readonly NodeBox[] {
   const [boxes, setBoxes] = useState<readonly NodeBox[]>([])
   useLayoutEffect(() => {
@@ -12,7 +15,7 @@ export function useNodeBoxes(stage: RefObject<HTMLElement | null>, nodes: readon
     if (element === null) return
     const measure = () => setBoxes(boxesIn(element, new Set(nodes.map(String))))
     measure()
-    // A figure is drawn again whenever it has measured its room.
+    // Measure again when the figure rerenders after measuring its available space.
     const observer = new MutationObserver(measure)
     observer.observe(element, { subtree: true, childList: true, attributeFilter: ['width', 'height'] })
     return () => observer.disconnect()
@@ -26,7 +29,7 @@ function boxesIn(stage: HTMLElement, nodes: ReadonlySet<string>): NodeBox[] {
   const largest = new Map<string, DOMRect>()
   const area = (box?: DOMRect) => (box ? box.width * box.height : 0)
   const marks = [...stage.querySelectorAll<SVGElement>('svg [data-node]')]
-  // A sign on every one of many nodes tells none apart, and covers them.
+  // If there are many nodes and all of them differ, markers would add no information and would hide the nodes.
   if (nodes.size > MANY && marks.every(({ dataset }) => nodes.has(dataset.node ?? ''))) return []
   for (const mark of marks) {
     const { node = '' } = mark.dataset
@@ -45,7 +48,7 @@ function boxesIn(stage: HTMLElement, nodes: ReadonlySet<string>): NodeBox[] {
   }))
 }
 
-/** Without the unpainted room in which a node may be clicked. */
+/** Returns the bounds of a node's visible parts, without its transparent click area. */
 function seenBox(mark: SVGElement): DOMRect {
   const isPainted = (part: Element) => {
     const { fill, stroke } = getComputedStyle(part)

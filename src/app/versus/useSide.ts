@@ -10,23 +10,23 @@ import { refuseTooLarge, stepsAtATime } from '../../store/session.ts'
 import { listLab, loadLabViews } from '../labParts.ts'
 import { loadTarget, type Wrong } from '../linkTarget.ts'
 
-/** One of two runs, recorded, with what draws it. */
+/** One of the two compared runs, recorded and with its lab's views. */
 export interface Side extends ComparedRun {
   readonly lab: ListedLab
   readonly views: LabViews
-  /** At the step that its link names. */
+  /** The run at the step that its link specifies. */
   readonly opened: Opened
 }
 
 export interface SideLoad {
-  /** The last one that was recorded: it stays on screen until the next one is. */
+  /** The most recently recorded run. It stays on screen until the next one is ready. */
   readonly side?: Side | undefined
   readonly wrong?: Wrong
-  /** While it is recorded; who stops gets what is there. */
+  /** Present while the run is being recorded. `stop` ends the recording and uses the steps recorded so far. */
   readonly progress?: { readonly steps: number; stop(): void }
 }
 
-/** Loads and records the run of a link, beside the session. */
+/** Loads and records the run of a link, independently of the session. */
 export function useSide(path: string): SideLoad {
   const [load, setLoad] = useState<SideLoad>({})
   useEffect(() => {

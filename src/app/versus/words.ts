@@ -7,7 +7,7 @@ import type { Side } from './useSide.ts'
 
 const originalOf = ({ opened }: Side) => opened.source.builtIn ?? opened.scenario.basedOn ?? opened.scenario.title
 
-/** A run by what tells it from the other one: its lab, its scenario, its values or its branch. */
+/** Returns a title that distinguishes a run from the other run by its lab, scenario, parameter values or branch. */
 export function titleOf(side: Side, other: Side): string {
   const { opened, scenario, protocol, lab } = side
   const branch =
@@ -18,7 +18,7 @@ export function titleOf(side: Side, other: Side): string {
   return [...values, ...branch].join(', ') || scenario.title
 }
 
-/** Where the runs part, and how much differs now. */
+/** Describes where the runs diverge and how many invariants and nodes differ at the current step. */
 export function summaryOf(
   sides: Both<Side>,
   { apart }: Pairing,
@@ -47,7 +47,7 @@ export function summaryOf(
   return `${state}${conclusionOf(checks)}${cut}`
 }
 
-/** The first promise that one run keeps and the other breaks. */
+/** Describes the first invariant that holds in one run and is violated in the other. */
 function conclusionOf(checks: Differences['checks']): string {
   const decided = checks.find(({ standings }) => standings.every(({ state }) => state !== 'pending'))
   if (decided === undefined) return ''

@@ -73,5 +73,5 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
   )
 }
 
-/** Node 50 has found its successor and sends it notify. */
+/** Node 50 has found its successor and sends it a notify message. */
 export const chordCover: Cover = { scenario: 'chord-join-50', step: 10, Drawing }

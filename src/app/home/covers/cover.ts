@@ -2,8 +2,8 @@ import type { ComponentType } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
 
 /**
- * The thumbnail of a core topic: a labeled drawing of one frame of a built-in scenario. The build draws it.
- * It uses SVG attributes instead of classes, so the home page loads no style sheet of a lab.
+ * The thumbnail of a core topic: a labeled drawing of one frame of a built-in scenario, rendered at build time. It uses
+ * SVG attributes instead of classes, so the home page does not load any lab's style sheet.
  */
 export interface Cover {
   readonly scenario: string

@@ -16,7 +16,7 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
     return state.role === 'replica' ? [{ name: String(address), value: state.copies[key]?.value }] : []
   })
   const pitch = WIDTH / replicas.length
-  /** The members must be adjacent. */
+  /** Assumes that the members of the quorum are adjacent. */
   const spanOf = (members: readonly string[]) => ({
     x: MARGIN + pitch * replicas.findIndex(({ name }) => members.includes(name)),
     width: pitch * members.length,
@@ -56,5 +56,5 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
   )
 }
 
-/** A read has reached one stale replica and one replica of the latest write. */
+/** A read has reached one stale replica and one replica that has the latest write. */
 export const quorumCover: Cover = { scenario: 'quorum-overlap', step: 59, Drawing }

@@ -1,7 +1,7 @@
 import type { SVGProps } from 'react'
 import type { Box, Point } from '../../../scene/geometry.ts'
 
-/** From the middle of a line of text to its baseline. */
+/** The distance from the middle of a line of text to its baseline. */
 const BASELINE_OFFSET = 4.6
 
 /** Text that is centered on a point. */
